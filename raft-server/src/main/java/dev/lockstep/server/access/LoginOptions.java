@@ -6,11 +6,12 @@ import dev.lockstep.server.tls.NodeTls;
 /**
  * The authentication settings for clients and nodes.
  *
- * @param tls certificates; null for plain text
- * @param clusterSecret by which nodes without certificates are known; null if there is none
- * @param administrator verifier of the user {@code admin}, who is made if the cluster has no
- *     administrator; null for none
- * @param required whether all must log in, although there are no users yet
+ * @param tls the TLS contexts, or null for plain text
+ * @param clusterSecret the verifier of the secret that authenticates nodes without certificates, or
+ *     null
+ * @param administrator the password verifier for the user {@code admin}, who is created if the
+ *     cluster has no administrator; null for none
+ * @param required whether login is required even while there are no users
  * @param secretRequired whether clients must know {@code clusterSecret} while there are no users
  */
 public record LoginOptions(

@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * A user's effective privileges, including those granted through roles.
  *
- * @param database privileges on everything
- * @param tables further ones by the names of tables and views, in lower case
+ * @param database the bit set of database-wide privileges
+ * @param tables additional privileges, by lower-case table or view name
  */
 public record Rights(int database, Map<String, Integer> tables) {
   /** The rights of a superuser. */

@@ -85,12 +85,12 @@ public final class Users {
     return users.isEmpty();
   }
 
-  /** Null if there is no such user. */
+  /** Returns the user's effective rights, or null if there is no such user. */
   public Rights rightsOf(String user) {
     return users.containsKey(user) ? rights.computeIfAbsent(user, this::find) : null;
   }
 
-  /** Whether somebody can log in who may do everything. */
+  /** Returns whether there is a superuser who has a password and can therefore log in. */
   public boolean hasAdministrator() {
     return users.values().stream()
         .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
@@ -104,7 +104,7 @@ public final class Users {
     return known != null ? known : ScramVerifier.ofUnknown(user, secret);
   }
 
-  /** For the system tables. */
+  /** Returns all rows of users and rights, for display in the system tables. */
   public List<Entry> entries() {
     return entries;
   }

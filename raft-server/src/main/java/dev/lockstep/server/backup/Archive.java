@@ -61,11 +61,11 @@ public final class Archive implements AutoCloseable {
   }
 
   /**
-   * Begins to archive; a place that cannot be used is tried again and again.
+   * Starts archiving. An unavailable destination is retried indefinitely.
    *
-   * @param options the node's own
-   * @param cluster the cluster as the state names it
-   * @throws IOException if there is no library for the store
+   * @param options the options for this node's part of the archive
+   * @param cluster the cluster name stored in the database
+   * @throws IOException if the object store's client library is missing
    */
   public static Archive open(
       Replica replica,
@@ -89,12 +89,15 @@ public final class Archive implements AutoCloseable {
     return archive;
   }
 
-  /** The state machine to give to the log in the replica's place. */
+  /**
+   * Returns a state machine that wraps the replica and archives the applied entries. Pass it to the
+   * log instead of the replica.
+   */
   public StateMachine stateMachine() {
     return new Watched();
   }
 
-  /** Adds what an operator wants to know to a node's status. */
+  /** Adds the archive's location, progress and last error to a node's status. */
   public void describe(Map<String, String> values) {
     BackupManifest newest = bases.newest();
     long written = entries.archived();
@@ -146,7 +149,8 @@ public final class Archive implements AutoCloseable {
 
               @Override
               public CommittedEntry next() {
-                // A condemned replica applies nothing, and its entries must not pile up here.
+                // A replica that is known to be wrong applies nothing, so drain all entries in that
+                // case to keep the queue from growing.
                 archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
                 CommittedEntry entry = batch.next();
                 applying.add(entry);
@@ -159,8 +163,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Archives entries with their digests. One has none if the replica did not apply it, or did so
-     * before the node was started.
+     * Archives the pending entries up to this index, with their result digests. An entry has no
+     * digest if the replica did not apply it, or applied it before the node was started.
      */
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which files one node has in its archive: base backups, and the entries of its log. */
+/** Names and lists the files in one node's archive: base backups and segments of log entries. */
 final class ArchiveDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveDirectory.class);
   private static final String BASE_FILE = "base-[0-9]{19}\\.db";
@@ -100,14 +100,18 @@ final class ArchiveDirectory {
     }
   }
 
-  /** The files with entries, the oldest first, without those that another one covers. */
+  /**
+   * Lists the segment files, oldest first, omitting any whose entries are all in another segment.
+   */
   static List<Path> segments(Path directory) throws IOException {
     List<String> names =
         files(directory).stream().map(file -> file.getFileName().toString()).toList();
     return ArchiveSegment.uncovered(names).stream().map(directory::resolve).toList();
   }
 
-  /** The directories of nodes in an archive, or the given one if it is that of a node. */
+  /**
+   * Finds the per-node directories in an archive. The given directory itself may be one of them.
+   */
   static List<Path> nodes(Path archive) throws IOException {
     if (!Files.isDirectory(archive)) {
       throw new BackupException("there is no archive " + archive);
@@ -128,7 +132,8 @@ final class ArchiveDirectory {
 
           @Override
           public FileVisitResult visitFileFailed(Path path, IOException e) {
-            // A volume's lost+found is root's; and a node that runs removes files.
+            // Such failures are expected: only root can read lost+found, and a running node deletes
+            // files.
             LOG.debug("{} is ignored", path, e);
             return FileVisitResult.CONTINUE;
           }

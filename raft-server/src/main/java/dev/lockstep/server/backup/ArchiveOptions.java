@@ -4,13 +4,13 @@ import dev.lockstep.server.store.StoreLocation;
 import java.nio.file.Path;
 
 /**
- * Whether and how a node archives.
+ * A node's archive settings.
  *
- * @param directory where all nodes may archive, each in a directory of its own; null for no archive
- *     in a directory
- * @param store the same in a store; null for none
- * @param everyMillis time between two base backups
- * @param keep base backups that are kept, with all entries since the oldest of them
+ * @param directory the archive's root directory, with a subdirectory per node; null if not
+ *     archiving to a directory
+ * @param store the archive's root in an object store; null if not archiving to a store
+ * @param everyMillis the interval between base backups
+ * @param keep the number of base backups to retain, along with all log entries since the oldest
  */
 public record ArchiveOptions(Path directory, StoreLocation store, long everyMillis, int keep) {
   public static final long DEFAULT_EVERY_HOURS = 24;
@@ -30,8 +30,8 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
   /**
    * Creates options for a directory path or an object store URL.
    *
-   * @param place null for no archive
-   * @throws IllegalArgumentException if it is the URL of something else
+   * @param place the path or URL, or null to disable archiving
+   * @throws IllegalArgumentException if the URL is not that of a supported store
    */
   public static ArchiveOptions of(String place, long everyMillis, int keep) {
     boolean stored = place != null && StoreLocation.isUrl(place);
@@ -46,7 +46,7 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
     return directory != null || store != null;
   }
 
-  /** Whether files of the archive may be in this directory of the node's. */
+  /** Returns whether archiving may place files in the node's given spool directory. */
   public boolean uses(Path spool) {
     return store != null
         || (directory != null

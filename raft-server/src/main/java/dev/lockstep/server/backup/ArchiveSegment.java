@@ -19,17 +19,17 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * The form of a file with archived log entries. All numbers are big-endian.
+ * The format of a segment, a file of archived log entries. All numbers are big-endian.
  *
  * <pre>
- * head    8 bytes "LOCKSTEP", int version, two texts: cluster, database (int length, UTF-8)
- * entry   int length of the rest, int CRC-32C of the rest, long previous, long index, long term,
- *         16 bytes digest of results (from version 2 on; zeros if it is not known), the command
- * end     int -1, int number of entries: the file is complete
+ * head   8 bytes "LOCKSTEP", int version, two strings: cluster, database (int length, UTF-8)
+ * entry  int length of the rest, int CRC-32C of the rest, long previous, long index, long term,
+ *        16 bytes digest of results (since version 2; zeros if unknown), the command
+ * end    int -1, int number of entries: the file is complete
  * </pre>
  *
- * <p>The log's indexes have gaps, where the engine has entries of its own; so each entry names the
- * one before it, and a missing one shows.
+ * <p>Indexes are not consecutive, because SOFAJRaft's internal entries are not archived. Each entry
+ * therefore stores its predecessor's index, so that a missing entry can be detected.
  */
 final class ArchiveSegment {
   static final int VERSION = 2;
@@ -72,17 +72,22 @@ final class ArchiveSegment {
     }
   }
 
-  /** The file that begins after the entry with this index. */
+  /** Returns the path of the segment file that starts after the given log index. */
   static Path fileAfter(Path directory, long previous) {
     return directory.resolve(String.format(Locale.ROOT, "%019d%s", previous, SUFFIX));
   }
 
-  /** As in {@link #previousOf(String)}. */
+  /**
+   * Returns the log index after which a segment file starts, or -1 if the file is not a segment.
+   */
   static long previousOf(Path file) {
     return previousOf(file.getFileName().toString());
   }
 
-  /** The index in a file's name, after which it begins; -1 if it is no segment. */
+  /**
+   * Parses from a file name the log index after which the segment starts. Returns -1 if the name is
+   * not a segment's name.
+   */
   static long previousOf(String name) {
     return name.matches("[0-9]{19}(-[0-9]{19})?\\.entries")
         ? Long.parseLong(name.substring(0, 19))
@@ -90,21 +95,25 @@ final class ArchiveSegment {
   }
 
   /**
-   * Returns a segment's name in an object store. Objects are immutable, so it has the last index
-   * too.
+   * Returns a segment's name in an object store. Stored segments never grow, so the name includes
+   * the last log index too.
    */
   static String storedName(long previous, long last) {
     return String.format(Locale.ROOT, "%019d-%019d%s", previous, last, SUFFIX);
   }
 
-  /** The last index in a file's name; -1 if it does not say how far the file goes. */
+  /**
+   * Parses a segment's last log index from its file name. Returns -1 if the name has no last index.
+   */
   static long lastOf(String name) {
     return name.matches("[0-9]{19}-[0-9]{19}\\.entries")
         ? Long.parseLong(name.substring(20, 39))
         : -1;
   }
 
-  /** Whether a file in a store has all the entries of another one. */
+  /**
+   * Returns whether the stored segment {@code name} contains all entries of segment {@code other}.
+   */
   static boolean covers(String name, String other) {
     return lastOf(name) >= 0
         && lastOf(other) >= 0
@@ -113,8 +122,8 @@ final class ArchiveSegment {
   }
 
   /**
-   * The names of files with entries, in their order, without those that another one covers: files
-   * in a store are joined, and the parts removed afterwards.
+   * Returns the segment names in log order, omitting segments contained in another segment. Such
+   * duplicates exist because a merged segment is uploaded before its parts are deleted.
    */
   static List<String> uncovered(Collection<String> names) {
     List<String> sorted = new ArrayList<>(names);

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Reads the entries of one file, and notices whatever is wrong with it. For one thread. */
+/** Reads and validates the log entries of one archive segment file. Not thread-safe. */
 final class ArchiveSegmentReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 18;
 
@@ -81,7 +81,10 @@ final class ArchiveSegmentReader implements AutoCloseable {
     }
   }
 
-  /** Where each entry of a file ends, by its index; the first one is that before the file. */
+  /**
+   * Maps each entry's log index to the file offset at which the entry ends. The first key is the
+   * index preceding the segment, and maps to the end of the header.
+   */
   static NavigableMap<Long, Long> ends(Path file) throws IOException {
     NavigableMap<Long, Long> ends = new TreeMap<>();
     try (ArchiveSegmentReader reader = open(file)) {
@@ -101,8 +104,8 @@ final class ArchiveSegmentReader implements AutoCloseable {
   }
 
   /**
-   * The next entry; null at the end, also if the file ends in the middle of an entry, as one does
-   * whose writer was killed: {@link #isComplete} tells.
+   * Returns the next entry, or null at the end of the file. A file that a crash has truncated in
+   * mid-entry also yields null; {@link #isComplete} distinguishes the two cases.
    *
    * @throws BackupException if the file is damaged
    */
@@ -172,7 +175,7 @@ final class ArchiveSegmentReader implements AutoCloseable {
     return count;
   }
 
-  /** Index of the last entry that was read; before the first one, of the one before the file. */
+  /** Returns the log index of the last entry read, or initially the index preceding the segment. */
   long lastIndex() {
     return lastIndex;
   }

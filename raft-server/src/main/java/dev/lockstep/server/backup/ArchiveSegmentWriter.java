@@ -36,9 +36,9 @@ final class ArchiveSegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Begins a file.
+   * Creates a segment file and writes its header.
    *
-   * @param previous index of the last command before the first that it will hold
+   * @param previous the log index of the command that precedes the segment's first entry
    */
   static ArchiveSegmentWriter create(Path directory, long previous, String cluster, String database)
       throws IOException {
@@ -65,7 +65,10 @@ final class ArchiveSegmentWriter implements AutoCloseable {
     }
   }
 
-  /** Writes the entries after an index of one file into another one, which is complete then. */
+  /**
+   * Copies the entries after {@code index} from {@code whole} into a new, finished segment {@code
+   * part}.
+   */
   static void copyAfter(long index, Path whole, Path part) throws IOException {
     try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(whole);
         ArchiveSegmentWriter writer = create(part, reader.cluster(), reader.database())) {
@@ -103,7 +106,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
         LOG.error("what follows in the archive cannot be used without a newer base backup", e);
         return ArchiveSegment.previousOf(file);
       }
-      // Its writer was killed while it began the file.
+      // The process was killed while writing the file's header.
       position = 0;
       count = 0;
       lastIndex = ArchiveSegment.previousOf(file);

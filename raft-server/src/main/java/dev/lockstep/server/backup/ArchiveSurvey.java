@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
-/** Reads a whole archive and says to which moments it can go back. */
+/** Verifies a whole archive, and reports the time ranges that can be restored from it. */
 public final class ArchiveSurvey {
   private ArchiveSurvey() {}
 
   /**
    * Verifies every file of the archive.
    *
-   * @param fetcher has the content of the archive's files
-   * @param progress told what is read now
-   * @return a line for each base backup, with how far one gets from it
+   * @param fetcher downloads the archive's files on demand
+   * @param progress receives a message for each base backup being read
+   * @return one line per base backup, with the range that can be restored from that backup
    * @throws BackupException if a file is damaged, or there is no base backup
    */
   public static String of(Path archive, FileFetcher fetcher, Consumer<String> progress)

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The entries of one node's archive after a given one, over all its files. A missing entry or a
- * damaged file ends them with an error. For one thread.
+ * Iterates over one node's archived log entries after a given index, across segment files. Throws
+ * on a missing entry or a damaged file. Not thread-safe.
  */
 final class ArchivedEntries implements AutoCloseable {
   private final List<Path> files;
@@ -27,7 +27,7 @@ final class ArchivedEntries implements AutoCloseable {
     return after(directory, index, FileFetcher.NONE);
   }
 
-  /** The entries after this index; has one file at a time fetched. */
+  /** Reads the entries after this index, downloading one segment file at a time. */
   static ArchivedEntries after(Path directory, long index, FileFetcher fetcher) throws IOException {
     List<Path> files = ArchiveDirectory.segments(directory);
     int first = 0;
@@ -38,9 +38,9 @@ final class ArchivedEntries implements AutoCloseable {
   }
 
   /**
-   * The next entry, or null after the last one.
+   * Returns the next entry, or null at the end of the archive.
    *
-   * @throws MissingEntriesException if there are none for a while, and then others
+   * @throws MissingEntriesException if there is a gap before the next entry
    * @throws BackupException if a file is damaged
    */
   ArchiveSegment.Entry next() throws IOException {

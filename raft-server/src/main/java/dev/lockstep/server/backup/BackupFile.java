@@ -12,15 +12,15 @@ import java.util.List;
  * A backup on disk: a database file with its manifest.
  *
  * @param file the database file
- * @param manifest what it says of itself
+ * @param manifest the backup's metadata
  */
 public record BackupFile(Path file, BackupManifest manifest) {
   private static final int PROBLEMS_MAX = 10;
 
   /**
-   * Finds a backup; looks at its manifest only.
+   * Opens a backup by reading its manifest. Does not verify the database file.
    *
-   * @throws BackupException if there is none, or its manifest is damaged
+   * @throws BackupException if the backup is missing, or its manifest is missing or damaged
    */
   public static BackupFile open(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
@@ -59,7 +59,8 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public static void checkIntegrity(Path file) throws IOException {
     List<String> problems = problems(file, Functions.OF_SQLITE);
-    // Earlier versions have made plain files with the indexes of a node.
+    // Earlier versions wrote plain backups whose indexes were computed with Lockstep's SQL
+    // functions, so also accept a file that passes the check with those functions.
     if (!problems.isEmpty() && !problems(file, Functions.OF_A_NODE).isEmpty()) {
       check(file, problems);
     }

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A backup's metadata, stored beside it as {@code name=value} lines.
+ * A backup's metadata, stored beside the backup as {@code name=value} lines.
  *
- * @param form whether it is a database like any other, or has Lockstep's own tables
- * @param cluster the cluster that it is of
- * @param node the node that it was read from
- * @param state how far in the log the content is
- * @param time when it was made, by the clock of whoever made it
- * @param bytes length of the database file
- * @param sha256 of the database file, in hexadecimal digits
- * @param sqliteVersion of the node
- * @param lockstepVersion of the node
+ * @param form whether the file is a plain database or includes Lockstep's internal tables
+ * @param cluster the source cluster
+ * @param node the source node
+ * @param state the backup's position in the log
+ * @param time the creation time, by the clock of the process that made the backup
+ * @param bytes the length of the database file
+ * @param sha256 the hash of the database file, in hexadecimal
+ * @param sqliteVersion the source node's SQLite version
+ * @param lockstepVersion the source node's Lockstep version
  */
 public record BackupManifest(
     Form form,
@@ -50,11 +50,14 @@ public record BackupManifest(
   public enum Form {
     /** Only the user's tables. */
     PLAIN,
-    /** Lockstep's own tables: log entries can be applied to it, and users and grants are kept. */
+    /**
+     * The file includes Lockstep's internal tables. It therefore retains users and grants, and log
+     * entries can be applied to it.
+     */
     STATE
   }
 
-  /** Where the manifest of a database file is. */
+  /** Returns the path of a database file's manifest. */
   public static Path pathFor(Path file) {
     return file.resolveSibling(nameFor(file.getFileName().toString()));
   }
@@ -64,7 +67,7 @@ public record BackupManifest(
     return fileName + SUFFIX;
   }
 
-  /** Writes the manifest into a file, which must be forced to the disk yet. */
+  /** Writes the manifest to a file. The caller must fsync the file. */
   public void write(Path manifest) throws IOException {
     Files.write(
         manifest,
@@ -88,7 +91,7 @@ public record BackupManifest(
   /**
    * Reads a manifest.
    *
-   * @throws BackupException if it is not one, or one of a newer format
+   * @throws BackupException if the file is malformed or has an unsupported format
    */
   public static BackupManifest read(Path manifest) throws IOException {
     if (Files.size(manifest) > FILE_BYTES_MAX) {
@@ -163,9 +166,9 @@ public record BackupManifest(
   }
 
   /**
-   * Compares a database file with what the manifest says.
+   * Verifies a database file's length and SHA-256 against this manifest.
    *
-   * @throws BackupException if it is another one, or damaged
+   * @throws BackupException if either differs
    */
   public void check(Path file) throws IOException {
     long found = Files.size(file);

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 public final class BackupSource implements FileFetcher, AutoCloseable {
   private final Path path;
 
-  /** Null for a local path. */
+  /** The local mirror of the object store, or null if the source is a local path. */
   private final StoreMirror mirror;
 
-  /** The name in the store of a backup's database file; null for an archive. */
+  /** The object name of a single backup's database file; null for an archive or a local path. */
   private final String stored;
 
   private BackupSource(Path path, StoreMirror mirror, String stored) {
@@ -22,10 +22,11 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * A backup's database file. Of one in a store only the manifest is read yet.
+   * Opens a single backup by path or URL. From an object store, only the manifest is downloaded
+   * now.
    *
-   * @param room a directory with room for it if it is in a store
-   * @throws IllegalArgumentException if it is the URL of something else
+   * @param room a directory with enough space to download the backup
+   * @throws IllegalArgumentException if the URL does not name a file in a supported store
    */
   public static BackupSource ofFile(String place, Path room) throws IOException {
     if (!StoreLocation.isUrl(place)) {
@@ -49,10 +50,10 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * An archive's directory, in which the manifests have their content.
+   * Opens an archive by path or URL. From an object store, only the manifests are downloaded now.
    *
-   * @param room a directory with room for the largest file if it is in a store
-   * @throws IllegalArgumentException if it is the URL of something else
+   * @param room a directory with enough space to download the largest file
+   * @throws IllegalArgumentException if the URL is not that of a supported store
    */
   public static BackupSource ofArchive(String place, Path room) throws IOException {
     if (!StoreLocation.isUrl(place)) {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the state into the archive now and then, after each gap in its entries, and when the node
- * has another SQLite, on a thread of its own; removes what is older than the copies that are kept.
- * Safe for use by several threads.
+ * Writes base backups (full copies of the database) to the archive on a background thread:
+ * periodically, after a gap in the archived log, and after a change of SQLite version. Also deletes
+ * expired backups and log entries. Thread-safe.
  */
 final class BaseBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackups.class);
@@ -36,7 +36,10 @@ final class BaseBackups implements AutoCloseable {
   /** The longest interval between checks that the newest base backup still exists. */
   private static final long LOOK_AGAIN_MILLIS = 600_000;
 
-  /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
+  /**
+   * How long closing waits for the thread. Docker kills a node 10 s after asking it to stop, and a
+   * hanging object store must not use up that time.
+   */
   private static final long END_MILLIS_MAX = 3_000;
 
   private static final String UNFINISHED = "base.unfinished";
@@ -55,20 +58,23 @@ final class BaseBackups implements AutoCloseable {
   /** Operator-skipped entries that have no gap marker yet. Confined to the backup thread. */
   private Set<Long> skipped;
 
-  // All below is guarded by this object.
+  // The log index that the newest base backup must reach. This field and the following fields are
+  // guarded by {@code this}.
   private long indexMin;
   private BackupManifest newest;
   private String failure = "";
   private boolean closed;
 
-  /** Where the copies come from, for their manifests. */
+  /** Identifies the source of the base backups in their manifests. */
   record Origin(
       String cluster, String database, String node, String sqliteVersion, String lockstepVersion) {}
 
   /**
-   * @param directory where copies are made
-   * @param store where they are kept: the same directory, or the node's own part of an archive;
-   *     closed with this
+   * Creates the backup task without starting its thread.
+   *
+   * @param directory the local directory in which backups are prepared
+   * @param store the destination: either that same directory or this node's part of an object
+   *     store. Closed when this object is closed
    */
   BaseBackups(
       Path directory, ObjectStore store, Origin origin, Replica replica, ArchiveOptions options) {
@@ -154,13 +160,14 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * If the state is wrong, the newest base backup may be wrong too. Writes a gap marker, which
-   * survives a crash, to force a new base backup after the rebuild.
+   * Forces a new base backup after the rebuild if the local database is known to be wrong, since
+   * the newest backup may be wrong too. The request is stored as a gap marker, which survives a
+   * crash.
    */
   private void distrust() throws IOException {
     if (!replica.isTrusted()) {
       BackupManifest base = newest();
-      // The existing backups are unknown until the store has responded.
+      // Fall back to the applied index, since no backup is known until the store has responded.
       GapMarkers.put(directory, (base == null ? replica.appliedIndex() : base.state().index()) + 1);
     }
   }
@@ -196,9 +203,12 @@ final class BaseBackups implements AutoCloseable {
                 && isOutdated(newest)));
   }
 
-  /** Whether it is old, or of another SQLite: a restore should not replay across an upgrade. */
+  /**
+   * Returns whether a base backup is too old or was made with another SQLite version. A restore
+   * should not replay log entries across a SQLite upgrade.
+   */
   private boolean isOutdated(BackupManifest base) {
-    // The absolute value also replaces one that was made when the clock was far ahead.
+    // Use the absolute age, so that a backup made while the clock was far ahead is also replaced.
     return Duration.between(base.time(), Instant.now()).abs().toMillis() >= options.everyMillis()
         || !base.sqliteVersion().equals(origin.sqliteVersion());
   }
@@ -239,7 +249,8 @@ final class BaseBackups implements AutoCloseable {
   private void put(String manifestName, Path manifest, String name, Path file) throws IOException {
     while (true) {
       try {
-        // The manifest first: where the database file is, the backup is complete.
+        // Upload the manifest first, so that the presence of the database file implies a complete
+        // backup.
         store.put(manifestName, manifest);
         store.put(name, file);
         return;
@@ -356,7 +367,7 @@ final class BaseBackups implements AutoCloseable {
     newest = manifest;
   }
 
-  /** Says why something does not work; the empty text if everything does. */
+  /** Records the current error message. An empty string clears the error. */
   private synchronized void failed(String why) {
     failure = why;
   }
@@ -371,7 +382,7 @@ final class BaseBackups implements AutoCloseable {
         TimeUnit.MILLISECONDS.timedWait(this, millis);
       }
     } catch (InterruptedException e) {
-      // Nobody interrupts this thread but the JVM's end.
+      // This thread is interrupted only at JVM shutdown.
       closed = true;
     }
   }

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the committed entries of a log into files, on a thread of its own. The log never waits for
- * it: what does not fit its queue, because the disk is slow, full or gone, is left out, which shows
- * as a gap between two entries. Safe for use by several threads.
+ * Writes committed log entries to segment files on a background thread, without ever blocking the
+ * log. If the queue overflows because the disk is slow, full or missing, entries are dropped, which
+ * leaves a detectable gap. Thread-safe.
  */
 final class EntryArchive implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EntryArchive.class);
@@ -30,7 +30,7 @@ final class EntryArchive implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 1_000;
 
-  /** How long the start waits to hear what is archived already. */
+  /** How long startup waits for the background thread to find the last archived index. */
   private static final long OPEN_MILLIS_MAX = 10_000;
 
   private static final long QUEUE_BYTES_MAX = 32L << 20;
@@ -46,11 +46,12 @@ final class EntryArchive implements AutoCloseable {
   private final LongConsumer gap;
   private final Thread thread;
 
-  // All below is guarded by this object.
+  // The entries waiting to be written. This field and the following fields are guarded by {@code
+  // this}.
   private final Deque<Queued> queue = new ArrayDeque<>();
   private long queueBytes;
 
-  /** Index of the last command that the log has given, or that a snapshot held. */
+  /** The index of the last command received from the log or skipped by installing a snapshot. */
   private long given;
 
   private long givenNanos = System.nanoTime();
@@ -58,7 +59,7 @@ final class EntryArchive implements AutoCloseable {
   /** The index at which the last reported gap ends. */
   private long missed;
 
-  /** Whether entries are left out until the queue is empty. */
+  /** Whether the queue has overflowed. New entries are then dropped until the queue is empty. */
   private boolean full;
 
   /** Index of the last entry on the disk; -1 until that is known. */
@@ -74,9 +75,9 @@ final class EntryArchive implements AutoCloseable {
 
   private boolean closed;
 
-  /** What the directory is. */
+  /** The role of the directory that segment files are written to. */
   enum Kind {
-    /** The archive itself. */
+    /** The directory is the archive's final location. */
     ARCHIVE(16L << 20, Long.MAX_VALUE),
     /**
      * A staging area for uploads. Files are small, since a growing file is uploaded repeatedly. The
@@ -96,7 +97,9 @@ final class EntryArchive implements AutoCloseable {
   private record Queued(ArchiveSegment.Entry entry, long sinceNanos) {}
 
   /**
-   * @param gap told of each gap, on the archive's thread: the index before the first entry after it
+   * Creates the archiver without starting its thread.
+   *
+   * @param gap called on that thread for each gap in the archive, with the last missing log index
    */
   EntryArchive(Path directory, Kind kind, String cluster, String database, LongConsumer gap) {
     this.directory = directory;
@@ -168,7 +171,9 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  /** The log goes on after a snapshot that held everything up to this index. */
+  /**
+   * Skips the entries up to this index, because the node has installed a snapshot that covers them.
+   */
   synchronized void skipTo(long index) {
     if (index > given) {
       given = index;
@@ -176,21 +181,21 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  /** Index of the last command that the log has given. */
+  /** Returns the index of the last command received from the log. */
   synchronized long given() {
     return given;
   }
 
-  /** Whether the log is closing; nobody waits for the archive then. */
+  /** Sets whether the log is closing. While it is, {@link #awaitArchived} does not wait. */
   synchronized void logCloses(boolean closes) {
     logCloses = closes;
     notifyAll();
   }
 
   /**
-   * Waits until an entry is on the disk.
+   * Waits until the entry with this index is on disk, or the queue is empty.
    *
-   * @return false if it is not in that time
+   * @return false if the wait ended earlier, for example by timeout
    */
   boolean awaitArchived(long index, long millis) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -295,7 +300,10 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  /** Completes the last file, which a killed process has left. */
+  /**
+   * Repairs the last segment file if a crash left it unfinished, and returns the last archived
+   * index.
+   */
   private long recover() throws IOException {
     PrivateFiles.createDirectories(directory);
     List<Path> files = ArchiveDirectory.segments(directory);
@@ -305,7 +313,7 @@ final class EntryArchive implements AutoCloseable {
       if (Files.exists(files.get(i))) {
         break;
       }
-      // It had no entry: the one before it tells how far the archive goes.
+      // The file had no entries and was deleted, so get the last index from the previous file.
       last = 0;
     }
     synchronized (this) {
@@ -334,7 +342,7 @@ final class EntryArchive implements AutoCloseable {
           wait(GATHER_MILLIS);
         }
       } catch (InterruptedException e) {
-        // Nobody interrupts this thread but the JVM's end.
+        // This thread is interrupted only at JVM shutdown.
         closed = true;
       }
       long bytes = 0;
@@ -357,7 +365,7 @@ final class EntryArchive implements AutoCloseable {
     if (kind == Kind.SPOOL) {
       long bytes = 0;
       for (Path file : ArchiveDirectory.segments(directory)) {
-        // Does not throw if the upload thread has removed the file.
+        // File.length() does not throw if the upload thread has deleted the file.
         bytes += file.toFile().length();
       }
       if (bytes > kind.bytesMax) {
@@ -383,7 +391,7 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  /** Tells of a gap, once. */
+  /** Logs a gap in the archive and notifies the listener, unless the gap was already reported. */
   private synchronized void miss(long after, long upTo) {
     if (upTo > missed) {
       missed = upTo;

@@ -19,9 +19,9 @@ public interface FileFetcher {
         }
       };
 
-  /** Returns when the file has its content. */
+  /** Downloads the file's content if necessary, blocking until it is available. */
   void fetch(Path file) throws IOException;
 
-  /** The content is not needed any more, or can be fetched again. */
+  /** Allows the file's downloaded content to be discarded. The file can be fetched again later. */
   void release(Path file) throws IOException;
 }

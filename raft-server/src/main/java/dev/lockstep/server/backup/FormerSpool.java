@@ -22,9 +22,9 @@ public final class FormerSpool {
   private FormerSpool() {}
 
   /**
-   * Removes copies of the state at once, and the entries when the node has run for a day.
+   * Deletes the spool's database copies now, and schedules deletion of its log entries in one day.
    *
-   * @return keeps the entries if it is closed before
+   * @return a handle that cancels the scheduled deletion when closed
    */
   public static AutoCloseable remove(Path spool, ScheduledExecutorService timer) {
     return remove(spool, timer, KEPT_MILLIS);

@@ -28,7 +28,9 @@ final class GapMarkers {
     }
   }
 
-  /** Index that a base backup must hold at least; 0 if there is no gap. */
+  /**
+   * Returns the log index that a base backup must reach to cover all gaps, or 0 if there are none.
+   */
   static long newest(Path directory) throws IOException {
     return markers(directory).stream().mapToLong(GapMarkers::indexOf).max().orElse(0);
   }

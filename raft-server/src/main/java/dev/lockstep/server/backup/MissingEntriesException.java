@@ -9,6 +9,8 @@ final class MissingEntriesException extends IOException {
   private final long firstThere;
 
   /**
+   * Creates the exception for one gap.
+   *
    * @param how the evidence for the gap
    * @param last the last index before the gap
    * @param firstThere the index after which the entries resume

@@ -23,15 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the state of a database as it was at one moment: a base backup, and the archived entries
- * after it, applied by the same code as on a node.
+ * Restores a database to a point in time. Starts from a base backup, and replays the archived log
+ * entries with the same code that a node uses.
  */
 public final class PointInTime {
   private static final Logger LOG = LoggerFactory.getLogger(PointInTime.class);
   private static final int ENTRIES_TOGETHER_MAX = 1_000;
   private static final long BYTES_TOGETHER_MAX = 4L << 20;
 
-  /** A larger jump between two entries suggests that the leader's clock was wrong. */
+  /**
+   * If consecutive entries' timestamps differ by more than this, the leader's clock may have been
+   * wrong.
+   */
   private static final long LEAP_MILLIS = 240_000;
 
   private final Path archive;
@@ -40,17 +43,17 @@ public final class PointInTime {
   private final Verification verification;
   private final Progress progress;
 
-  /** Index that one of the archives reaches at least; known from {@link #bases}. */
+  /** The highest log index found in any candidate node's archive. Set by {@link #bases}. */
   private long farthest;
 
   /**
    * The point to restore to.
    *
-   * @param index the last entry that is applied, if it is a command
-   * @param time what happened later, by the clock of the database, is left out
+   * @param index the highest log index to apply
+   * @param time the latest time to include, by the database's clock
    */
   public record Target(long index, Instant time) {
-    /** As far as the archive goes. */
+    /** The target that restores everything in the archive. */
     public static final Target LATEST = new Target(Long.MAX_VALUE, Instant.MAX);
 
     public static Target index(long index) {
@@ -71,14 +74,16 @@ public final class PointInTime {
     void applied(AppliedState state);
   }
 
-  /** With {@link Verification#STRICT}. */
+  /** Creates a restore that uses {@link Verification#STRICT}. */
   public PointInTime(Path archive, FileFetcher fetcher, Target target, Progress progress) {
     this(archive, fetcher, target, Verification.STRICT, progress);
   }
 
   /**
-   * @param archive the directory given to the nodes, or that of one node in it
-   * @param fetcher has the content of its files
+   * Creates a restore with the given level of verification.
+   *
+   * @param archive the archive's root directory, or one node's subdirectory
+   * @param fetcher downloads the archive's files on demand
    */
   public PointInTime(
       Path archive,
@@ -145,7 +150,7 @@ public final class PointInTime {
     return target.includes(state.index(), state.clockMillis());
   }
 
-  /** Whether a node had archived one of its base backups at the target's time already. */
+  /** Returns whether any of these base backups was made at or before the target time. */
   private boolean wasThere(List<BackupFile> bases) {
     return bases.stream().anyMatch(base -> !base.manifest().time().isAfter(target.time()));
   }
@@ -196,11 +201,11 @@ public final class PointInTime {
   }
 
   /**
-   * Makes the state, by the first node's archive that has all that is needed.
+   * Restores the database from the first node's archive that has all required files.
    *
-   * @param bases from {@link #bases}
-   * @param file must not exist; the directory beside it is used meanwhile
-   * @return the state that the file holds
+   * @param bases the result of {@link #bases}
+   * @param file the output file, which must not exist; a temporary directory is created beside it
+   * @return the restored database's position in the log
    * @throws BackupException if files are damaged in every node's archive
    * @throws IOException if entries are missing, the replay fails its {@link Verification}, or the
    *     disk fails
@@ -253,7 +258,7 @@ public final class PointInTime {
     BackupFile base = whole(newest);
     BackupManifest manifest = base.manifest();
     Path work = file.resolveSibling(file.getFileName() + ".replay");
-    // As a replica keeps it: the first generation of its state.
+    // Use the directory layout that a replica expects, with the backup as generation 1.
     Path first = Files.createDirectories(work.resolve("1"));
     try {
       Files.copy(base.file(), StateCopy.fileIn(first));
@@ -291,7 +296,10 @@ public final class PointInTime {
     }
   }
 
-  /** Rejects a target before the archive began. An unwritten database has no clock to show that. */
+  /**
+   * Rejects a target time before the archive's first base backup. The check is needed only if the
+   * restored database has never been written, and therefore has no timestamp.
+   */
   private void requireBegun(Path directory, AppliedState state) throws IOException {
     if (state.clockMillis() > 0) {
       return;
@@ -317,10 +325,11 @@ public final class PointInTime {
   }
 
   /**
-   * Looks for a clock reset after a jump ahead. If it resets to before the target time, all entries
-   * up to the reset precede the target, despite their timestamps.
+   * Looks for a clock reset after the clock jumped ahead at index {@code leap}. If the corrected
+   * time is not after the target, all entries up to the reset precede the target, despite their
+   * timestamps.
    *
-   * @return the index of the reset, or 0
+   * @return the index of such a reset, or 0
    */
   private long correctionAfter(Path directory, long leap) {
     try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {
@@ -336,14 +345,16 @@ public final class PointInTime {
   }
 
   /**
-   * @param beforeIndex entries up to this index are of before the target's time
-   * @return index of an entry that is left out, though the clock may have been wrong; 0 for none
+   * Applies archived entries to the replica until the target is reached.
+   *
+   * @param beforeIndex entries up to this index are applied regardless of their timestamps
+   * @return the index of the first excluded entry if its timestamp jumps suspiciously; otherwise 0
    */
   private long replay(Path directory, Replica replica, ReplayCheck check, long beforeIndex)
       throws IOException {
     long clock = replica.lastClockMillis();
     long leap = 0;
-    // Before the entries are read: a node may go on archiving meanwhile.
+    // List the base backups before reading entries, because a running node may still add both.
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
         ArchivedEntries.after(directory, replica.appliedIndex(), fetcher)) {
@@ -373,7 +384,10 @@ public final class PointInTime {
     return leap;
   }
 
-  /** What follows the target may be missing or damaged, and is not looked at. */
+  /**
+   * Returns the next entry, or null once the target index is reached. Later entries are not read,
+   * because they may be missing or damaged.
+   */
   private ArchiveSegment.Entry next(ArchivedEntries entries) throws IOException {
     return entries.last() < target.index() ? entries.next() : null;
   }

@@ -10,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the results of a restore's replay with those that the archiving node had. A digest
- * covers all results up to its entry, so it also vouches for earlier entries that have none.
+ * Compares the results of a restore's replay with the archiving node's results. A digest covers all
+ * results up to its entry, so it also verifies earlier entries that have no digest.
  *
- * <p>A failure is no {@link BackupException}, after which a restore would try the next node's
- * archive: if two archives disagree, the operator has to choose. For one thread.
+ * <p>A mismatch does not throw {@link BackupException}, which would make the restore try the next
+ * node's archive. If two archives disagree, the operator has to choose. Not thread-safe.
  */
 final class ReplayCheck {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayCheck.class);
@@ -31,7 +31,9 @@ final class ReplayCheck {
   private boolean differs;
 
   /**
-   * @param replica has the state of the base backup
+   * Creates the check for a replay that starts at a base backup.
+   *
+   * @param replica a replica opened on that base backup
    */
   ReplayCheck(BackupFile base, Replica replica, Verification verification) throws SQLException {
     this.base = base;

@@ -32,7 +32,10 @@ final class SegmentUpload implements AutoCloseable {
   /** How long entries are batched, since each upload costs a request. */
   private static final long GATHER_MILLIS = 5_000;
 
-  /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
+  /**
+   * How long closing waits for the thread. Docker kills a node 10 s after asking it to stop, and a
+   * hanging object store must not use up that time.
+   */
   private static final long END_MILLIS_MAX = 3_000;
 
   private static final String COPIES = "upload";
@@ -41,14 +44,14 @@ final class SegmentUpload implements AutoCloseable {
   private final ObjectStore store;
   private final Thread thread;
 
-  // Confined to the upload thread.
+  // The next two fields are confined to the upload thread.
   /** The length of each file at its last upload. */
   private final Map<Path, Long> carried = new HashMap<>();
 
   /** The segments in the store, except those covered by others; null until listed. */
   private List<String> stored;
 
-  // All below is guarded by this object.
+  // The following fields are guarded by this object's lock.
   /** Index of the last entry in the store; -1 until that is known. */
   private long uploaded = -1;
 
@@ -59,8 +62,10 @@ final class SegmentUpload implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param spool where the entries are written
-   * @param store the node's own part of the archive; closed with this
+   * Creates the uploader without starting its thread.
+   *
+   * @param spool the local directory of segments to upload
+   * @param store this node's part of the archive; closed when this object is closed
    */
   SegmentUpload(Path spool, ObjectStore store, String database) {
     this.spool = spool;
@@ -124,7 +129,7 @@ final class SegmentUpload implements AutoCloseable {
     }
   }
 
-  /** Returns false if there is no entry in the file yet. */
+  /** Uploads a segment file's new entries. Returns false if the file has no entries yet. */
   private boolean carry(Path file) throws IOException {
     long previous = ArchiveSegment.previousOf(file);
     Path copies = spool.resolve(COPIES);
@@ -179,7 +184,9 @@ final class SegmentUpload implements AutoCloseable {
     }
   }
 
-  /** Bytes of the entries after one index up to another. */
+  /**
+   * Returns the size of the entries from index {@code from} (exclusive) to {@code to} (inclusive).
+   */
   private static long bytes(NavigableMap<Long, Long> ends, long from, long to) {
     return ends.floorEntry(to).getValue() - ends.floorEntry(from).getValue();
   }
@@ -212,7 +219,7 @@ final class SegmentUpload implements AutoCloseable {
         TimeUnit.MILLISECONDS.timedWait(this, GATHER_MILLIS);
       }
     } catch (InterruptedException e) {
-      // Nobody interrupts this thread but the JVM's end.
+      // This thread is interrupted only at JVM shutdown.
       closed = true;
     }
   }

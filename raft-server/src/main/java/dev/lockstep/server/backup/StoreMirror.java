@@ -30,9 +30,9 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * Makes the directory, still empty.
+   * Creates an empty mirror in a new temporary directory.
    *
-   * @param parent where to make it: needs room for the largest file
+   * @param parent the parent of that directory, which needs space for the largest file
    */
   public static StoreMirror open(StoreLocation location, Path parent) throws IOException {
     return open(location, ObjectStore.openPatiently(location), parent);

@@ -19,8 +19,10 @@ public final class StoredBackup {
   private final String name;
 
   /**
-   * @param location of the name that the user gave
-   * @param store of the directory that the location is in
+   * Creates a handle for a backup, which need not exist yet.
+   *
+   * @param location the backup's location as given by the user
+   * @param store the store opened on the location's parent directory
    */
   public StoredBackup(StoreLocation location, ObjectStore store) {
     this.location = location;
@@ -29,9 +31,9 @@ public final class StoredBackup {
   }
 
   /**
-   * The name of its database file; the manifest is beside it.
+   * Returns the object name of the backup's database file. The manifest is stored beside that file.
    *
-   * @throws BackupException if there are several
+   * @throws BackupException if several backups share the name
    */
   String file() throws IOException {
     List<String> files = complete(store.list(name));
@@ -90,7 +92,7 @@ public final class StoredBackup {
     }
   }
 
-  /** The database files of this name that have a manifest. */
+  /** Filters object names to this backup's database files that have a manifest. */
   private List<String> complete(List<String> names) {
     return names.stream()
         .filter(

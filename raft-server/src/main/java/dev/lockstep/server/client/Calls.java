@@ -59,13 +59,19 @@ import java.util.concurrent.TimeUnit;
  * the time and the thread, and makes one call at a time.
  */
 final class Calls {
-  /** Returned when the log or the session's stored result answers the request. */
+  /**
+   * Returned instead of an answer when the answer will come from applying the log entry, or from
+   * the session's stored result.
+   */
   private static final ServerMessage ANSWERED_ELSEWHERE = null;
 
-  /** An Execute of more calls is looked at by a worker, to keep the event loop free. */
+  /**
+   * The most statement calls in a request that the event loop plans itself. Larger requests go to a
+   * worker, to keep the event loop responsive.
+   */
   private static final int CALLS_ON_EVENT_LOOP_MAX = 16;
 
-  /** The log's format that has commands without foreign keys. */
+  /** The first log format in which a command can disable foreign key enforcement. */
   private static final int FOREIGN_KEYS_FORMAT = 2;
 
   /** The requests that need no database, and work while it is out of service. */
@@ -101,8 +107,10 @@ final class Calls {
   private boolean foreignKeys = true;
 
   /**
-   * @param connection its number
-   * @param hasDatabase whether the client has named one
+   * Creates the dispatcher for one connection.
+   *
+   * @param connection the connection's number
+   * @param hasDatabase whether the client named a database when it connected
    */
   Calls(
       SharedParts shared,
@@ -141,11 +149,13 @@ final class Calls {
 
   /** When and where a request is carried out. */
   enum Way {
-    /** On the event loop; the next request begins as soon as the log has this one. */
+    /**
+     * Runs on the event loop. The next request starts as soon as this write is proposed to the log.
+     */
     PROPOSED,
-    /** On the event loop, when the writes before it are answered. */
+    /** Runs on the event loop, after all earlier writes have been answered. */
     DIRECT,
-    /** On a worker, when the writes before it are answered. */
+    /** Runs on a worker thread, after all earlier writes have been answered. */
     BLOCKING
   }
 
@@ -157,7 +167,7 @@ final class Calls {
                 && execute.calls().size() <= CALLS_ON_EVENT_LOOP_MAX
             ? statements.knownPlan(execute)
             : null;
-    // A write that needs a dry run goes to a worker, like one whose text is new.
+    // A write that needs a trial run on the leader goes to a worker, just like uncached SQL.
     return known != null && known.writes() && !writes.isPlain(known) ? null : known;
   }
 
@@ -178,7 +188,7 @@ final class Calls {
     };
   }
 
-  /** Why a request is not even begun, or null. Does not block. */
+  /** Returns why a request must be rejected before it starts, or null. Does not block. */
   Failure refusal(ClientMessage message) {
     Failure denied = permissions.refusal(message);
     if (denied != null || OF_THE_NODE.contains(message.type())) {
@@ -190,10 +200,10 @@ final class Calls {
   }
 
   /**
-   * Carries out a request.
+   * Executes a request.
    *
-   * @param known its {@link #knownPlan}
-   * @return the answer, or null if it is given elsewhere
+   * @param known the result of {@link #knownPlan} for the request
+   * @return the answer, or null if another component answers the request
    */
   ServerMessage answer(Request request, Plan known) throws RefusedException {
     ClientMessage message = request.message();
@@ -287,20 +297,23 @@ final class Calls {
         return ANSWERED_ELSEWHERE;
       }
     } catch (RefusedException e) {
-      // An earlier attempt of this write may have been applied.
+      // Do not report the failure directly: an earlier attempt of this write may have been applied.
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
     }
     return reads.read(request, execute, plan);
   }
 
-  /** Answers a request that was ended before its call began. From any thread. */
+  /**
+   * Answers a request that was aborted before its execution began. Any thread may call this method.
+   */
   void endedBeforeCall(Request request, Failure why) {
     if (request.message() instanceof Commit commit) {
       transactions.rollback(commit.transaction());
       outcomes.notCommitted(request, commit, why);
     } else if (request.message() instanceof Execute step && step.transaction() > 0) {
-      // A cancelled step leaves its transaction open, also if it is the first.
+      // A cancelled statement leaves its transaction open, so begin the transaction if this was its
+      // first statement.
       transactions.begin(step, foreignKeys);
       request.outcome().decide(why);
     } else {
@@ -349,7 +362,7 @@ final class Calls {
 
   private void awaitAsAdministrator(Request request, long index) throws RefusedException {
     shared.freshness().awaitApplied(request, index);
-    // Asked again: this node may have been behind when the request came.
+    // Check permissions again, because this node may have been lagging when the request arrived.
     if (!permissions.isAdministrator()) {
       throw new RefusedException(
           Failures.statement(SqlState.INSUFFICIENT_PRIVILEGE, "only an administrator may do this"));
@@ -357,8 +370,9 @@ final class Calls {
   }
 
   /**
-   * Returns the failure that replaces an oversized answer. A write stays applied. A step rolls back
-   * its transaction, since the client would not know of the step.
+   * Returns the failure that replaces an oversized answer. An autocommit write stays applied. A
+   * read-write transaction is rolled back, since the client would not know that its statement has
+   * run.
    */
   ServerMessage tooLarge(Request request, String why) {
     ServerMessage answer = request.given();
@@ -380,7 +394,7 @@ final class Calls {
 
   // ---- from any thread
 
-  /** The read-only transaction that is open, as others see it, or null. */
+  /** Describes the open read-only transaction for monitoring, or returns null if there is none. */
   TransactionView readOnlyView(long nanoTime) {
     return transactions.readOnlyView(nanoTime);
   }
@@ -400,7 +414,7 @@ final class Calls {
     transactions.sweep(nanoTime);
   }
 
-  /** Gives back all that the connection holds. Idempotent; does not block. */
+  /** Releases all of the connection's resources. Idempotent; does not block. */
   void release() {
     transactions.rollback();
     closeLater(cursors.close());

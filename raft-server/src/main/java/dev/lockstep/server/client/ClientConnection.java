@@ -3,16 +3,16 @@ package dev.lockstep.server.client;
 import javax.net.ssl.SSLSession;
 
 /**
- * A client's connection as the service sees it. Safe for use by several threads.
+ * A client's network connection, as seen by the service. Thread-safe.
  *
- * <p>All methods of one connection's {@link Conversation} are called on one thread, the
- * connection's event loop; {@link #execute} leads back to it.
+ * <p>All methods of the connection's {@link Conversation} are called on the connection's event
+ * loop. Other threads use {@link #execute} to run code there.
  */
 public interface ClientConnection {
   /** The client's address and port, for status and logs. */
   String peer();
 
-  /** The client's address alone. */
+  /** Returns the client's address without the port. */
   String address();
 
   /** The TLS session; null if the connection is in plain text. */

@@ -13,22 +13,23 @@ public interface ClientService {
   /** Returns the memory budget for large answers that have not been sent yet. */
   MemoryBudget results();
 
-  /** A connection was turned away before its service began. */
+  /** Records that the listener rejected a connection or request with this SQLSTATE. */
   void refused(String sqlState);
 
-  /** Takes the next message of a client that logs in. */
+  /** Handles the next message of a client's login exchange. */
   interface LoginStep {
     /** Answers a login message without blocking. */
     Greeting take(ClientMessage.Login login);
   }
 
   /**
-   * The answer to Hello, or to a step of the login.
+   * The response to a Hello or login message. If {@code conversation} and {@code next} are both
+   * null, the client was rejected and the connection is closed after the answer.
    *
-   * @param conversation what the connection's requests go to, or null if the client is not in
-   * @param next what the next message goes to; null if there is none: without a conversation the
-   *     client was refused, and the connection is closed after the answer
-   * @param due completes, never with an exception, when the answer may go out; null if that is now
+   * @param conversation the handler for the client's requests, or null if the client is not logged
+   *     in
+   * @param next the handler for the next login message, or null if none is expected
+   * @param due completes, always normally, when the answer may be sent; null to send it immediately
    */
   record Greeting(
       ServerMessage answer, Conversation conversation, LoginStep next, CompletionStage<Void> due) {

@@ -15,7 +15,9 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers requests for digests of content pinned for a comparison. */
+/**
+ * Answers requests for hashes of a database snapshot's rows, which are used to compare replicas.
+ */
 final class ContentReads {
   private static final Logger LOG = LoggerFactory.getLogger(ContentReads.class);
 

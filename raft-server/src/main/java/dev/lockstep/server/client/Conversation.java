@@ -7,17 +7,17 @@ import dev.lockstep.server.request.Request;
  * One client's requests. All methods are called on the connection's event loop and do not block.
  */
 public interface Conversation {
-  /** Takes a request over; it is answered once, whatever happens. */
+  /** Accepts a request, and guarantees that it is answered exactly once. */
   void receive(Request request);
 
   /**
-   * The request's answer does not fit a message. Called before {@link #answered}.
+   * Handles an answer that exceeds the message size limit. Called before {@link #answered}.
    *
-   * @return what the client is told instead
+   * @return the message to send instead
    */
   ServerMessage tooLarge(Request request, String why);
 
-  /** The request's answer is on its way to the client. */
+  /** Called when the request's answer has been handed to the network layer. */
   void answered(Request request);
 
   /** Called when the client has disconnected. Releases its resources, and discards answers. */

@@ -22,7 +22,7 @@ final class Conversations implements OpenConnections {
   /** The size limit for one page of connections, which the last entry may exceed. */
   private static final int CONNECTIONS_CHARACTERS = 1 << 20;
 
-  /** The assumed size of a connection's address and numbers. */
+  /** The estimated size of a listed connection's address and numeric fields, in characters. */
   private static final int CONNECTION_CHARACTERS = 100;
 
   private final Map<Long, DatabaseConversation> conversations = new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ final class Conversations implements OpenConnections {
     openRequests.decrementAndGet();
   }
 
-  /** Requests that have not been answered yet. */
+  /** Returns the number of unanswered requests. */
   int openRequests() {
     return openRequests.get();
   }

@@ -46,7 +46,7 @@ final class DatabaseConversation implements Conversation {
 
   private final Deque<Request> waiting = new ArrayDeque<>();
 
-  /** The request that keeps all later ones waiting, or null. */
+  /** The request being executed, which all later requests wait for; null if there is none. */
   private volatile Request running;
 
   /** Writes that were proposed and are not answered yet. */
@@ -55,7 +55,7 @@ final class DatabaseConversation implements Conversation {
   /** The action to run once all proposed writes are answered, or null. */
   private Runnable whenQuiet;
 
-  /** The last request besides Ping, until it is answered; then null. */
+  /** The most recent request other than a Ping, or null once that request is answered. */
   private volatile Request latest;
 
   /** The SQL of the last Execute, or null. */
@@ -66,7 +66,7 @@ final class DatabaseConversation implements Conversation {
   /** When the last request came, or was answered. */
   private volatile long stateSinceNanos = System.nanoTime();
 
-  /** Whether an operator has ended the connection: nothing more is done for it. */
+  /** Whether an operator has terminated the connection, so that all further requests fail. */
   private volatile boolean ended;
 
   private volatile boolean gone;
@@ -137,7 +137,8 @@ final class DatabaseConversation implements Conversation {
     }
     Plan known = calls.knownPlan(request.message());
     if (known != null && !known.writes()) {
-      // An aborted read can be answered at once.
+      // Restore the default abort handling: a read has no effects, so an abort can answer it at
+      // once.
       request.outcome().await();
     }
     limit(request);
@@ -167,7 +168,7 @@ final class DatabaseConversation implements Conversation {
     }
   }
 
-  /** Whatever happens in the call, the request is answered. */
+  /** Executes a request, and ensures that it is answered even if execution throws. */
   private void call(Request request, Plan known) {
     try {
       ServerMessage answer = request.start() ? calls.answer(request, known) : null;
@@ -197,7 +198,7 @@ final class DatabaseConversation implements Conversation {
   /** Answers an unexpected failure before logging it, since logging may run out of memory. */
   private static void failed(Request request, Failure why, Throwable cause) {
     if (!request.answer(why)) {
-      // The request may already be claimed, in which case no other party will answer.
+      // The failed call may have claimed the sole right to answer. No other party will answer then.
       request
           .outcome()
           .decide(
@@ -208,7 +209,10 @@ final class DatabaseConversation implements Conversation {
     LOG.error("request of type {} failed", request.message().type(), cause);
   }
 
-  /** Sets the one deadline of a request that runs statements: the client's, or the node's. */
+  /**
+   * Schedules the timeout of a request that runs statements, using the shorter of the client's and
+   * the node's limits.
+   */
   private void limit(Request request) {
     int wanted;
     if (request.message() instanceof Execute execute) {
@@ -292,7 +296,7 @@ final class DatabaseConversation implements Conversation {
     }
   }
 
-  /** Ends the request that is being carried out, as far as its outcome is still open. */
+  /** Aborts the current request, unless its outcome is already decided. */
   private void endPresent(Failure why) {
     Request request = present();
     if (request != null) {
@@ -303,7 +307,8 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // Otherwise the latest request is a proposed write, which the log may return unapplied.
+    // If no request is running, the latest one may be a write proposed to the log. The log may
+    // still hand that write back unapplied.
     return present == null ? latest : present;
   }
 
@@ -323,10 +328,10 @@ final class DatabaseConversation implements Conversation {
   }
 
   /**
-   * Ends what is running, for an operator.
+   * Cancels the current request on an operator's behalf.
    *
-   * @param whole whether to end the connection as well, with its transaction and its session; the
-   *     client is told with its next request, because drivers get over a mere loss of the socket
+   * @param whole whether to also terminate the connection, its transaction and its session. The
+   *     client's next request then fails; merely closing the socket would make the driver reconnect
    */
   void end(boolean whole) {
     if (!whole) {

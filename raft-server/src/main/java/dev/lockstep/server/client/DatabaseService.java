@@ -66,13 +66,18 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private final Future<?> sweeper;
 
-  /** Toggles with each sweep. Confined to the sweep thread. */
+  /**
+   * Toggles with each half-second sweep, to run a task once per second. Confined to the sweep
+   * thread.
+   */
   private boolean secondHalf;
 
   /**
-   * @param status what GetStatus answers
-   * @param others what the other nodes answer
-   * @param measurements is told how long requests take
+   * Creates the service and starts its periodic maintenance.
+   *
+   * @param status supplies this node's status
+   * @param others supplies the other nodes' statuses
+   * @param measurements receives request latencies
    */
   public DatabaseService(
       ServedDatabase database,
@@ -258,7 +263,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     database.stopping();
   }
 
-  /** Requests that have not been answered yet. */
+  /** Returns the number of unanswered requests. */
   public int openRequests() {
     return conversations.openRequests();
   }
@@ -280,7 +285,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       readers.sweep(now);
       writes.sweep(now);
       autoAnalyze.sweep(now);
-      // Slow statements are counted by the second, which is two sweeps.
+      // The slow-statement log is rate-limited per second, so reset its limit on every other sweep.
       secondHalf = !secondHalf;
       if (secondHalf) {
         slow.sweep();
@@ -288,7 +293,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       conversations.sweep(now);
       database.transactions().expire(now);
     } catch (RuntimeException e) {
-      // A timer that throws is not called again.
+      // Swallow the exception, because a periodic task that throws is never run again.
       LOG.error("the sweep failed", e);
     }
   }

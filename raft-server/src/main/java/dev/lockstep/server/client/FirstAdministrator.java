@@ -48,8 +48,8 @@ final class FirstAdministrator implements ClientConnection {
   /**
    * Starts polling until the cluster has an administrator.
    *
-   * @param verifier of the administrator's password
-   * @param newConversation for a client that may do everything
+   * @param verifier the SCRAM verifier of the administrator's password
+   * @param newConversation creates an in-process client with full rights
    */
   static void await(
       ServedDatabase database,
@@ -154,7 +154,7 @@ final class FirstAdministrator implements ClientConnection {
     timer.execute(task);
   }
 
-  /** A request whose answer comes back to the timer. */
+  /** An in-process request whose answer is handled on the timer thread. */
   private final class OwnRequest extends Request {
     private final Conversation conversation;
     private final Then then;

@@ -67,7 +67,8 @@ final class Logins {
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
     }
-    // The node's own secret cannot be guessed, and failed attempts must not delay its process.
+    // Do not throttle logins that use the node's own secret. The secret cannot be guessed, and
+    // others' failed attempts must not delay the process that owns the node.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
       return refused(
@@ -112,7 +113,7 @@ final class Logins {
     private final Hello hello;
     private final Entrance entrance;
 
-    /** Who the client is, if it knows the password. */
+    /** The identity that the client gets if authentication succeeds. */
     private final Caller caller;
 
     private int failuresBefore;
@@ -131,7 +132,8 @@ final class Logins {
 
     Greeting first(ClientMessage.Login login) {
       if (caller.kind() == Kind.ANYBODY && database.loginRequired()) {
-        // Catching up has revealed users, so the client must reconnect with a user's password.
+        // After catching up with the log, this node knows that users exist. The client must
+        // reconnect with a user's password.
         return Greeting.refusal(Failures.unavailable("the cluster has users now: log in"));
       }
       failuresBefore = delays.failures(connection.address(), hello.user());
@@ -160,7 +162,8 @@ final class Logins {
       }
       String proof = scram.check(login.text());
       if (proof == null && isUser() && database.replica().users().isEmpty()) {
-        // The password may be right: this node has just started, or catches up.
+        // The password may be correct: this node may not have applied the entries that create users
+        // yet.
         return Greeting.refusal(
             Failures.unavailable("this node does not know any users of the cluster yet"));
       }

@@ -4,12 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What a node tells clients about itself. Safe for use by several threads. */
+/** Builds the status and diagnostic reports that a node sends to clients. Thread-safe. */
 final class NodeReports {
   private static final Set<String> PUBLIC_STATUS =
       Set.of("cluster", "node", "database", "role", "leader", "term", "version.lockstep");
 
-  /** The chunk size for diagnostic files, which fits a message value with any characters. */
+  /**
+   * The chunk size for diagnostic files. A chunk fits the protocol's value size limit even if all
+   * its characters are multibyte.
+   */
   private static final int PART_CHARS = 16_000;
 
   private static final int PARTS_MAX = 150;
@@ -21,6 +24,8 @@ final class NodeReports {
   }
 
   /**
+   * Returns this node's status values.
+   *
    * @param all false to return only the values that every user may see
    */
   Map<String, String> status(boolean all) {

@@ -11,10 +11,10 @@ import dev.lockstep.sql.system.SystemContent;
 import java.util.concurrent.Semaphore;
 
 /**
- * What the connections of a node share. {@link Calls} hands each part to those that need it.
+ * The components shared by all connections of a node. {@link Calls} passes them to its handlers.
  *
- * @param results memory for large answers until their clients have taken them
- * @param stateCopies copies of the state that other nodes may be reading at the same time
+ * @param results the memory budget for large answers that clients have not read yet
+ * @param stateCopies limits how many database copies other nodes may download concurrently
  */
 record SharedParts(
     ServedDatabase database,

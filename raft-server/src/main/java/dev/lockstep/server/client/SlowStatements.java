@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a line into the log {@code lockstep.slow} for each request that took long: where its time
- * went, and how SQLite executes it. Texts are without literals and without parameters, unless the
- * operator wants them. Safe for use by several threads; what takes time is done by a worker.
+ * Logs each slow request to {@code lockstep.slow}, with its timing breakdown and SQLite's query
+ * plan. Literals and parameters are omitted unless the operator enables them. Thread-safe; slow
+ * work runs on a worker.
  */
 final class SlowStatements {
   private static final Logger LOG = LoggerFactory.getLogger("lockstep.slow");
@@ -54,8 +54,10 @@ final class SlowStatements {
   private final AtomicInteger dropped = new AtomicInteger();
 
   /**
-   * @param millisMin 0 to log nothing
-   * @param parameters whether literals and parameters are written, too
+   * Creates the slow-statement log.
+   *
+   * @param millisMin the duration from which a request is logged; 0 to log nothing
+   * @param parameters whether to log literals and parameters too
    */
   SlowStatements(ServedDatabase database, Workers workers, int millisMin, boolean parameters) {
     this.database = database;
@@ -225,7 +227,7 @@ final class SlowStatements {
         }
       }
     } catch (SQLException e) {
-      // A system table, for example, or a table that is gone.
+      // EXPLAIN fails if, for example, the statement uses a system table or a dropped table.
       LOG.debug("no plan", e);
     }
     return String.join(", ", steps);

@@ -39,7 +39,9 @@ final class StateSource {
   private volatile boolean closed;
 
   /**
-   * @param connection number of the connection, which has one copy at most
+   * Creates the source of database copies for one connection, which has at most one copy at a time.
+   *
+   * @param connection the connection's number, used as the name of the copy's directory
    */
   StateSource(ServedDatabase database, Semaphore stateCopies, long connection) {
     this.database = database;
@@ -47,7 +49,10 @@ final class StateSource {
     this.directory = database.options().copies().resolve(Long.toString(connection));
   }
 
-  /** Answers a request whose index is applied. */
+  /**
+   * Returns the requested chunk of the database copy. The caller must first wait until the
+   * request's minimum log index is applied.
+   */
   synchronized ServerMessage read(ReadState request) {
     used = true;
     try {
@@ -82,7 +87,8 @@ final class StateSource {
     copy = database.replica().copyState(directory, () -> !closed);
     String fault = database.replica().fault().orElse(null);
     if (fault != null) {
-      // A condemned replica drops entries, so the copy may lack the awaited index.
+      // A replica that is known to be wrong drops log entries, so the copy may not reach the
+      // requested index.
       throw new IOException("the state is not served any more: " + fault);
     }
     checksum = Files.asByteSource(copy.file().toFile()).hash(Hashing.murmur3_128()).asBytes();
@@ -110,7 +116,9 @@ final class StateSource {
     }
   }
 
-  /** Whether there may be something to close. Does not block. */
+  /**
+   * Returns whether a copy was ever requested, so that {@link #close} is needed. Does not block.
+   */
   boolean isUsed() {
     return used;
   }

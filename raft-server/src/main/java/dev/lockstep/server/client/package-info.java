@@ -1,2 +1,2 @@
-/** One client: its login, the order of its requests, and the call that answers each. */
+/** Handles each client's login, and orders and dispatches the client's requests. */
 package dev.lockstep.server.client;

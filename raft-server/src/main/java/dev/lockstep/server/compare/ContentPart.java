@@ -3,12 +3,12 @@ package dev.lockstep.server.compare;
 import dev.lockstep.server.command.Digest;
 
 /**
- * The digest of a range of rows, and the position after it.
+ * The digest of a range of rows, and the position after that range.
  *
- * @param table the table that all of it is of, or the last one of several
- * @param rows rows read
- * @param digest of all names, keys and values
- * @param next where to go on, encoded; empty at the end of the content
- * @param text the last row for a person, if that was asked for
+ * @param table the last table that was read
+ * @param rows the number of rows read
+ * @param digest the hash of all names, keys and values
+ * @param next the encoded position to resume from; empty at the end of the database
+ * @param text the last row in human-readable form, if requested
  */
 public record ContentPart(String table, int rows, Digest digest, byte[] next, String text) {}

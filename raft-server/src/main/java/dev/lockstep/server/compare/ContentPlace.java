@@ -7,12 +7,11 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
 /**
- * A position in a database: the start of a table, or just after a row. Nodes exchange it in encoded
- * form, so that all read the same slices.
+ * A position in a database: the start of a table, or just after a row. Nodes exchange encoded
+ * positions, so that all compare the same ranges of rows.
  *
- * @param table the table; empty for the place before all tables
- * @param key the row behind which it is: the values by which the table's rows are ordered; empty
- *     for the table's beginning
+ * @param table the table; empty for the position before all tables
+ * @param key the sort key of the row preceding the position; empty for the start of the table
  */
 public record ContentPlace(String table, Object[] key) {
   static final ContentPlace BEGINNING = new ContentPlace("", new Object[0]);
@@ -22,7 +21,7 @@ public record ContentPlace(String table, Object[] key) {
   }
 
   /**
-   * @return null if it needs more than {@link Limits#PLACE_BYTES_MAX}
+   * Encodes this position, or returns null if it needs more than {@link Limits#PLACE_BYTES_MAX}.
    */
   public byte[] encode() {
     if (table.isEmpty()) {
@@ -40,7 +39,9 @@ public record ContentPlace(String table, Object[] key) {
   }
 
   /**
-   * @throws ProtocolException if the bytes are no place
+   * Decodes a position produced by {@link #encode}.
+   *
+   * @throws ProtocolException if the bytes are malformed
    */
   static ContentPlace decode(byte[] bytes) {
     if (bytes.length == 0) {

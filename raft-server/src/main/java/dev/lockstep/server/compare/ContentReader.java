@@ -30,7 +30,7 @@ import org.sqlite.core.DB;
  * <p>For one thread at a time, except {@link #interrupt}.
  */
 final class ContentReader implements AutoCloseable {
-  /** Sorted before all names that a table can have, but for the empty one. */
+  /** The pseudo table name for the schema, which sorts before all nonempty table names. */
   private static final String SCHEMA = "\u0001schema";
 
   private static final String SCHEMA_ROWS =
@@ -45,7 +45,9 @@ final class ContentReader implements AutoCloseable {
 
   private static final List<String> ROWID_NAMES = List.of("rowid", "oid", "_rowid_");
 
-  /** Their rows are compared, but shown without their values. */
+  /**
+   * The tables that contain secrets. Their rows are compared, but only their keys are displayed.
+   */
   private static final Set<String> WITH_SECRETS = Set.of(AccessStatements.TABLE, RandomKey.TABLE);
 
   private static final int VALUE_CHARS_MAX = 64;
@@ -58,7 +60,7 @@ final class ContentReader implements AutoCloseable {
     this.reader = reader;
   }
 
-  /** Pins the last committed state of the file. */
+  /** Opens a reader on a snapshot of the file's last committed state. */
   static ContentReader pin(Path file) throws SQLException {
     SqliteReader reader = SqliteReader.open(file);
     try {
@@ -72,10 +74,10 @@ final class ContentReader implements AutoCloseable {
   }
 
   /**
-   * A table and how its rows are ordered and found again.
+   * A table with the queries that scan it in key order.
    *
-   * @param rows the query of the rows from a key on; the key's values come first
-   * @param keyColumns columns of the key; 0 if a row is found by its number
+   * @param rows the query for the rows after a given key; it returns the key columns first
+   * @param keyColumns the number of key columns; 0 if rows are addressed by their offset
    */
   private record Table(String name, String all, String rows, int keyColumns) {}
 
@@ -89,7 +91,7 @@ final class ContentReader implements AutoCloseable {
       Run run = new Run(Math.max(1, rowsMax - rows), Math.max(1, bytesMax - bytes), false);
       ContentPart part = run.read(place);
       rows += part.rows();
-      // An empty table costs something, too.
+      // Charge a fixed overhead per table, so that empty tables also count toward the limit.
       bytes += run.bytes + 100;
       hasher.putLong(part.digest().high()).putLong(part.digest().low());
       if (part.next().length == 0 || rows >= rowsMax || bytes >= bytesMax) {
@@ -100,16 +102,16 @@ final class ContentReader implements AutoCloseable {
   }
 
   /**
-   * Digests rows from a position, within one table.
+   * Hashes rows from a position, within one table.
    *
-   * @param rowsMax rows at most; 0 for no limit but that of the bytes
-   * @param text whether to show the last row
+   * @param rowsMax the maximum number of rows; 0 to limit only the bytes
+   * @param text whether to include the last row in human-readable form
    */
   ContentPart part(ContentPlace from, int rowsMax, int bytesMax, boolean text) throws SQLException {
     return new Run(rowsMax == 0 ? UNLIMITED : rowsMax, bytesMax, text).read(from);
   }
 
-  /** One reading of rows of one table. */
+  /** A single scan that hashes a range of one table's rows. */
   private final class Run {
     private final int rowsMax;
     private final long bytesMax;
@@ -143,7 +145,9 @@ final class ContentReader implements AutoCloseable {
     }
 
     /**
-     * @return the place behind the last row; null if there are no more
+     * Hashes the rows after the given key, up to this scan's limits.
+     *
+     * @return the encoded position after the last row read, or null if the table is exhausted
      */
     private byte[] readRows(Table table, Object[] key) throws SQLException {
       boolean numbered = table.keyColumns() == 0;
@@ -185,7 +189,7 @@ final class ContentReader implements AutoCloseable {
           case Codes.SQLITE_INTEGER -> add(1, database.column_long(pointer, i));
           case Codes.SQLITE_FLOAT ->
               add(2, Double.doubleToRawLongBits(database.column_double(pointer, i)));
-          // The bytes of a text as they are in the file, which need not be valid UTF-8.
+          // Hash text as the raw stored bytes, which need not be valid UTF-8.
           case Codes.SQLITE_TEXT -> add(3, database.column_blob(pointer, i));
           case Codes.SQLITE_BLOB -> add(4, database.column_blob(pointer, i));
           default -> {
@@ -224,12 +228,12 @@ final class ContentReader implements AutoCloseable {
     return key.length == table.keyColumns();
   }
 
-  /** The table of the place, or the next one if it is gone. */
+  /** Returns the table that a position refers to, or the next table if that table was dropped. */
   private Table tableAt(ContentPlace place) throws SQLException {
     if (place.table().isEmpty() || place.table().equals(SCHEMA)) {
       return new Table(SCHEMA, SCHEMA_ROWS, numbered(SCHEMA_ROWS), 0);
     }
-    // The first name that is not smaller.
+    // Find the first table whose name is greater than or equal to the position's table name.
     try (PreparedStatement statement =
         reader.connection().prepareStatement(NEXT_TABLE.replace("name > ?", "name >= ?"))) {
       return table(statement, place.table());
@@ -265,7 +269,8 @@ final class ContentReader implements AutoCloseable {
     }
     String from = "FROM " + quoted(found) + " NOT INDEXED";
     if (key.isEmpty()) {
-      // All names of the rowid are taken: the order of a scan is that of the rowid.
+      // Columns shadow every alias of the rowid, so rely on a plain scan returning rows in rowid
+      // order.
       String scan = "SELECT * " + from;
       return new Table(found, scan, numbered(scan), 0);
     }

@@ -16,17 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Read snapshots of the database at specific log entries, pinned by the apply thread between
- * commits. A background thread digests checkpoint slices; workers read the snapshots kept for a
- * full comparison. Thread-safe.
+ * Holds read snapshots of the database at specific log indexes, for comparing replicas. The apply
+ * thread opens them between commits. A background thread hashes the range of rows that each
+ * checkpoint entry names, and workers read the snapshots kept for a full comparison. Thread-safe.
  */
 public final class ContentSnapshots implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ContentSnapshots.class);
 
-  /** Checkpoints that wait for their digest; of more the oldest are left out. */
+  /** The maximum number of checkpoints waiting to be hashed. On overflow the oldest is dropped. */
   private static final int WAITING_MAX = 2;
 
-  /** Contents kept for a comparison of the whole; of more the oldest is given up. */
+  /**
+   * The maximum number of snapshots kept for full comparisons. On overflow the oldest is released.
+   */
   private static final int KEPT_MAX = 2;
 
   private static final long KEPT_UNUSED_NANOS = 30_000_000_000L;
@@ -44,7 +46,7 @@ public final class ContentSnapshots implements AutoCloseable {
 
   private record Waiting(AppliedState state, Checkpoint checkpoint, ContentReader reader) {}
 
-  /** Content that is read by one worker at a time. */
+  /** A snapshot kept for a full comparison of replicas. One worker at a time reads it. */
   private static final class Kept {
     private final long index;
     private final ContentReader reader;
@@ -59,6 +61,8 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
+   * Starts the background thread that computes digests.
+   *
    * @param damaged receives the error message if the database file is corrupt
    */
   public ContentSnapshots(String database, Consumer<String> damaged) {
@@ -88,7 +92,10 @@ public final class ContentSnapshots implements AutoCloseable {
     }
   }
 
-  /** The content after this entry is to be kept. For the applying thread. */
+  /**
+   * Keeps a snapshot of the current database for a full comparison of replicas. Call on the thread
+   * that applies log entries.
+   */
   public void keep(Path file, AppliedState state) {
     ContentReader reader = pin(file, state);
     if (reader == null) {
@@ -111,7 +118,8 @@ public final class ContentSnapshots implements AutoCloseable {
     try {
       return ContentReader.pin(file);
     } catch (SQLException e) {
-      // The others compare without this replica, which finds out at the next commit what is wrong.
+      // Only log the error. The other replicas compare without this replica, and a real fault will
+      // surface at the next commit.
       LOG.warn("the content at index {} is not pinned", state.index(), e);
       return null;
     }
@@ -128,9 +136,9 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Reads from content that is kept.
+   * Hashes a range of rows in the snapshot kept at this log index.
    *
-   * @return null if the content at this index is not kept, or not any more
+   * @return the result, or null if no such snapshot is kept
    */
   public ContentPart read(long index, byte[] place, int rowsMax, boolean text) throws SQLException {
     Kept content = take(index);

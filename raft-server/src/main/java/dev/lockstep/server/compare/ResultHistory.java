@@ -8,28 +8,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The running digest of results after each of the latest commands, in a ring buffer. The archive
- * stores these digests, and a diverged node finds with them the first result that differs. No
- * result depends on this history. Safe for use by several threads.
+ * A ring buffer of the running result digest after each recent command. The archive stores these
+ * digests, and a diverged node uses them to find the first differing result. No command's result
+ * depends on this history. Thread-safe.
  */
 public final class ResultHistory {
-  /** Reaches back over three checkpoints at the default interval, and takes 1 MiB. */
+  /**
+   * The history's capacity. It spans three checkpoints at the default interval, and takes 1 MiB.
+   */
   static final int COMMANDS_MAX = 1 << 15;
 
-  // A command takes four numbers in the ring.
+  // This constant and the next three are the offsets of a command's four values in the ring buffer.
   private static final int INDEX = 0;
   private static final int TERM = 1;
   private static final int DIGEST_HIGH = 2;
   private static final int DIGEST_LOW = 3;
   private static final int WIDTH = 4;
 
-  /** Doubles until it holds {@link #COMMANDS_MAX}. */
+  /** The ring buffer, which doubles in size until it holds {@link #COMMANDS_MAX} commands. */
   private long[] ring = new long[64 * WIDTH];
 
   /** Commands added since the history began, including those that were overwritten. */
   private long count;
 
-  /** Begins anew with a state that was read from a file, unless the history ends with it. */
+  /**
+   * Restarts the history at a state loaded from disk, unless the history already ends at that
+   * index.
+   */
   public synchronized void continueAt(AppliedState state) {
     if (count == 0 || get(count - 1, INDEX) != state.index()) {
       count = 0;
@@ -37,7 +42,7 @@ public final class ResultHistory {
     }
   }
 
-  /** Adds the state after the next command, which is committed. */
+  /** Appends the index, term and digest of the next committed command. */
   public synchronized void add(AppliedState state) {
     if (count < COMMANDS_MAX && count * WIDTH == ring.length) {
       ring = Arrays.copyOf(ring, 2 * ring.length);

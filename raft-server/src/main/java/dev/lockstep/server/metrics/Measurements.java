@@ -19,26 +19,27 @@ public interface Measurements {
     /** A request within a transaction, with its waits for locks. */
     STEP,
     COMMIT,
-    /** More rows of a result. */
+    /** A request for more rows of an open result. */
     FETCH,
-    /** Sessions, descriptions, status and whatever else. */
+    /** Any other request, such as session management, describing a statement, or a status query. */
     OTHER
   }
 
   /** Records the latency of a successful request. */
   default void answered(RequestKind kind, long nanos) {}
 
-  /** A request, or a connection, was answered by an error. */
+  /** Records that a request or connection attempt failed with this SQLSTATE. */
   default void failed(String sqlState) {}
 
   /**
-   * A write of this node's clients was applied.
+   * Records the timings of an applied write from one of this node's clients.
    *
-   * @param consensusNanos from its proposal until this node was given the committed entry
-   * @param applyNanos from then until its result was stored
+   * @param consensusNanos the time from proposing the write until this node received the committed
+   *     entry
+   * @param applyNanos the time from then until the result was stored
    */
   default void written(long consensusNanos, long applyNanos) {}
 
-  /** Entries of the log were applied in one go. */
+  /** Records the size and duration of a batch of applied log entries. */
   default void applied(int commands, long nanos) {}
 }

@@ -6,8 +6,9 @@ import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
- * Counts what a node does, and shows it to Prometheus. Looked for on the class path, so that a node
- * inside an application needs no library for it: {@code lockstep-metrics} has the implementation.
+ * Collects a node's metrics and exports them to Prometheus. The implementation in {@code
+ * lockstep-metrics} is discovered on the class path, so that an embedded node needs no metrics
+ * library.
  */
 public interface MetricsCollector extends Measurements, AutoCloseable {
   /** Creates a new collector, if there is an implementation on the class path. */

@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The last lines that the process has written to its standard error, its log above all, for a
- * diagnosis. Nothing is kept before {@link #keep}. Safe for use by several threads.
+ * Buffers the process's most recent standard error output, mainly log lines, for diagnostics.
+ * Capturing starts when {@link #keep} is called. Thread-safe.
  */
 public final class RecentOutput {
   private static final int BYTES_MAX = 256 << 10;

@@ -31,14 +31,17 @@ public final class MonitorServer implements AutoCloseable {
 
   private static final String CONNECTIONS_MAX = "64";
 
-  /** How far a node may be behind to be ready; less than the second that Kubernetes waits. */
+  /**
+   * How long the readiness check waits for the node to catch up. The value is below Kubernetes'
+   * probe timeout of one second.
+   */
   private static final int LAG_MILLIS_MAX = 800;
 
   private final Optional<MetricsCollector> metrics;
   private final HttpServer server;
   private final ExecutorService threads;
 
-  /** Null until the node has started. */
+  /** The node's health check; null until the node has started. */
   private volatile IntFunction<NodeHealth> health;
 
   private MonitorServer(HttpServer server, Optional<MetricsCollector> metrics) {
@@ -137,7 +140,7 @@ public final class MonitorServer implements AutoCloseable {
     }
   }
 
-  /** Null while the node starts. */
+  /** Checks the node's health. Returns null while the node is starting. */
   private NodeHealth look(int lagMillisMax) {
     IntFunction<NodeHealth> node = health;
     try {

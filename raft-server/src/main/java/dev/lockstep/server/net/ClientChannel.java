@@ -44,10 +44,10 @@ import org.slf4j.LoggerFactory;
 final class ClientChannel extends ChannelInboundHandlerAdapter implements ClientConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ClientChannel.class);
 
-  /** How long a refused client may take to read why, before it is cut off. */
+  /** How long a rejected client has to read the error before the connection is closed. */
   private static final long LINGER_MILLIS = 1_000;
 
-  /** What a statement takes in memory besides its text and its parameters. */
+  /** The estimated memory overhead per statement, excluding its SQL and parameters. */
   private static final long STATEMENT_BYTES = 200;
 
   private static final String TOO_MANY_REQUESTS = "too many large requests at the moment";
@@ -55,7 +55,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private enum State {
     HANDSHAKE,
     OPEN,
-    /** Nothing more is read; closed as soon as the last answer was sent and the peer went. */
+    /**
+     * Input is discarded. The socket closes once the last answer is sent and the peer disconnects.
+     */
     CLOSING
   }
 
@@ -63,7 +65,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private final ListenerOptions options;
   private final MemoryBudget memory;
 
-  /** Memory of large answers until they are sent, of all connections. */
+  /** The memory budget for large unsent answers, shared by all connections. */
   private final MemoryBudget results;
 
   private final ReplyQueueOf replyQueues;
@@ -91,7 +93,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private int openRequests;
   private boolean reading;
 
-  /** Finds the queue of an event loop. */
+  /** Looks up the reply queue of a channel's event loop. */
   interface ReplyQueueOf {
     ReplyQueue of(Channel channel);
   }
@@ -162,9 +164,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   /**
-   * Sends a small answer from the worker that has it, if nothing else goes on in this connection.
+   * Sends a small answer directly from the calling worker, if the connection is otherwise idle.
    *
-   * @return false if it is left to the event loop
+   * @return false if the event loop must send the answer instead
    */
   boolean answerDirectly(PendingRequest request) {
     if (context.executor().inEventLoop() || endsConnection(request.given()) || !lock.tryLock()) {
@@ -199,7 +201,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     replyQueue.add(reply);
   }
 
-  /** Tells the client who leads, if it is past the handshake. */
+  /** Sends the current leader and members to the client, if the handshake is complete. */
   void push(Topology topology) {
     if (replyQueue == null) {
       // handlerAdded has not run yet. The Welcome message will carry the topology.
@@ -370,7 +372,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       greet(frame);
       return;
     }
-    // Reads account for their rows themselves; a step of a transaction may show any number of them.
+    // Reject requests in a transaction while the result budget is full. They may return any number
+    // of rows, whereas plain reads reserve memory for their rows themselves.
     if (frame.message() instanceof ClientMessage.Execute execute
         && execute.transaction() > 0
         && results.isFull()) {
@@ -522,7 +525,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         new ServerMessage.Failure(FailureKind.PROTOCOL, SqlState.PROTOCOL_VIOLATION.code(), how));
   }
 
-  /** Gives back everything but the socket; idempotent. */
+  /** Releases all resources except the socket. Idempotent. */
   private void release() {
     state = State.CLOSING;
     watch.end();

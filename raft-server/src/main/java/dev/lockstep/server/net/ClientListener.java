@@ -27,7 +27,7 @@ public final class ClientListener implements AutoCloseable {
   /** How many connections above the limit are accepted just to send them an error. */
   private static final int REFUSED_CONNECTIONS_MAX = 64;
 
-  /** Kept low, so that each wakeup of an event loop handles several messages. */
+  /** The number of event loop threads. It is low so that each wakeup handles several messages. */
   private static final int EVENT_LOOPS =
       Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -75,16 +75,14 @@ public final class ClientListener implements AutoCloseable {
     return ((InetSocketAddress) server.localAddress()).getPort();
   }
 
-  /**
-   * Adds its sockets, and the bytes of large requests and answers that wait, to a node's status.
-   */
+  /** Adds the socket count and the memory held by large requests and answers to a node's status. */
   public void describe(Map<String, String> values) {
     values.put("sockets", String.valueOf(clients.size()));
     values.put("frames.heldBytes", String.valueOf(memory.held()));
     values.put("results.heldBytes", String.valueOf(service.results().held()));
   }
 
-  /** Tells all clients who leads. */
+  /** Sends the current leader and members to all clients. */
   public void push(Topology topology) {
     for (Channel channel : clients) {
       ClientChannel client = channel.pipeline().get(ClientChannel.class);
@@ -105,7 +103,7 @@ public final class ClientListener implements AutoCloseable {
   @Override
   public void close() {
     stopAccepting();
-    // Answers given before this call are in the queues of the event loops: they go out first.
+    // Let the event loops send the answers that are already queued before closing the connections.
     for (EventExecutor executor : eventLoops.clients()) {
       if (!executor.isShuttingDown()) {
         executor.submit(() -> {}).awaitUninterruptibly(CLOSE_MILLIS, TimeUnit.MILLISECONDS);

@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 
 /**
- * Writes messages to one client, and accounts for their memory. Lives on its event loop; what other
- * threads may call says so.
+ * Writes messages to one client, and accounts for their memory. Confined to the connection's event
+ * loop, except where noted.
  */
 final class ClientOutput {
   private final ChannelHandlerContext context;
@@ -63,7 +63,10 @@ final class ClientOutput {
   }
 
   /**
-   * @param heldBytes of the memory for answers; given back when the message is sent, or cannot be
+   * Encodes and writes a message without flushing.
+   *
+   * @param heldBytes the bytes charged to the result budget, released when sending completes or
+   *     fails
    */
   void write(int requestId, ServerMessage message, long heldBytes) {
     if (!context.channel().isActive()) {
@@ -90,9 +93,10 @@ final class ClientOutput {
   }
 
   /**
-   * Takes the socket for a small answer. From any thread.
+   * Encodes a small answer and reserves the socket for it. Any thread may call this method.
    *
-   * @return its frame, for {@link #sendDirectly}; null if the event loop must write it
+   * @return the frame to pass to {@link #sendDirectly}, or null if the event loop must write the
+   *     answer
    */
   ByteBuffer prepareDirectly(int requestId, ServerMessage answer) {
     ByteBuffer frame =
@@ -125,7 +129,7 @@ final class ClientOutput {
     context.flush();
   }
 
-  /** Whether this is the first write since the last flush. */
+  /** Marks the output as needing a flush. Returns false if it was already marked. */
   boolean markUnflushed() {
     if (unflushed) {
       return false;
@@ -139,7 +143,7 @@ final class ClientOutput {
     context.flush();
   }
 
-  /** Sends a message, and then ends this direction of the connection. */
+  /** Sends a final message, and then shuts down the connection's output. */
   void sendLast(int requestId, ServerMessage last) {
     ByteBuf frame = encoder.encode(context.alloc(), requestId, last, version);
     direct.inTurn(() -> sendLast(frame));
@@ -151,7 +155,8 @@ final class ClientOutput {
       written.addListener(ChannelFutureListener.CLOSE);
       return;
     }
-    // A socket closed with unread input is reset, and the client would lose the message.
+    // Keep reading: closing a socket with unread input resets the connection, and the client would
+    // lose the message.
     duplex.config().setAutoRead(true);
     SslHandler tls = context.pipeline().get(SslHandler.class);
     written.addListener(

@@ -11,30 +11,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lends a client's socket to the worker that has its answer, which saves the way back through the
- * event loop. What the event loop wants to write meanwhile follows that answer. Safe for use by
- * several threads.
+ * Lets a worker thread borrow a client's socket to write an answer directly, which saves a handoff
+ * to the event loop. The event loop's own writes are deferred until that answer is sent.
+ * Thread-safe.
  */
 final class DirectWrite {
-  /** The socket beneath the event loop's queue. */
+  /** The raw socket, which bypasses Netty's outbound queue. */
   interface Socket {
     /** Whether a direct write is safe: no output is queued, and TLS is not in use. */
     boolean isClear();
 
-    /** Writes what the socket takes without waiting. */
+    /** Writes as many bytes as the socket accepts without blocking. */
     void write(ByteBuffer bytes) throws IOException;
   }
 
   private final Socket socket;
 
-  /** The event loop's writes since the socket was lent; null while it is not. */
+  /** The event loop's writes that wait while a worker uses the socket; null if no worker does. */
   private List<Runnable> deferred;
 
   DirectWrite(Socket socket) {
     this.socket = socket;
   }
 
-  /** The JDK's socket, unlike Netty's native one, may be written while another thread closes it. */
+  /**
+   * Creates an instance for an NIO channel. NIO is required because the JDK's socket, unlike
+   * Netty's native socket, may safely be written while another thread closes it.
+   */
   static DirectWrite of(Channel channel) {
     WritableByteChannel plain = (WritableByteChannel) ((NioUnsafe) channel.unsafe()).ch();
     return new DirectWrite(
@@ -69,10 +72,10 @@ final class DirectWrite {
   }
 
   /**
-   * Writes what the socket takes of a frame.
+   * Writes as much of a frame as the socket accepts without blocking.
    *
-   * @return whether that was all; else the event loop must write the rest and then {@link
-   *     #takeBack}
+   * @return true if nothing remains to be written; otherwise the event loop must write the rest and
+   *     then call {@link #takeBack}
    */
   boolean write(ByteBuffer frame) throws IOException {
     socket.write(frame);
@@ -85,14 +88,14 @@ final class DirectWrite {
     }
   }
 
-  /** Ends the loan and runs the deferred writes. Call on the event loop. */
+  /** Takes the socket back from the worker and runs the deferred writes. Call on the event loop. */
   synchronized void takeBack() {
     List<Runnable> writes = deferred;
     deferred = null;
     writes.forEach(Runnable::run);
   }
 
-  /** Does a write of the event loop, now or as soon as the socket is back. */
+  /** Runs a write for the event loop, or defers the write while a worker is using the socket. */
   synchronized void inTurn(Runnable write) {
     if (deferred == null) {
       write.run();

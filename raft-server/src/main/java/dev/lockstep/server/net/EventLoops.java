@@ -21,7 +21,7 @@ final class EventLoops {
   private final EventLoopGroup acceptor;
   private final EventLoopGroup clients;
 
-  /** Signs and checks certificates, which takes milliseconds; has threads only while needed. */
+  /** Runs the cryptography of TLS handshakes, which takes milliseconds. Idle threads time out. */
   private final ThreadPoolExecutor handshakes;
 
   EventLoops(int clientThreads) {

@@ -19,7 +19,7 @@ final class FrameAssembler {
     MORE,
     /** A frame is complete: {@link #takeContent}. */
     FRAME,
-    /** A frame has passed for which there was no memory: {@link #refusedRequestId}. */
+    /** A frame was discarded for lack of memory. Call {@link #refusedRequestId} next. */
     REFUSED
   }
 
@@ -48,7 +48,7 @@ final class FrameAssembler {
     this.memory = memory;
   }
 
-  /** The peer is known: frames of full size are allowed. */
+  /** Raises the frame size limit to the maximum. Call once the peer has logged in. */
   void allowLargeFrames() {
     frameBytesMax = Limits.FRAME_BYTES_MAX;
   }
@@ -83,21 +83,24 @@ final class FrameAssembler {
     return refusing ? Progress.REFUSED : Progress.FRAME;
   }
 
-  /** The complete frame; the caller takes over the array and {@link #takeHeldBytes}. */
+  /**
+   * Returns the completed frame. The caller owns the array, and must also call {@link
+   * #takeHeldBytes}.
+   */
   byte[] takeContent() {
     byte[] taken = content.length == length ? content : Arrays.copyOf(content, length);
     restart();
     return taken;
   }
 
-  /** The bytes of memory held by the frame just taken: the caller's to give back. */
+  /** Returns the bytes reserved for the last frame. The caller must release them to the budget. */
   long takeHeldBytes() {
     long taken = heldBytes;
     heldBytes = 0;
     return taken;
   }
 
-  /** The request id of the refused frame; the next one is read then. */
+  /** Returns the discarded frame's request id, and prepares for reading the next frame. */
   int refusedRequestId() {
     int id = 0;
     for (int i = 1; i < Frame.HEADER_BYTES; i++) {
@@ -112,7 +115,7 @@ final class FrameAssembler {
     return heldBytes > 0;
   }
 
-  /** Gives back what a frame in progress holds. */
+  /** Discards any partial frame and releases its memory. */
   void close() {
     restart();
     memory.release(takeHeldBytes());

@@ -21,7 +21,9 @@ final class Handshake {
   private ClientService.LoginStep login;
 
   /**
-   * @param overLimit whether the client was let in only to be told that there are too many
+   * Creates the handshake for a new connection.
+   *
+   * @param overLimit whether the client was accepted only to receive a "too many connections" error
    */
   Handshake(ClientService service, ListenerOptions options, boolean overLimit) {
     this.service = service;
@@ -30,9 +32,9 @@ final class Handshake {
   }
 
   /**
-   * Answers the client's next message.
+   * Answers the client's next handshake message.
    *
-   * @throws ProtocolException if another one is due
+   * @throws ProtocolException if a different type of message is expected
    */
   Greeting take(ClientConnection connection, Message message) {
     Greeting greeting;

@@ -5,15 +5,14 @@ import dev.lockstep.server.tls.NodeTls;
 /**
  * The address and limits of the client listener.
  *
- * @param host address to bind
- * @param port port to bind, 0 for any free one
- * @param connectionsMax client connections
- * @param requestsPerConnectionMax requests of a connection without an answer; while there are so
- *     many, its socket is not read
- * @param handshakeTimeoutMillis time for the first message of a client
- * @param frameBytesMax memory for large requests and what is made of them, of all connections
- *     together
- * @param tls certificates; null for plain text
+ * @param host the address to bind
+ * @param port the port to bind, or 0 for any free port
+ * @param connectionsMax the maximum number of client connections
+ * @param requestsPerConnectionMax the number of unanswered requests at which reading from a
+ *     connection pauses
+ * @param handshakeTimeoutMillis the timeout for a client's handshake
+ * @param frameBytesMax the memory for large requests and their copies, across all connections
+ * @param tls the TLS contexts, or null for plain text
  */
 public record ListenerOptions(
     String host,
@@ -23,7 +22,7 @@ public record ListenerOptions(
     long handshakeTimeoutMillis,
     long frameBytesMax,
     NodeTls tls) {
-  /** A quarter of the heap. */
+  /** Returns the default memory limit for large requests: a quarter of the heap. */
   public static long defaultFrameBytesMax() {
     return Runtime.getRuntime().maxMemory() / 4;
   }

@@ -3,12 +3,12 @@ package dev.lockstep.server.net;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.server.request.Request;
 
-/** A request of a connection until it is answered. Safe for use by several threads. */
+/** A request that was received on a network connection and awaits its answer. Thread-safe. */
 final class PendingRequest extends Request implements ReplyQueue.Reply {
   private final ClientChannel channel;
   private final long heldBytes;
 
-  /** Bytes that the answer holds of the memory for answers. */
+  /** The bytes that the answer has reserved from the result memory budget. */
   private long answerBytes;
 
   PendingRequest(ClientChannel channel, int id, ClientMessage message, long heldBytes) {

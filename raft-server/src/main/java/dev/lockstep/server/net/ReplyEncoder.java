@@ -12,10 +12,10 @@ import java.nio.ByteBuffer;
 
 /** Turns answers into bytes; one for each event loop. */
 final class ReplyEncoder {
-  /** A writer that has grown beyond this is not kept. */
+  /** The size above which the encoding buffer is discarded instead of being reused. */
   private static final int KEPT_BYTES_MAX = 1 << 20;
 
-  /** Room for names of columns, counts and the like. */
+  /** The extra buffer space for data other than rows, such as column names and counts. */
   private static final int BESIDE_ROWS_BYTES = 64 << 10;
 
   private static final int SMALL_BYTES = 4_096;
@@ -23,7 +23,9 @@ final class ReplyEncoder {
 
   private WireWriter writer = newWriter();
 
-  /** Estimates an answer's memory from its rows and update counts. Encoded, these take no more. */
+  /**
+   * Estimates an answer's memory from its rows and update counts. Encoding does not enlarge them.
+   */
   static long sizeOf(ServerMessage message) {
     if (message instanceof ServerMessage.Rows rows) {
       return rows.batch().byteCount();
@@ -46,7 +48,7 @@ final class ReplyEncoder {
   }
 
   /**
-   * The caller owns the buffer.
+   * Encodes a message into a new buffer, which the caller must release.
    *
    * @throws ProtocolException if the message does not fit a frame of this protocol version
    */

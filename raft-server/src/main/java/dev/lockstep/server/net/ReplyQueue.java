@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * and one flush per client. Thread-safe.
  */
 final class ReplyQueue {
-  /** An answer of a connection. */
+  /** A message waiting to be written to a client's connection. */
   interface Reply {
     ClientChannel channel();
 

@@ -6,14 +6,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Notices a client that has stopped in the middle of a large request or answer, as a suspended
- * program does: both hold memory that other clients need. Lives on an event loop.
+ * Detects a client that stalls in the middle of a large request or answer, for example because its
+ * process is suspended. Such a message holds memory that other clients need. Confined to an event
+ * loop.
  */
 final class StalledClientDetector {
   /** The progress value which means that the client no longer holds memory. */
   static final long DONE = Long.MIN_VALUE;
 
-  /** A client may stand still for this time at least, and for twice as long at most. */
+  /** The interval between progress checks. A stall is detected after one to two intervals. */
   static final long STILL_MILLIS = 30_000;
 
   private final EventExecutor executor;
@@ -23,8 +24,11 @@ final class StalledClientDetector {
   private long before;
 
   /**
-   * @param progress a number that changes whenever the client goes on, or {@link #DONE}
-   * @param stopped is called if it did not change
+   * Creates an inactive detector.
+   *
+   * @param progress supplies a number that changes whenever the client makes progress, or {@link
+   *     #DONE}
+   * @param stopped called if that number did not change between two checks
    */
   StalledClientDetector(EventExecutor executor, LongSupplier progress, Runnable stopped) {
     this.executor = executor;

@@ -8,11 +8,14 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
 
 /**
- * Looks at a client's first byte: a TLS handshake is begun; plain text goes through to {@link
- * ClientChannel}, which tells the client that TLS is needed.
+ * Detects TLS from a client's first byte, and installs the TLS handler. Plain text is passed on to
+ * {@link ClientChannel}, which tells the client that TLS is required.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
-  /** The type of a TLS record. No plain frame begins so: its length would be 352 MiB. */
+  /**
+   * The first byte of a TLS handshake record. No plain frame starts with this byte, which would
+   * imply a length of at least 352 MiB.
+   */
   private static final int HANDSHAKE = 22;
 
   private final NodeTls tls;
@@ -36,7 +39,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
       handler.setHandshakeTimeoutMillis(0);
       context.pipeline().addAfter(context.name(), "tls", handler);
     }
-    // To the handler that was just added, or to the client's channel.
+    // Forward the bytes to the TLS handler if one was added, or else to ClientChannel.
     context.fireChannelRead(message);
     context.pipeline().remove(this);
   }

@@ -8,11 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A batch of texts, analysed as one text so that each sees the definitions before it. */
+/**
+ * Joins the SQL strings of a batch for analysis, so that each statement sees the effect of earlier
+ * DDL statements.
+ */
 public final class BatchText {
   private BatchText() {}
 
-  /** The texts as one; null if there is only one, or if they have parameters. */
+  /**
+   * Joins the calls' SQL into one script. Returns null if there are fewer than two calls, or if any
+   * call has parameters.
+   */
   public static String of(List<StatementCall> calls) {
     return calls.size() < 2 || calls.stream().anyMatch(call -> call.parameterCount() > 0)
         ? null
@@ -20,8 +26,9 @@ public final class BatchText {
   }
 
   /**
-   * Whether a later text is a definition of several statements. Those fit only the schema that they
-   * were translated for, which an earlier text may change.
+   * Returns whether the batch must be analyzed as one script, because a call after the first is DDL
+   * that consists of several statements. Such statements are valid only for the schema that they
+   * were translated for, which an earlier call may change.
    */
   public static boolean isNeededFor(List<Analysis> separate) {
     for (int i = 1; i < separate.size(); i++) {
@@ -33,7 +40,10 @@ public final class BatchText {
     return false;
   }
 
-  /** One analysis for each call. The last call gets the surplus statements. */
+  /**
+   * Splits a joined batch's analysis into one analysis per call. Each call gets one statement, and
+   * the last call gets all remaining statements.
+   */
   public static List<Analysis> divide(Analysis whole, int calls) {
     List<AnalyzedStatement> statements = whole.statements();
     List<Analysis> analyses = new ArrayList<>(calls);

@@ -10,15 +10,17 @@ import dev.lockstep.sql.value.InvalidValueException;
 import dev.lockstep.sql.value.ParameterCoercion;
 import java.util.List;
 
-/** Converts the bound values of a statement to the types that they meet in the standard mode. */
+/**
+ * Converts bound parameter values to the types that a statement expects in the standard SQL mode.
+ */
 final class BoundValues {
   private BoundValues() {}
 
   /**
-   * The call with converted values. The given call stays as it is, because its request may be
-   * planned again under another schema.
+   * Returns the call with its parameter values converted. The original call is not modified,
+   * because the request may be planned again under another schema.
    *
-   * @param index the statement's number in its request, for errors
+   * @param index the statement's position in the request, for error reporting
    */
   static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index)
       throws RefusedException {

@@ -12,7 +12,10 @@ public record Caller(Kind kind, String user) {
     /** An anonymous client that connected while no login was required. */
     ANYBODY,
     USER,
-    /** A node, known by its certificate or the cluster's secret: may do everything. */
+    /**
+     * A cluster node, authenticated by its certificate or the cluster secret. Nodes have all
+     * rights.
+     */
     NODE
   }
 }

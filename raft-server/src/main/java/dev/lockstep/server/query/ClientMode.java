@@ -11,7 +11,9 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 
-/** What the client of one connection knows of the SQL mode, and whether it can work in it. */
+/**
+ * Tracks which SQL mode a client was told about, and whether the client supports the standard mode.
+ */
 public final class ClientMode {
   private static final Failure RECONNECT =
       Failures.unavailable("the database is in the standard SQL mode now: connect again");
@@ -45,7 +47,10 @@ public final class ClientMode {
     return database.replica().settings().standardMode();
   }
 
-  /** The answer that makes a driver reconnect and so learn of the switch; null if it need not. */
+  /**
+   * Returns a failure that makes the driver reconnect and thereby learn that the database has
+   * switched to the standard SQL mode, or null if no reconnect is needed.
+   */
   Failure reconnection(ClientMessage message) {
     boolean hasSql =
         message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
@@ -57,7 +62,10 @@ public final class ClientMode {
     return obstacle != null && isStandard();
   }
 
-  /** Refuses a client that is locked out, or would lock itself out by the switch. */
+  /**
+   * Checks that the client supports the standard SQL mode, if that mode is active or the statement
+   * would enable it. Enabling the mode also requires support by all nodes.
+   */
   void check(AnalyzedStatement statement) throws RefusedException {
     boolean switches = DatabaseSettings.isSwitch(statement.sql());
     if (obstacle != null && (switches || isStandard())) {

@@ -29,7 +29,10 @@ public final class ClientZone {
     return isAgreed() ? offsets : null;
   }
 
-  /** Why a write or a step of a transaction must wait, or null. */
+  /**
+   * Returns a retryable failure if the plan uses the client's time zone but not all nodes support
+   * time zones yet; otherwise null. Applies to writes and to requests within a transaction.
+   */
   public Failure refusal(Plan plan) {
     return offsets == null || isAgreed() || !plan.namesZone()
         ? null

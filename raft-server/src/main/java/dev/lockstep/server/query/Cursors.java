@@ -47,9 +47,10 @@ public final class Cursors {
   }
 
   /**
-   * Takes the cursor over.
+   * Registers a cursor and takes ownership of it.
    *
-   * @return its number, or 0 if there are too many or the connection is gone: it stays the caller's
+   * @return the cursor's id, or 0 if too many cursors are open or the connection is closed, in
+   *     which case the caller keeps ownership
    */
   synchronized long add(OpenRows cursor) {
     if (closed || open.size() >= cursorsMax) {
@@ -59,7 +60,10 @@ public final class Cursors {
     return lastId;
   }
 
-  /** The cursor for use until {@link #giveBack}; null if there is no such one, or it is in use. */
+  /**
+   * Acquires a cursor for exclusive use until {@link #giveBack}. Returns null if the cursor does
+   * not exist or is in use.
+   */
   QueryCursor take(long id) {
     return take(id, QueryCursor.class);
   }
@@ -126,8 +130,8 @@ public final class Cursors {
   }
 
   /**
-   * Removes the cursors whose rows are in an answer that cannot be sent: a further fetch would skip
-   * those rows. They are the caller's to close.
+   * Removes the cursors whose rows are in an answer that cannot be sent, since a further fetch
+   * would skip those rows. The caller must close the returned cursors.
    */
   public List<OpenRows> removeUnanswered(ClientMessage request, ServerMessage answer) {
     List<Long> ids = new ArrayList<>();
@@ -142,7 +146,7 @@ public final class Cursors {
     return ids.stream().map(this::remove).filter(Objects::nonNull).toList();
   }
 
-  /** Removes the cursors that were idle too long; they are the caller's to close. */
+  /** Removes and returns the cursors that have been idle too long. The caller must close them. */
   public synchronized List<OpenRows> expire(long nanoTime, long idleNanosMax) {
     List<OpenRows> removed = new ArrayList<>();
     for (Iterator<Map.Entry<Long, Entry>> each = open.entrySet().iterator(); each.hasNext(); ) {
@@ -162,9 +166,9 @@ public final class Cursors {
   }
 
   /**
-   * The connection is gone: those in use are closed when they are given back.
+   * Marks the connection as closed. Cursors in use will be closed by {@link #giveBack}.
    *
-   * @return the others, for the caller to close
+   * @return the idle cursors, which the caller must close
    */
   public synchronized List<OpenRows> close() {
     closed = true;

@@ -19,7 +19,9 @@ public final class Descriptions {
   private Descriptions() {}
 
   /**
-   * @param described null if there is no such statement
+   * Converts a statement's description to a protocol message.
+   *
+   * @param described the description, or null if the requested statement does not exist
    */
   public static Described of(DescribedStatement described) {
     if (described == null) {

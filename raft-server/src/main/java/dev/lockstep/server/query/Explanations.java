@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes the rows of EXPLAIN LOCKSTEP: pairs of an item and its value, as a query. */
+/** Builds the output of EXPLAIN LOCKSTEP as a query that returns (item, value) rows. */
 final class Explanations {
-  /** Longer values are cut. */
+  /** The length at which output values are truncated. */
   private static final int VALUE_CHARACTERS_MAX = 8_192;
 
   /** The maximum number of columns listed. */
@@ -24,10 +24,10 @@ final class Explanations {
   private Explanations() {}
 
   /**
-   * The query that shows an explanation.
+   * Builds the query that returns the output of EXPLAIN LOCKSTEP.
    *
-   * @param explaining the analysed EXPLAIN LOCKSTEP
-   * @param refused why the statement would be refused in these surroundings; null if it would not
+   * @param explaining the analyzed EXPLAIN LOCKSTEP statement
+   * @param refused why the explained statement would be rejected in this context, or null
    */
   static AnalyzedStatement rows(
       Execute execute, AnalyzedStatement explaining, Plan.Purpose purpose, Failure refused) {
@@ -136,7 +136,7 @@ final class Explanations {
     return String.join(", ", used);
   }
 
-  /** Adds a row, unless there is nothing to say. */
+  /** Adds an output row, unless the value is empty. */
   private void add(String item, String value) {
     if (value.isEmpty()) {
       return;

@@ -27,7 +27,7 @@ public final class Freshness {
   /** How long a session-consistent read waits for this node to catch up. */
   private static final long SESSION_WAIT_MILLIS = 2_000;
 
-  /** Applying counts as stalled when it has stored nothing for so long while a read waits. */
+  /** The replica counts as stalled if it commits no log entry for this long while a read waits. */
   private static final long STALL_MILLIS = 4;
 
   /** The maximum backoff between a read's attempts to overtake unapplied writes. */
@@ -35,10 +35,13 @@ public final class Freshness {
 
   private final ServedDatabase database;
 
-  /** The writes behind the last state at which applying stalled, or null. */
+  /** The committed writes that were still unapplied when the replica last stalled, or null. */
   private volatile UnappliedWrites unapplied;
 
-  /** When a read index was asked for that this node has applied; the state is at least as new. */
+  /**
+   * When the latest read index that this node has applied was requested. The local database
+   * contains all writes committed before that time.
+   */
   private volatile long freshSinceNanos;
 
   private volatile boolean everFresh;
@@ -47,15 +50,18 @@ public final class Freshness {
     this.database = database;
   }
 
-  /** Waits as the consistency of a read demands; returns the index that its state must have. */
+  /**
+   * Waits until this node satisfies the read's consistency level, and returns the minimum log index
+   * that the read must see.
+   */
   public long await(Request request, Execute execute) throws RefusedException {
     return await(request, execute, null);
   }
 
   /**
-   * Like {@link #await(Request, Execute)}, but may overtake a long write to other tables.
+   * Like {@link #await(Request, Execute)}, but need not wait for a long write to other tables.
    *
-   * @param queries all that will be read in that state; null if that is not known yet
+   * @param queries all queries that will run on the snapshot, or null if they are not known yet
    */
   long await(Request request, Execute execute, Plan queries) throws RefusedException {
     database.replica().reading();
@@ -69,7 +75,7 @@ public final class Freshness {
   }
 
   /**
-   * Waits until all is applied that was committed before the call; returns an index that has it.
+   * Waits until every entry committed before this call is applied, and returns the applied index.
    */
   public long awaitCommitted(Request request) throws RefusedException {
     return awaitCommitted(request, null);
@@ -82,7 +88,7 @@ public final class Freshness {
     if (queries != null && !read.applied.isDone()) {
       StateVersion sufficient = awaitOrPass(request, read, queries);
       if (sufficient != null) {
-        // The state as a whole is not fresh, so this does not count for bounded reads.
+        // Only the queried tables are known to be up to date, so do not advance freshSinceNanos.
         read.withdraw.run();
         return sufficient.index();
       }
@@ -99,11 +105,11 @@ public final class Freshness {
   }
 
   /**
-   * Waits for the read index to be applied, and looks at the entries before it whenever applying
-   * has made no progress for a moment.
+   * Waits for the read index to be applied. Whenever the replica stalls, checks whether the
+   * unapplied log entries affect the queries at all.
    *
-   * @return a state in which the queries have the results that they have at the read index; null if
-   *     the caller is to wait for that index
+   * @return an earlier state in which the queries return the same results as at the read index, or
+   *     null if the caller must wait for that index
    */
   private StateVersion awaitOrPass(Request request, ReadIndex read, Plan queries) {
     BooleanSupplier wanted = () -> !read.applied.isDone();
@@ -123,7 +129,7 @@ public final class Freshness {
         noteIfStalled(state);
       }
     } catch (SQLException | ProtocolException e) {
-      // Whoever applies the entries, or runs the queries, meets the same fault and reports it.
+      // The same error will be reported when the entries are applied or the queries run.
       LOG.debug("a read waits, because the entries before it cannot be examined", e);
       return null;
     }
@@ -186,7 +192,7 @@ public final class Freshness {
 
     volatile long index;
 
-    /** Null until the index is known. */
+    /** Cancels the wait for the read index. Null until the index is known. */
     volatile Runnable withdraw;
 
     @Override

@@ -21,7 +21,9 @@ public final class ModeAnswers {
 
   private ModeAnswers() {}
 
-  /** Has the answer to a request completed from its plan, if there is anything to add. */
+  /**
+   * Arranges for the plan's warnings and column types, if any, to be added to the request's answer.
+   */
   public static void attach(Request request, Plan plan) {
     for (Plan.Statement statement : plan.statements()) {
       AnalyzedStatement analyzed = statement.analyzed();

@@ -13,13 +13,16 @@ public interface OpenConnections {
   /** The open read-only transactions, by the number of their connection. */
   Map<Long, TransactionView> readOnlyViews();
 
-  /** The number of each connection, by the id of its latest transaction that may write. */
+  /**
+   * Returns a map from the id of each connection's latest read-write transaction to the
+   * connection's number.
+   */
   Map<Long, Long> connectionsByTransaction();
 
   /**
-   * Stops what a connection is running, or ends it.
+   * Cancels a connection's current request, or closes the connection if {@code whole} is set.
    *
-   * @return whether there is such a connection
+   * @return whether the connection exists
    */
   boolean end(long number, boolean whole);
 }

@@ -31,7 +31,9 @@ public final class OpenResults implements AutoCloseable {
   private final QueryMemoryGuard.Query query;
 
   /**
-   * @param budget accounts the rows until this is closed
+   * Creates an empty set of results.
+   *
+   * @param budget the budget charged for buffered rows until {@link #close}
    */
   OpenResults(MemoryBudget budget, QueryMemoryGuard.Query query) {
     this.query = query;
@@ -53,12 +55,15 @@ public final class OpenResults implements AutoCloseable {
     return plan;
   }
 
-  /** The statement that is being executed, from 0. */
+  /** Returns the zero-based index of the statement being executed. */
   public int statement() {
     return results.size();
   }
 
-  /** Whether a result begins with these rows, of which its first batch was taken already. */
+  /**
+   * Returns whether a result starts with the rows that the client fetched earlier. Compares
+   * digests, reading past the result's first batch if necessary.
+   */
   public boolean hasRows(ScriptStep.Fetched fetched) throws SQLException {
     StatementResult.RowSet first =
         fetched.result() < results.size() ? results.get(fetched.result()).rows() : null;
@@ -97,8 +102,8 @@ public final class OpenResults implements AutoCloseable {
   }
 
   /**
-   * Takes a cursor over, and the first of its rows that the client does not have yet. If that
-   * fails, the cursor is closed.
+   * Takes ownership of a cursor and reads its first batch, skipping rows that the client already
+   * has. Closes the cursor on failure.
    */
   void add(QueryCursor cursor, Execute execute) throws SQLException, RefusedException {
     try {
@@ -120,13 +125,13 @@ public final class OpenResults implements AutoCloseable {
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
     }
-    // Read a full batch: a step's result must not depend on this node's free memory.
+    // Read a full batch: results within a transaction must not depend on this node's free memory.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
     return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));
   }
 
-  /** The answer, given the index of the state that was read. */
+  /** Builds the answer for the client, given the log index of the snapshot that was read. */
   public ServerMessage.Executed executed(long index) {
     if (results.isEmpty()) {
       results.add(StatementResult.ofCounts(0));
@@ -156,7 +161,10 @@ public final class OpenResults implements AutoCloseable {
     }
   }
 
-  /** Gives the cursors that have more rows to their connection, and their numbers to the answer. */
+  /**
+   * Transfers the cursors that have more rows to the connection, and returns the answer with their
+   * cursor ids filled in.
+   */
   ServerMessage.Executed keep(ServerMessage.Executed executed, Cursors open)
       throws RefusedException {
     List<StatementResult> numbered = new ArrayList<>(executed.results());

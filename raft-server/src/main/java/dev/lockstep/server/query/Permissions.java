@@ -32,7 +32,8 @@ public final class Permissions {
   private volatile boolean denialLogged;
 
   /**
-   * Whether the current request has no session. A write is then resent with one, and audited then.
+   * Whether the current request has no session. The client must resend such a write with a session,
+   * so only the second attempt is written to the audit log.
    */
   private volatile boolean lacksSession;
 
@@ -107,9 +108,9 @@ public final class Permissions {
   }
 
   /**
-   * Rejects DDL from an unprivileged user before any time is spent on its analysis.
+   * Rejects DDL from an unprivileged user before any time is spent on analysis.
    *
-   * @param number of the text in its request, from 0
+   * @param number the zero-based position of the SQL string in the request
    */
   public void checkMayDefine(String sql, int number) throws RefusedException {
     Rights rights = rights();
@@ -135,7 +136,10 @@ public final class Permissions {
             Topology.UNKNOWN));
   }
 
-  /** Whether the statements are allowed, as far as that is known without asking SQLite. */
+  /**
+   * Returns whether cached information shows that the statements are permitted and need no audit
+   * entry. Does not call SQLite.
+   */
   boolean allowAtOnce(List<Analysis> analyses) {
     Rights rights = rights();
     if (rights == null || mode.isLockedOut()) {
@@ -183,19 +187,19 @@ public final class Permissions {
   }
 
   /**
-   * Checks the rights to a statement. May block on the disk.
+   * Checks that the client may run a statement. May block on disk I/O.
    *
-   * @param number of the statement in its request, from 0
-   * @throws RefusedException if it is not allowed
+   * @param number the zero-based position of the statement in the request
+   * @throws RefusedException if permission is denied
    */
   public void check(AnalyzedStatement statement, int number) throws RefusedException, SQLException {
     check(statement, number, () -> database.analyzer().required(statement));
   }
 
   /**
-   * Checks the rights to a statement against the schema of a reader's snapshot.
+   * Checks that the client may run a statement, using the schema of a reader's snapshot.
    *
-   * @param schemaVersion of that state
+   * @param schemaVersion the snapshot's schema version
    */
   public void check(AnalyzedStatement statement, int number, SqliteReader reader, int schemaVersion)
       throws RefusedException, SQLException {
@@ -203,7 +207,7 @@ public final class Permissions {
         statement, number, () -> database.analyzer().requiredIn(reader, schemaVersion, statement));
   }
 
-  /** Finds out what a statement requires, which may block on the disk. */
+  /** Determines the rights that a statement requires. May block on disk I/O. */
   private interface Requirement {
     RequiredRights find() throws StatementException, SQLException;
   }
@@ -246,7 +250,10 @@ public final class Permissions {
     }
   }
 
-  /** Refuses the first user if the nodes lack credentials, since they would have to log in too. */
+  /**
+   * Refuses to create the first user if the nodes have no credentials. Once a user exists, nodes
+   * must also log in to each other.
+   */
   private void checkNodesCanLogIn() throws RefusedException {
     if (!database.replica().users().hasAdministrator()
         && database.topology().members().size() > 1

@@ -13,19 +13,20 @@ import java.util.function.Supplier;
  * A reader's snapshot. Every read goes through this class, which checks that the snapshot is fresh
  * enough and trustworthy.
  *
- * @param index the last entry of the log whose effect is in it
- * @param schemaVersion compared with that of an analysis, tells whether both are of one schema
+ * @param index the last log entry included in the snapshot
+ * @param schemaVersion the snapshot's schema version, used to detect statements that were analyzed
+ *     under another schema
  */
 public record PinnedState(long index, int schemaVersion) {
   private static final String APPLIED_INDEX = "SELECT applied_index FROM sqlite_lockstep_state";
 
   /**
-   * Pins the last committed state, or finds the one that the reader has pinned before.
+   * Opens a snapshot of the last committed state, or returns the reader's already open snapshot.
    *
-   * @param indexMin what the request was promised to see
-   * @throws RefusedException as for a node that is out of service, so that the client asks another
-   *     one: the state lacks what was promised, or is not to be trusted. The log counts entries as
-   *     applied that a condemned replica has dropped; it was condemned before it dropped them.
+   * @param indexMin the minimum log index that the request must see
+   * @throws RefusedException if the snapshot is too old or untrustworthy; the client then tries
+   *     another node. A replica that is known to be wrong drops entries that the log counts as
+   *     applied, but it is marked as faulty before it drops any.
    */
   public static PinnedState of(ServedDatabase database, SqliteReader reader, long indexMin)
       throws SQLException, RefusedException {
@@ -33,9 +34,10 @@ public record PinnedState(long index, int schemaVersion) {
   }
 
   /**
-   * Pins a state, with a custom health check.
+   * Opens a snapshot, with a custom health check.
    *
-   * @param health asked once the state is pinned: why nothing of it must be shown, or null
+   * @param health called once the snapshot is open; returns why the data must not be served, or
+   *     null
    */
   public static PinnedState of(SqliteReader reader, long indexMin, Supplier<Failure> health)
       throws SQLException, RefusedException {
@@ -57,7 +59,10 @@ public record PinnedState(long index, int schemaVersion) {
     return this;
   }
 
-  /** The index of exactly the state that is read, so that a session never goes back behind it. */
+  /**
+   * Reads the applied log index from the snapshot itself. The index must be exact, so that the
+   * session's later reads never see older data.
+   */
   private static long appliedIndex(SqliteReader reader) throws SQLException {
     return Stepping.queryLong(reader.prepare(APPLIED_INDEX));
   }

@@ -34,11 +34,11 @@ import java.util.Set;
 /**
  * The statements of an Execute request, split and validated before any of them runs.
  *
- * @param statements in their order; none if the texts hold only comments
- * @param writes whether one of them must go through the log
- * @param usesSession whether one of them reads the values of its session
- * @param schemaVersion of the schema that all of this is about; {@link Analysis#NO_VERSION} if
- *     there is no such one
+ * @param statements the statements in order; empty if the SQL contains only comments
+ * @param writes whether any statement must go through the log
+ * @param usesSession whether any statement reads session values such as {@code changes()}
+ * @param schemaVersion the schema version under which all statements were analyzed, or {@link
+ *     Analysis#NO_VERSION} if they have no common version
  * @param schemaDigest see {@link Analysis#schemaDigest}
  */
 public record Plan(
@@ -50,13 +50,13 @@ public record Plan(
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
-  /** The maximum number of potentially large values in a plainly short write. */
+  /** The maximum number of potentially large values that {@link #isPlainlyShort} accepts. */
   private static final int SHORT_VALUES_MAX = 100;
 
   /**
    * A single statement.
    *
-   * @param call its text, alone, and its rows of parameters
+   * @param call the SQL of this statement only, with its parameter rows
    */
   public record Statement(StatementCall call, AnalyzedStatement analyzed) {}
 
@@ -120,7 +120,7 @@ public record Plan(
         statements, writes, usesSession, schemaVersion(analyses), schemaDigest(analyses));
   }
 
-  /** The digest of the first text that has one, which was analysed under the oldest schema. */
+  /** Returns the first nonzero schema digest, which belongs to the oldest schema used, or 0. */
   private static int schemaDigest(List<Analysis> analyses) throws RefusedException {
     int digest = 0;
     for (int i = 0; i < analyses.size(); i++) {
@@ -129,7 +129,8 @@ public record Plan(
       if (digest != 0
           && i + 1 < analyses.size()
           && analysis.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
-        // The later texts were rewritten without the definition. The driver splits such batches.
+        // The later statements were rewritten for the schema before this DDL statement. The driver
+        // splits such batches.
         throw refused(
             SqlState.NOT_SUPPORTED.code(),
             "in the standard SQL mode a definition must end its batch",
@@ -162,7 +163,10 @@ public record Plan(
         && List.of(verbs).contains(verb(statement));
   }
 
-  /** Rejects node-specific statements among others, whose results replicas must reproduce. */
+  /**
+   * Rejects a multi-statement request if any statement reads node-specific values, because replicas
+   * must be able to reproduce the request's results.
+   */
   private static void checkOfTheNode(List<Statement> statements) throws RefusedException {
     for (int i = 0; statements.size() > 1 && i < statements.size(); i++) {
       if (statements.get(i).analyzed().ofTheNode()) {
@@ -175,7 +179,10 @@ public record Plan(
     }
   }
 
-  /** Whether it may make the database larger; a DELETE is never refused for its size. */
+  /**
+   * Returns whether the plan may enlarge the database. DELETE does not count, so it is never
+   * rejected because of the database's size.
+   */
   public boolean mayGrow() {
     return writes
         && statements.stream().anyMatch(statement -> GROWING.contains(verb(statement.analyzed())));
@@ -192,7 +199,7 @@ public record Plan(
     return false;
   }
 
-  /** The most dangerous loops among its statements. */
+  /** Returns the most expensive kind of loop in any statement of the plan. */
   public Loops loops() {
     Loops worst = Loops.NONE;
     for (Statement statement : statements) {
@@ -228,27 +235,36 @@ public record Plan(
         && !mayHang();
   }
 
-  /** Returns the estimated cost of running the plan as a step or a trial. */
+  /**
+   * Returns the estimated cost of running the plan within a transaction, or in the leader's trial
+   * run of a write.
+   */
   public StepCost cost(QueryMemoryGuard memory) {
     return new StepCost(loops(), new ValueLimit(memory.valueBytesMax(largeValues())), mayHang());
   }
 
-  /** Whether it is VACUUM, which cannot run in a transaction. */
+  /** Returns whether the plan is a VACUUM, which cannot run in a transaction. */
   public boolean isVacuum() {
     return isVacuum(statements.get(0).analyzed());
   }
 
-  /** The node-local values that it reads. In a transaction such a query stands alone. */
+  /**
+   * Returns which kind of node-local values the plan's only statement reads. In a transaction, a
+   * query of such values must be the only statement of its request.
+   */
   public NodeValues nodeValues() {
     return statements.size() == 1 ? statements.get(0).analyzed().nodeValues() : NodeValues.NONE;
   }
 
-  /** Whether it is a query of node-local values alone, which is no step of a transaction. */
+  /**
+   * Returns whether the plan reads only node-local values. Such a query is not recorded as part of
+   * a transaction.
+   */
   public boolean isOfTheNode() {
     return nodeValues() == NodeValues.ALONE || nodeValues() == NodeValues.FUNCTION;
   }
 
-  /** Whether it reads system tables together with user tables. */
+  /** Returns whether the plan reads both system tables and user tables. */
   public boolean joinsSystemTables() {
     return systemRead() != null && nodeValues() == NodeValues.WITH_ROWS;
   }
@@ -271,17 +287,20 @@ public record Plan(
     return statements.stream().anyMatch(statement -> statement.analyzed().dates() == DateUse.NAMED);
   }
 
-  /** Whether it takes or releases named locks; it does nothing else then. */
+  /** Returns whether the plan acquires or releases named locks. Such a plan does nothing else. */
   public boolean usesNamedLocks() {
     return statements.size() == 1 && statements.get(0).analyzed().usesNamedLocks();
   }
 
-  /** The rows that it locks in a transaction; null if it locks none. */
+  /** Returns the row lock that the plan takes in a transaction, or null if it locks no rows. */
   public RowLock rowLock() {
     return statements.size() == 1 ? statements.get(0).analyzed().lock() : null;
   }
 
-  /** The rows of EXPLAIN LOCKSTEP, which tell also what would be refused here. */
+  /**
+   * Returns the query that produces the output of EXPLAIN LOCKSTEP, including whether the explained
+   * statement would be rejected in this context.
+   */
   private static AnalyzedStatement explaining(
       Execute execute, AnalyzedStatement explaining, Purpose purpose) {
     Explanation explanation = explaining.explanation();
@@ -305,7 +324,7 @@ public record Plan(
     return Explanations.rows(execute, explaining, purpose, refused);
   }
 
-  /** What it reads in the schema {@code lockstep}, or null. */
+  /** Returns which system tables (schema {@code lockstep}) the plan reads, or null if none. */
   public SystemRead systemRead() {
     return statements.size() == 1 ? statements.get(0).analyzed().systemRead() : null;
   }
@@ -329,7 +348,7 @@ public record Plan(
           statement.sql(), List.<Object[]>of(new Object[] {verifier(statement.access())}));
     }
     if (statement.explanation() != null) {
-      // Its parameters are not used.
+      // EXPLAIN LOCKSTEP does not use parameter values.
       return new StatementCall(statement.sql());
     }
     return statement.sql().equals(call.sql())
@@ -492,7 +511,9 @@ public record Plan(
     return statement.kind() == StatementKind.MAINTENANCE && verb(statement).equals("VACUUM");
   }
 
-  /** The statement's first word; comments before it are left out by the analyzer's splitter. */
+  /**
+   * Returns the statement's first word in upper case. The analyzer has removed leading comments.
+   */
   private static String verb(AnalyzedStatement statement) {
     String sql = statement.sql();
     int end = 0;

@@ -8,15 +8,15 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * A reader of the {@link ReaderPool}. Opening a snapshot costs as much as a query by key, so
- * several queries share one while there are no writes. Under writes they do not, because open
- * snapshots prevent WAL resets. Not thread-safe.
+ * A read-only connection in the {@link ReaderPool}. Opening a snapshot costs as much as a key
+ * lookup, so consecutive queries share a snapshot while there are no writes. Sharing stops during
+ * writes, because open snapshots prevent WAL resets. Not thread-safe.
  */
 final class PooledReader {
   /** The number of consecutive queries on the same state after which sharing starts. */
   static final int CALM_QUERIES = 32;
 
-  /** Queries that share one pin at most. */
+  /** The maximum number of queries that share one snapshot. */
   static final int SHARING_MAX = 16;
 
   private final SqliteReader reader;
@@ -27,7 +27,7 @@ final class PooledReader {
 
   private long queries;
 
-  /** Whether the reader has {@link #found} pinned. */
+  /** Whether the reader still has the snapshot {@link #found} open. */
   private boolean pinned;
 
   PooledReader(Path file) throws SQLException {
@@ -43,7 +43,7 @@ final class PooledReader {
     return file;
   }
 
-  /** As {@link PinnedState#of}, for the queries of one request. */
+  /** Opens or reuses a snapshot for one request, with the checks of {@link PinnedState#of}. */
   PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
     if (pinned) {
       queries++;
@@ -64,7 +64,10 @@ final class PooledReader {
     }
   }
 
-  /** Lets go of a state that has stayed pinned, unless it is that of this index. */
+  /**
+   * Ends a snapshot left open by an earlier query, unless the snapshot is at this log index and the
+   * reader was not interrupted.
+   */
   void keepOnly(long index) throws SQLException {
     if (pinned && (found.index() != index || reader.wasInterrupted())) {
       unpin();

@@ -31,13 +31,16 @@ import org.slf4j.LoggerFactory;
 public final class QueryCursor implements OpenRows {
   private static final Logger LOG = LoggerFactory.getLogger(QueryCursor.class);
 
-  /** A batch ends with the row that makes it as large as this. */
+  /** The target size of a batch. A batch ends with the first row that reaches this size. */
   static final int BATCH_BYTES = 256 << 10;
 
-  /** Smaller batches take less time to read than to send, and are not read ahead. */
+  /** The minimum batch size for read-ahead. Smaller batches take less time to read than to send. */
   private static final int AHEAD_BYTES_MIN = 8 << 10;
 
-  /** The largest batch, one huge row: leaves room for the rest of the answer in its frame. */
+  /**
+   * The size limit of a batch, which only a huge row can reach. The limit leaves space in the frame
+   * for the rest of the answer.
+   */
   private static final int BATCH_BYTES_MAX = Limits.FRAME_BYTES_MAX - (256 << 10);
 
   /**
@@ -60,16 +63,16 @@ public final class QueryCursor implements OpenRows {
   private long rowsLeft;
   private boolean onRow;
 
-  /** Null until rows are read ahead. */
+  /** The queue of prefetched batches; null until read-ahead starts. */
   private ReadAhead ahead;
 
-  /** Guarded by this. */
+  /** Whether the cursor is closed. Guarded by {@code this}. */
   private boolean closed;
 
-  /** Bytes of the largest row so far, which is taken for the size of those that follow. */
+  /** The size of the largest row so far, used as an estimate for later rows. */
   private long rowBytesMax;
 
-  /** What this has taken of {@link ReaderPool.Lease#openRows}. */
+  /** The bytes that this cursor has reserved from {@link ReaderPool.Lease#openRows}. */
   private long heldBytes;
 
   /** Releases the memory reserved for the query's sorts, or null. */
@@ -100,10 +103,10 @@ public final class QueryCursor implements OpenRows {
   /**
    * Executes the query inside the reader's snapshot.
    *
-   * @param known its columns under the schema of that snapshot; null if they are to be asked for
-   * @param counted the text under which its rows are counted
-   * @param alone whether no other statement is prepared on the reader while the cursor lives, so
-   *     that one of the reader's kept statements serves
+   * @param known the result columns under the snapshot's schema, or null to get them from SQLite
+   * @param counted the SQL under which the statement statistics count the rows
+   * @param alone whether no other statement will be prepared on the reader while the cursor is
+   *     open, in which case a cached prepared statement can be used
    */
   static QueryCursor open(
       ReaderPool.Lease lease,
@@ -160,14 +163,14 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * The next rows.
+   * Returns the next batch of rows.
    *
-   * @param count rows at most, 0 for as many as fit a batch
-   * @param memory accounts them
-   * @param whole whether the batch may not end early for want of memory
+   * @param count the maximum number of rows, or 0 for as many as fit in a batch
+   * @param memory the reservation charged for the rows
+   * @param whole whether to fail instead of returning a shorter batch when memory is low
    * @throws dev.lockstep.protocol.ProtocolException if a row is larger than a frame
-   * @throws RowsMemory.ShortException if there is no memory for them. If the batch need not be
-   *     whole, no row was taken: they can be asked for again
+   * @throws RowsMemory.ShortException if memory is too low. Unless {@code whole} is set, no row was
+   *     consumed and the call may be retried
    */
   RowBatch next(int count, RowsMemory memory, boolean whole) throws SQLException {
     RowBatch batch = ahead == null ? null : ahead.take(rowsMax(count), columns.size());
@@ -184,7 +187,8 @@ public final class QueryCursor implements OpenRows {
       throws SQLException {
     int taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
     if (heldBytes > 0 || !whole) {
-      // The client has rows already, and cannot be refused any more.
+      // Reserve the memory unconditionally: the client already has rows, so it is too late to
+      // reject the query.
       long more = keptBytes() - heldBytes;
       lease.openRows().take(more);
       heldBytes += more;
@@ -213,9 +217,9 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Reserves the reader for the batches after this one, where that is worth while.
+   * Reserves the reader for prefetching the batches after the given batch, if that is worthwhile.
    *
-   * @return whether it did; then {@link #readAhead} must follow
+   * @return whether the reader was reserved; if so, the caller must call {@link #readAhead}
    */
   boolean reserveAfter(RowBatch batch) {
     // Require a sole cursor: read-ahead is cancelled by an interrupt, which would hit the others.
@@ -239,8 +243,8 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Reads batches like the one before until enough of them wait. Meanwhile another thread may close
-   * the cursor, or take those that are {@link #ready}.
+   * Prefetches batches until enough are queued, sizing buffers from the previous batch. Meanwhile
+   * another thread may close the cursor or take the batches that are {@link #ready}.
    */
   void readAhead(int count, RowBatch before) {
     try {
@@ -327,7 +331,10 @@ public final class QueryCursor implements OpenRows {
     }
   }
 
-  /** What SQLite keeps until the next fetch: parameters and a row. Small ones are not counted. */
+  /**
+   * Estimates the memory that SQLite holds until the next fetch, for the parameters and one row.
+   * Returns 0 if the amount is small.
+   */
   private long keptBytes() {
     long bytes = parameterBytes + rowBytesMax;
     return onRow && bytes > BATCH_BYTES ? bytes : 0;
@@ -358,7 +365,9 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * @param action for when SQLite has let go of the rows; may be null
+   * Sets an action to run after SQLite has freed the query's rows.
+   *
+   * @param action the action, or null for none
    */
   void onRelease(Runnable action) {
     onRelease = action;

@@ -43,12 +43,12 @@ public final class QueryRunner {
   /**
    * Executes all statements of the plan in the reader's snapshot.
    *
-   * @param planned perhaps under another schema: this node may have been behind, or a definition
-   *     came in between, or the transaction's state is older
-   * @param clock null for the real one
-   * @param indexMin what must be seen
-   * @throws RefusedException if the rows that the client has already are not here, if one is not
-   *     allowed any more, or if this node cannot answer
+   * @param planned the plan, which is rebuilt if the snapshot has a different schema. That happens
+   *     if this node was lagging, DDL ran in between, or the transaction's snapshot is older
+   * @param clock the transaction's clock, or null to use the system clock
+   * @param indexMin the minimum log index that the snapshot must include
+   * @throws RefusedException if the rows that the client already has have changed, a statement is
+   *     no longer permitted, or this node is unavailable
    */
   public ServerMessage.Executed run(
       Execute execute,

@@ -10,18 +10,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The next batches of a cursor, read while its client is busy with those before. One thread reads,
- * from {@link #begin} until {@link #add} or {@link #fail} says that it has ended, and has the
- * reader meanwhile. Safe for use by several threads.
+ * A queue of batches that a cursor prefetches while the client processes earlier batches. One
+ * thread has exclusive use of the SQLite reader from {@link #begin} until {@link #add} returns
+ * false or {@link #fail} is called. Thread-safe.
  */
 final class ReadAhead {
-  /** Double buffering: reading continues while a fetch takes a batch. */
+  /** The default queue depth. With two batches, reading continues while a fetch takes a batch. */
   private static final int BATCHES_MIN = 2;
 
   /** The queue depth once the client has fetched this many batches, if memory is plentiful. */
   static final int BATCHES_MAX = 8;
 
-  /** The pause in {@link #gather}: too short to fill the queue with large batches. */
+  /**
+   * The pause in {@link #gather}. It is shorter than the time needed to fill the queue with large
+   * batches.
+   */
   private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final int LARGE_BYTES = 64 << 10;
@@ -31,7 +34,7 @@ final class ReadAhead {
   private final Deque<Batch> batches = new ArrayDeque<>(BATCHES_MAX);
   private final MemoryBudget budget;
 
-  /** Batches that the client has taken, and the size of the last one. */
+  /** The number of batches that the client has fetched. */
   private long taken;
 
   private int takenBytes;
@@ -44,7 +47,9 @@ final class ReadAhead {
   private CompletableFuture<Void> changed = new CompletableFuture<>();
 
   /**
-   * @param budget accounts the batches
+   * Creates an empty queue.
+   *
+   * @param budget the memory budget that the queued batches are charged to
    */
   ReadAhead(MemoryBudget budget) {
     this.budget = budget;
@@ -54,7 +59,7 @@ final class ReadAhead {
     return taken >= BATCHES_MAX && budget.hasPlenty() ? BATCHES_MAX : BATCHES_MIN;
   }
 
-  /** Whether the caller is to read now. */
+  /** Tries to start prefetching. Returns true if the caller must now read batches. */
   synchronized boolean begin() {
     if (reading || failure != null || batches.size() >= batchesMax()) {
       return false;
@@ -65,10 +70,10 @@ final class ReadAhead {
   }
 
   /**
-   * Takes rows over, with their memory.
+   * Queues a batch, and takes ownership of its memory reservation.
    *
-   * @param more whether further ones are worth reading
-   * @return whether the reading goes on
+   * @param more whether further batches are worth prefetching
+   * @return whether the caller should continue reading
    */
   synchronized boolean add(RowBatch rows, RowsMemory memory, boolean more) {
     if (rows.rowCount() == 0) {
@@ -155,7 +160,7 @@ final class ReadAhead {
     }
   }
 
-  /** Gives the rows and their memory back, once the reading has ended. */
+  /** Discards the queued batches and releases their memory. Call only after reading has stopped. */
   synchronized void clear() {
     batches.forEach(batch -> batch.memory().close());
     batches.clear();

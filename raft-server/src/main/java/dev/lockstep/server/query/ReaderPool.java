@@ -23,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The read-only connections of a node: opened when needed, up to a limit, and closed when idle.
- * Whoever finds none free waits in a bounded queue for a bounded time. Safe for use by several
- * threads.
+ * A bounded pool of read-only SQLite connections, which are opened on demand and closed when idle.
+ * If no connection is free, callers wait in a bounded queue with a timeout. Thread-safe.
  */
 public final class ReaderPool implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
@@ -36,7 +35,7 @@ public final class ReaderPool implements AutoCloseable {
   /** How long a reader stays open without use. */
   private static final long IDLE_NANOS = 30_000_000_000L;
 
-  /** An index that matches no state. */
+  /** A sentinel log index that matches no snapshot. */
   private static final long NO_INDEX = -1;
 
   private final Supplier<Path> file;
@@ -50,10 +49,10 @@ public final class ReaderPool implements AutoCloseable {
   private final Semaphore readsAhead =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-  /** The most recently used one first. */
+  /** The idle readers, most recently used first. */
   private final Deque<Idle> idle = new ArrayDeque<>();
 
-  /** Each gets a lease, or null when the pool is closed. */
+  /** The waiting callers. Each future completes with a lease, or with null on timeout or close. */
   private final Deque<CompletableFuture<Lease>> waiters = new ArrayDeque<>();
 
   private int leased;
@@ -79,7 +78,7 @@ public final class ReaderPool implements AutoCloseable {
   /**
    * Waits until a reader is free.
    *
-   * @return the right to use it, which is the caller's to release
+   * @return a lease on the reader, which the caller must release
    */
   public Lease take(Request request) throws RefusedException {
     Lease lease = request.await(queue());
@@ -211,7 +210,9 @@ public final class ReaderPool implements AutoCloseable {
 
     private Lease() {}
 
-    /** The reader for another request, once no cursor reads ahead on it. */
+    /**
+     * Returns the reader for a new request, after stopping any read-ahead that is using the reader.
+     */
     public SqliteReader reader(Request request) throws SQLException, RefusedException {
       ReadAhead reading = ahead;
       if (reading != null) {
@@ -220,7 +221,7 @@ public final class ReaderPool implements AutoCloseable {
       return reader();
     }
 
-    /** The reader; opened by the first call, which may block on the disk. */
+    /** Returns the reader. The first call may have to open it, which blocks on disk I/O. */
     public SqliteReader reader() throws SQLException {
       if (reader == null) {
         Path current = file.get();
@@ -241,7 +242,7 @@ public final class ReaderPool implements AutoCloseable {
       acceptedIndex = appliedIndex;
     }
 
-    /** As {@link PooledReader#pin}; after {@link #reader()}. */
+    /** Opens or reuses a snapshot with {@link PooledReader#pin}. Call {@link #reader()} first. */
     PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
       return reader.pin(indexMin, health);
     }

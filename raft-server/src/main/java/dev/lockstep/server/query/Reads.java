@@ -69,7 +69,10 @@ public final class Reads {
     }
   }
 
-  /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
+  /**
+   * Runs work on the leased reader, and interrupts the work if the request is aborted. Cursors that
+   * stay open retain the lease.
+   */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
@@ -114,9 +117,9 @@ public final class Reads {
   }
 
   /**
-   * Fetches more rows. Blocks.
+   * Fetches more rows from a cursor. Blocks.
    *
-   * @return null if it has answered, and has read the next rows while the client took these
+   * @return the answer, or null if this method has already sent the answer and prefetched more rows
    */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
@@ -147,12 +150,12 @@ public final class Reads {
       ahead = cursor.reserveAfter(batch) ? batch : null;
     } catch (SQLException e) {
       Failure failure = failure(e, 0, cursor.lease());
-      // The client cannot ask again for the rows of a cursor that is closed.
+      // The error closes the cursor, so do not tell the client to retry the fetch.
       answer = failure.equals(Failures.NO_MEMORY) ? Failures.MEMORY_LOST : failure;
     } catch (ProtocolException e) {
       answer = rowTooLarge(e);
     } catch (RowsMemory.ShortException e) {
-      // No row was taken: the client asks again.
+      // No row was consumed, so the client can retry the fetch.
       keep = true;
       answer = Failures.TOO_MANY_RESULTS;
     } finally {

@@ -49,7 +49,7 @@ public final class SlowRequests {
     entries.addLast(entry);
   }
 
-  /** The oldest first. */
+  /** Returns the recorded slow requests, oldest first. */
   synchronized List<Entry> entries() {
     return List.copyOf(entries);
   }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cursors of one connection that are served from temporary files. Requests come one after
- * another, and block; {@link #close} is for any thread.
+ * The cursors of one connection that are served from temporary files. Methods may block and must
+ * not be called concurrently, except that any thread may call {@link #close}.
  */
 public final class SpooledResults {
   private static final Logger LOG = LoggerFactory.getLogger(SpooledResults.class);
@@ -44,10 +44,10 @@ public final class SpooledResults {
   }
 
   /**
-   * Opens a cursor on a finished spool. Takes ownership of the spool, even on failure.
+   * Opens a cursor on a finished spool file. Takes ownership of the spool, even on failure.
    *
-   * @param counted the text under which its rows are counted
-   * @return the number of its cursor, or 0 if the connection is gone or has too many
+   * @param counted the SQL under which the statement statistics count the rows
+   * @return the cursor's id, or 0 if the connection is closed or has too many cursors
    */
   public long add(RowSpool spool, String counted) {
     long id = cursors.add(new SpooledRows(spool, counted));
@@ -63,8 +63,8 @@ public final class SpooledResults {
   }
 
   /**
-   * Returns the first rows of a step's result, regardless of the memory budget: the step has
-   * already run, and its first row has just fit in the heap.
+   * Returns the first batch of a result within a transaction. Ignores the memory budget, because
+   * the statement has already run and its first row has just fit in the heap.
    */
   public RowSet first(long id, int fetchSize) throws RefusedException {
     return use(
@@ -75,7 +75,10 @@ public final class SpooledResults {
         });
   }
 
-  /** Passes over the rows that the client has from another node; it fetches the others. */
+  /**
+   * Skips the rows that the client has already received from another node. Returns an empty batch
+   * with the cursor from which the client fetches the rest.
+   */
   public RowSet after(Request request, long id, long count) throws RefusedException {
     return use(
         id,
@@ -99,7 +102,7 @@ public final class SpooledResults {
             statistics.fetched(rows.counted(), batch.rowCount());
             answer = new ServerMessage.Rows(batch, rows.exhausted());
           } catch (RowsMemory.ShortException e) {
-            // No row was taken: the client asks again.
+            // No row was consumed, so the client can retry the fetch.
             answer = Failures.TOO_MANY_RESULTS;
           }
           request.check();
@@ -111,7 +114,10 @@ public final class SpooledResults {
     T of(SpooledRows rows) throws IOException, RefusedException;
   }
 
-  /** Any exception closes the cursor: rows may have been taken that the client does not get. */
+  /**
+   * Runs an action with exclusive use of a cursor. Any exception closes the cursor, because rows
+   * may have been consumed that the client will never receive.
+   */
   private <T> T use(long id, Use<T> use) throws RefusedException {
     SpooledRows rows = cursors.takeSpooled(id);
     if (rows == null) {

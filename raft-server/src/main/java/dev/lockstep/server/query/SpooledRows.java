@@ -9,15 +9,15 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** The rest of a result that is in a temporary file. For one thread at a time. */
+/** The unfetched rows of a result, stored in a temporary file. Not thread-safe. */
 final class SpooledRows implements OpenRows {
   private final RowSpool spool;
   private final String counted;
 
   /**
-   * Takes the spool over.
+   * Creates a cursor that takes ownership of the spool file.
    *
-   * @param counted the text under which its rows are counted
+   * @param counted the SQL under which the statement statistics count the rows
    */
   SpooledRows(RowSpool spool, String counted) {
     this.spool = spool;
@@ -37,11 +37,11 @@ final class SpooledRows implements OpenRows {
   }
 
   /**
-   * The next rows.
+   * Returns the next batch of rows.
    *
-   * @param count rows at most, 0 for as many as fit a batch
-   * @throws RowsMemory.ShortException if there is no memory for the first; it can be asked for
-   *     again
+   * @param count the maximum number of rows, or 0 for as many as fit in a batch
+   * @throws RowsMemory.ShortException if there is no memory for even one row; the call may be
+   *     retried
    */
   RowBatch next(int count, WireWriter.Growth memory) throws IOException {
     int max = count == 0 ? Limits.ROWS_MAX : Math.min(count, Limits.ROWS_MAX);
@@ -72,7 +72,7 @@ final class SpooledRows implements OpenRows {
     return new RowBatch(taken, rows, 0, size);
   }
 
-  /** Passes over the next row. */
+  /** Skips the next row. */
   void skip() throws IOException {
     spool.read(null, 0);
   }

@@ -37,13 +37,13 @@ public final class StatementStatistics {
   /** The length at which statements are truncated. */
   public static final int TEXT_CHARACTERS_MAX = 4_096;
 
-  /** An eviction frees one part in this many of the capacity. */
+  /** Each eviction frees the capacity divided by this number. */
   private static final int MAKES_ROOM = 10;
 
   /** The size limit of the cache from raw SQL to counters, which saves tokenizing. */
   private static final int ALIAS_CHARACTERS_MAX = 1 << 20;
 
-  /** The overhead per entry of that cache, in characters. */
+  /** The estimated overhead per entry of the raw SQL cache {@link #byAlias}, in characters. */
   private static final int ALIAS_CHARACTERS = 64;
 
   private static final Pattern PASSWORD = Pattern.compile("password", Pattern.CASE_INSENSITIVE);
@@ -91,10 +91,11 @@ public final class StatementStatistics {
   }
 
   /**
-   * Counts a request.
+   * Records a finished request in the statistics.
    *
-   * @param answer its answer; nothing is counted if that says that nothing was tried
-   * @param nanos time from its arrival to its answer
+   * @param answer the request's answer; nothing is recorded if it shows that execution was not
+   *     attempted
+   * @param nanos the time from the request's arrival to its answer
    */
   public void executed(Execute execute, ServerMessage answer, long nanos) {
     ServerMessage.Failure failure = null;
@@ -132,18 +133,18 @@ public final class StatementStatistics {
     }
   }
 
-  /** Rows that were returned or changed. */
+  /** Returns the number of rows that a statement returned or changed. */
   public static long rows(StatementResult result) {
     long rows = result.rows() == null ? 0 : result.rows().batch().rowCount();
     long changed = 0;
     for (long count : result.updateCounts()) {
       changed += count;
     }
-    // Rows of RETURNING are the rows that were changed.
+    // With RETURNING, the returned rows are the changed rows, so do not count them twice.
     return Math.max(rows, changed);
   }
 
-  /** More rows of a result were fetched. */
+  /** Adds the rows of a later fetch to a statement's row count. */
   void fetched(String sql, int rows) {
     Counters counters = counters(sql);
     counters.rows.add(rows);
@@ -217,12 +218,15 @@ public final class StatementStatistics {
     }
   }
 
-  /** The text as it is, but without literals where one may be a user's password. */
+  /** Returns the SQL unchanged, or with its literals removed if it may contain a password. */
   public static String withoutPasswords(String sql) {
     return PASSWORD.matcher(sql).find() ? withoutLiterals(sql) : sql;
   }
 
-  /** The text with literals replaced by question marks, and one blank for blanks and comments. */
+  /**
+   * Normalizes SQL: replaces literals with question marks, and collapses whitespace and comments
+   * into single spaces.
+   */
   public static String withoutLiterals(String sql) {
     String read = sql.length() <= TEXT_CHARACTERS_MAX ? sql : sql.substring(0, TEXT_CHARACTERS_MAX);
     StringBuilder out = new StringBuilder(read.length());

@@ -34,7 +34,10 @@ public final class Statements {
     this.freshness = freshness;
   }
 
-  /** The plan, if it is known without asking SQLite and nothing speaks against it; else null. */
+  /**
+   * Returns a plan built from cached analyses, or null if planning needs SQLite or the request
+   * might be rejected.
+   */
   public Plan knownPlan(Execute execute) {
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     for (StatementCall call : execute.calls()) {
@@ -59,12 +62,15 @@ public final class Statements {
     }
   }
 
-  /** Its INSERT, if that may have to avoid the keys of open transactions; else null. */
+  /**
+   * Returns the plan's only INSERT if its generated keys may have to avoid keys reserved by open
+   * transactions; otherwise null.
+   */
   private Plan.Statement drawingInsert(Plan plan) {
     return database.transactions().keys().isEmpty() ? null : plan.soleInsert();
   }
 
-  /** Finds the plan. Blocks. */
+  /** Analyzes, authorizes and plans a request. Blocks. */
   public Plan plan(Request request, Execute execute, Plan.Purpose purpose) throws RefusedException {
     return confirmed(
         request,
@@ -75,7 +81,8 @@ public final class Statements {
           }
           Plan.Statement insert = drawingInsert(plan);
           if (insert != null) {
-            // Cache the row access, because proposing must not block on it.
+            // Cache the analysis of the rows that the INSERT accesses now, because proposing the
+            // write to the log must not block.
             database.analyzer().rowAccess(insert.analyzed());
           }
           ModeAnswers.attach(request, plan);
@@ -88,17 +95,19 @@ public final class Statements {
     return confirmed(request, fresh -> described(describe, patienceOf(request)));
   }
 
-  /** Work that ends in an answer, or in the discovery that the request is refused. */
+  /** A task that returns a result, or throws if the request must be rejected. */
   private interface Work<T> {
     /**
-     * @param fresh whether everything that was committed when the request came is applied
+     * Runs the task.
+     *
+     * @param fresh whether this node has applied all entries committed before the request arrived
      */
     T run(boolean fresh) throws RefusedException, SQLException;
   }
 
   /**
-   * Throws the refusal that EXPLAIN LOCKSTEP would report, so that it is confirmed on a fresh
-   * state.
+   * Throws the error that EXPLAIN LOCKSTEP would report, if any. Throwing makes the caller analyze
+   * the statement again after this node has caught up with the log.
    */
   private static void checkExplained(Plan plan) throws RefusedException {
     for (Plan.Statement statement : plan.statements()) {
@@ -167,9 +176,9 @@ public final class Statements {
   }
 
   /**
-   * A batch of texts may define what its later texts need: they are analysed like one text.
+   * Analyzes a batch as one script, because later statements may depend on earlier DDL.
    *
-   * @return null if that does not help
+   * @return the plan, or null if the batch cannot be joined or its analysis fails
    */
   private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
@@ -191,10 +200,10 @@ public final class Statements {
   /**
    * Returns a plan that matches the schema of the reader's snapshot.
    *
-   * @param schemaVersion of the state that the reader has pinned
-   * @param plan returned if it was made under that schema, which is nearly always so; null if there
-   *     is none
-   * @throws RefusedException if a statement is wrong or refused there
+   * @param schemaVersion the snapshot's schema version
+   * @param plan an existing plan or null; reused if its schema version matches, as it nearly always
+   *     does
+   * @throws RefusedException if a statement is invalid or not allowed under that schema
    */
   Plan under(
       int schemaVersion, Plan plan, SqliteReader reader, Execute execute, Plan.Purpose purpose)

@@ -26,10 +26,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * What this node knows, as rows of the system tables: {@code docs/SQL.md}. Safe for use by several
- * threads.
- */
+/** Supplies the rows of the system tables described in {@code docs/SQL.md}. Thread-safe. */
 public final class SystemTables implements SystemContent {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -45,9 +42,11 @@ public final class SystemTables implements SystemContent {
   private final OpenConnections connections;
 
   /**
-   * @param status what this node says of itself
-   * @param others what the other nodes say
-   * @param connections those of the clients of this node
+   * Creates the source of the system tables' rows.
+   *
+   * @param status supplies this node's status values
+   * @param others queries the other nodes
+   * @param connections this node's client connections
    */
   public SystemTables(
       ServedDatabase database,
@@ -107,7 +106,10 @@ public final class SystemTables implements SystemContent {
     }
   }
 
-  /** Parses a status value. Returns null if it is missing or not a number, as in other versions. */
+  /**
+   * Parses a status value. Returns null if the value is missing or not numeric, which can happen if
+   * the reporting node runs another version.
+   */
   private static Long number(Map<String, String> values, String name) {
     try {
       return Long.valueOf(values.getOrDefault(name, ""));
@@ -182,7 +184,10 @@ public final class SystemTables implements SystemContent {
   }
 
   /**
-   * @param connection null if the client has gone, as it may during a commit
+   * Adds one row to {@code lockstep.transactions}.
+   *
+   * @param connection the connection's number, or null if the client has disconnected, as may
+   *     happen during a commit
    */
   private void transaction(TransactionView view, Long connection, Rows rows) throws SQLException {
     rows.add(

@@ -19,13 +19,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * The tables that the committed entries after one stored state write. A query whose tables they
- * leave alone has the same result in that state as after them, so it need not wait until they are
- * applied. Entries are examined in order, once, and only as far as a read needs it. An entry whose
- * tables are not certain is a barrier that no read passes. Safe for use by several threads.
+ * Tracks which tables are written by log entries that are committed but not yet applied. A query
+ * that reads none of those tables need not wait for the entries, since they cannot change its
+ * result. Entries are examined lazily, in order, and once each. An entry whose tables cannot be
+ * determined is a barrier that all reads must wait for. Thread-safe.
  */
 final class UnappliedWrites {
-  /** Larger entries are barriers: decoding one takes as much memory again. */
+  /**
+   * The size of the largest log entry that is examined, since decoding doubles an entry's memory.
+   * Reads always wait for larger entries.
+   */
   private static final int ENTRY_BYTES_MAX = 4 << 20;
 
   private final StateVersion state;
@@ -38,14 +41,21 @@ final class UnappliedWrites {
 
   private volatile long examinedIndex;
 
-  /** Whether the entry after {@link #examinedIndex} is a barrier. Guarded by the lock. */
+  /**
+   * Whether all reads must wait for the entry after {@link #examinedIndex}. Guarded by the lock.
+   */
   private boolean atBarrier;
 
-  /** Whether the schema of the state no longer tells what writes reach. Guarded by the lock. */
+  /**
+   * Whether an examined entry adds a unique key. The applied schema then no longer shows which
+   * tables later writes affect. Guarded by the lock.
+   */
   private boolean hasNewUniqueKey;
 
   /**
-   * @param log as {@link dev.lockstep.server.log.ReplicatedLog#committedCommand}
+   * Creates a tracker for the log entries after the given state.
+   *
+   * @param log reads an entry, like {@link dev.lockstep.server.log.ReplicatedLog#committedCommand}
    */
   UnappliedWrites(StateVersion state, StatementAnalyzer analyzer, LongFunction<ByteBuffer> log) {
     this.state = state;
@@ -59,10 +69,10 @@ final class UnappliedWrites {
   }
 
   /**
-   * Whether it is certain that no entry up to the read index changes what the queries return. May
-   * block on the disk, but never waits for another read.
+   * Returns whether it is certain that no entry up to the read index changes the queries' results.
+   * May block on disk I/O, but never waits for another read.
    *
-   * @param wanted asked before each statement is analysed
+   * @param wanted polled before each statement is analyzed; false stops the examination
    */
   boolean leaveAlone(Plan queries, long readIndex, BooleanSupplier wanted) throws SQLException {
     Set<String> tables = tablesOf(queries);
@@ -87,7 +97,9 @@ final class UnappliedWrites {
         .anyMatch(table -> firstWrites.getOrDefault(table, Long.MAX_VALUE) <= lastIndex);
   }
 
-  /** Null if the results may depend on anything but the rows of some tables. */
+  /**
+   * Returns the tables that the queries read, or null if the results may depend on anything else.
+   */
   private Set<String> tablesOf(Plan queries) throws SQLException {
     if (queries.usesSession() || queries.schemaVersion() != state.schemaVersion()) {
       return null;
@@ -103,14 +115,17 @@ final class UnappliedWrites {
     return tables;
   }
 
-  /** Returns false if the next entry cannot be passed, now or ever. */
+  /**
+   * Records the tables that the next log entry writes. Returns false if they cannot be determined,
+   * either temporarily or permanently.
+   */
   private boolean examineNext(BooleanSupplier wanted) throws SQLException {
     long index = examinedIndex + 1;
     ByteBuffer entry = atBarrier ? null : log.apply(index);
     if (entry == null) {
       return false;
     }
-    // Treat the entry as a barrier until it has been examined successfully.
+    // Make all reads wait for this entry unless the examination below succeeds.
     atBarrier = true;
     List<StatementCommand> statements = statementsOf(entry);
     if (statements == null) {
@@ -133,7 +148,10 @@ final class UnappliedWrites {
     return true;
   }
 
-  /** Null for an entry that is a barrier whatever its statements are. */
+  /**
+   * Decodes a log entry's statements. Returns null if reads must always wait for the entry, because
+   * of its size or type.
+   */
   private static List<StatementCommand> statementsOf(ByteBuffer entry) {
     if (!entry.hasRemaining()) {
       return List.of();

@@ -17,7 +17,10 @@ public final class DatabaseClock {
    */
   static final long ERROR_MILLIS_MAX = 30_000;
 
-  /** Database time further ahead than this needs a reset command; a smaller lead is waited out. */
+  /**
+   * If database time is ahead of real time by more than this, a command must reset it. With a
+   * smaller lead, database time stands still until real time catches up.
+   */
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
@@ -29,15 +32,17 @@ public final class DatabaseClock {
   /** How long a jump above {@link #FAR_LEAP_MILLIS} must persist to be accepted. */
   private static final long FAR_LEAP_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /** 2026-01-01. A clock that shows less has not been set yet, and is expected to leap. */
+  /**
+   * 2026-01-01. A system clock showing an earlier time has not been set, and is expected to jump.
+   */
   private static final long SET_MILLIS_MIN = 1_767_225_600_000L;
 
   /**
-   * The result of a clock comparison.
+   * The result of comparing this node's clock with the other members' clocks.
    *
-   * @param nanos when it was, by the monotonic clock
-   * @param rightMillis the right time then
-   * @param ownMillis what this node's clock showed
+   * @param nanos the time of the comparison, by the monotonic clock
+   * @param rightMillis the time that was accepted as correct
+   * @param ownMillis the time that this node's clock showed
    */
   private record Compared(long nanos, long rightMillis, long ownMillis) {
     long right(long nanoTime) {
@@ -53,10 +58,10 @@ public final class DatabaseClock {
     }
   }
 
-  /** Null until the clock was compared. */
+  /** The latest comparison with the other members' clocks, or null before the first comparison. */
   private volatile Compared compared;
 
-  /** Whether writes get the right time though the time of the database is ahead of it. */
+  /** Whether new writes get the correct time even though earlier writes had later timestamps. */
   private volatile boolean resets;
 
   /** On a single node: whether the last comparison found a clock jump that is not yet accepted. */
@@ -66,9 +71,9 @@ public final class DatabaseClock {
   private long leaptNanos;
 
   /**
-   * The time for a new write.
+   * Returns the timestamp for a new write.
    *
-   * @param last the time of the database
+   * @param last the latest timestamp that the database has used
    */
   long next(long last) {
     long now = now();
@@ -109,7 +114,10 @@ public final class DatabaseClock {
     resets = false;
   }
 
-  /** Whether the clock must be compared before writes get its time: it may have leapt. */
+  /**
+   * Returns whether the local clock may have jumped, and must be compared with the other members'
+   * clocks before it is used for writes.
+   */
   public boolean isDoubtful() {
     return isDoubtful(System.currentTimeMillis(), System.nanoTime());
   }
@@ -120,14 +128,15 @@ public final class DatabaseClock {
   }
 
   /**
-   * Compares this node's clock with the others. A majority decides; with too few answers the
-   * previous result stands. A single node accepts a clock jump once it persists.
+   * Compares this node's clock with the other members' clocks. A majority decides; with too few
+   * answers the previous result stands. A single node accepts a clock jump once the jump persists.
    *
-   * @param othersAheadMillis by how much the clocks of those that answer are ahead of this node's;
-   *     negative if they are behind
-   * @param members how many there are, this node included
-   * @return by how much this node's clock is ahead of the majority's, negative if it is behind; of
-   *     a node alone, a far leap that is not believed yet; 0 if it is right, or nobody can tell
+   * @param othersAheadMillis how far each responding node's clock is ahead of the local clock;
+   *     negative if behind
+   * @param members the cluster size, including this node
+   * @return how far the local clock is ahead of the majority, negative if behind; on a single node,
+   *     the size of a large jump that is not yet accepted; 0 if the clock is correct or cannot be
+   *     judged
    */
   public synchronized long compare(
       List<Long> othersAheadMillis, int members, long ownMillis, long nanoTime) {
@@ -141,7 +150,7 @@ public final class DatabaseClock {
             .sorted(Comparator.reverseOrder())
             .toList();
     if (behind.size() >= majority || ahead.size() >= majority) {
-      // The nearest time that the majority has passed, or has not reached yet.
+      // Correct the time by the largest offset that a majority of the clocks reach or exceed.
       long right = (behind.size() >= majority ? behind : ahead).get(majority - 1);
       compared = new Compared(nanoTime, ownMillis + right, ownMillis);
       return -right;

@@ -25,7 +25,7 @@ public final class Failures {
           SqlState.OUT_OF_MEMORY.code(),
           "too many large results are waiting for slow clients");
 
-  /** A step of a transaction was not run; the client tries it again. */
+  /** A request within a transaction was not run for lack of memory. The client retries it. */
   public static final Failure TOO_MANY_STEPS =
       new Failure(
           FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), ActiveTransaction.NO_ROOM.message());
@@ -41,7 +41,7 @@ public final class Failures {
   public static final Failure MEMORY_LOST =
       new Failure(FailureKind.UNAVAILABLE, SqlState.OUT_OF_MEMORY.code(), NO_MEMORY.message());
 
-  /** A write was applied, and there was no memory to say so. */
+  /** A write was applied, but there was not enough memory to build its answer. */
   public static final Failure UNANSWERED =
       outcomeUnknown("this node is short of memory", Topology.UNKNOWN);
 
@@ -85,7 +85,7 @@ public final class Failures {
     return new Failure(FailureKind.BUSY, SqlState.INSUFFICIENT_RESOURCES.code(), message);
   }
 
-  /** A write was applied, and its answer cannot be sent. */
+  /** Returns the failure for a write that was applied, but whose result is too large to send. */
   public static Failure answerLost(String why) {
     return statement(
         SqlState.APPLIED_RESULT_LOST.code(),
@@ -108,7 +108,7 @@ public final class Failures {
         Topology.UNKNOWN);
   }
 
-  /** A write that was not begun because there is no room for it. */
+  /** Returns the failure for a request that was not started because the disk is full. */
   public static Failure diskFull(String message) {
     return new Failure(FailureKind.BUSY, SqlState.DISK_FULL.code(), cut(message));
   }
@@ -184,7 +184,10 @@ public final class Failures {
     };
   }
 
-  /** The driver tries again: a new cluster agrees on its format within its first seconds. */
+  /**
+   * Returns the failure for a feature that needs a format that the cluster has not agreed on yet.
+   * The driver retries, because a new cluster agrees on its format within seconds.
+   */
   public static Failure formatNotAgreed(String why) {
     return new Failure(FailureKind.BUSY, SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);
   }
@@ -200,7 +203,7 @@ public final class Failures {
         topology);
   }
 
-  /** The answer to a write. */
+  /** Converts the result of an applied write to the answer for the client. */
   public static ServerMessage answer(long index, CommandResult result) {
     if (result instanceof CommandResult.Executed executed) {
       return new ServerMessage.Executed(index, true, executed.results());

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Native memory that SQLite and the JIT compiler have freed. The GNU C library keeps it for the
- * process, so an idle node would stay as large as its largest write has made it.
+ * Returns native memory freed by SQLite and the JIT compiler to the operating system. Otherwise
+ * glibc would retain that memory, and an idle node would stay at its peak size.
  */
 public final class FreedMemory {
   public static final int INTERVAL_SECONDS = 60;

@@ -2,7 +2,7 @@ package dev.lockstep.server.request;
 
 import dev.lockstep.server.log.LogFailure;
 
-/** Why a member is not changed, in words for the operator. */
+/** Signals that a membership change failed. The message is meant for the operator. */
 public final class MemberChangeException extends Exception {
   private static final long serialVersionUID = 1L;
 

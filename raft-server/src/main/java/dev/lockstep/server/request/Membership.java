@@ -5,9 +5,9 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import java.util.List;
 
-/** Who belongs to the cluster, as this node knows it; changes while the node runs. */
+/** This node's view of the cluster's members, which can change at run time. */
 public interface Membership {
-  /** Grows with each change of the list. */
+  /** Returns a number that increases with each change of the member list. */
   long version();
 
   /** The nodes with their addresses for clients. */
@@ -17,9 +17,10 @@ public interface Membership {
   ServerMessage.Members describe();
 
   /**
-   * Changes a member, if this node leads. Blocks until the change is agreed on, or refused.
+   * Performs a membership change, if this node is the leader. Blocks until the change is committed
+   * or rejected.
    *
-   * @throws MemberChangeException if it is not made, or nobody knows
+   * @throws MemberChangeException if the change fails or its outcome is unknown
    */
   void change(ClientMessage.ChangeMember change) throws MemberChangeException;
 }

@@ -3,9 +3,9 @@ package dev.lockstep.server.request;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that large requests, or large answers, of all connections may take together, so that a
- * crowd of them does not take the node down. Small ones are not counted: their number is limited
- * otherwise. Safe for use by several threads.
+ * Limits the total memory of large requests or answers across all connections, so that they cannot
+ * crash the node. Small messages are not counted, because their number is limited elsewhere.
+ * Thread-safe.
  */
 public final class MemoryBudget {
   /** Requests and answers up to this many bytes are not counted. */

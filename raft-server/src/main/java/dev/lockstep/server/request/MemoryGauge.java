@@ -5,12 +5,15 @@ package dev.lockstep.server.request;
  * large heap or a host application thus does not count as query memory. Not thread-safe.
  */
 final class MemoryGauge {
-  /** How much query memory is in use. The second half is headroom for queries being stopped. */
+  /**
+   * How much of the memory available to queries is in use. Half counts as exhausted, which leaves
+   * headroom while queries are being stopped.
+   */
   enum Level {
     AMPLE,
-    /** More than a quarter. */
+    /** More than a quarter of the query memory is in use. */
     CROWDED,
-    /** More than half. */
+    /** More than half of the query memory is in use. */
     EXHAUSTED
   }
 
@@ -24,7 +27,7 @@ final class MemoryGauge {
 
   private long residentBytes;
 
-  /** The lowest resident size since the last quiet measurement. */
+  /** The lowest resident size since the last measurement that no query contributed to. */
   private long quietBytes;
 
   private long grownBytes;
@@ -61,17 +64,20 @@ final class MemoryGauge {
     return taken <= 2 * quarter ? Level.CROWDED : Level.EXHAUSTED;
   }
 
-  /** Whether the process has more than a node needs by itself. */
+  /** Returns whether the resident size exceeds the node's baseline without queries. */
   boolean isSwollen() {
     return residentBytes > nodeBytes;
   }
 
-  /** What queries may take together, however full the heap is. */
+  /** Returns the total memory available to queries, assuming a full Java heap. */
   long roomBytes() {
     return Math.max(0, limitBytes - Math.max(nodeBytes, quietBytes));
   }
 
-  /** The sum of all increases so far: what one query frees does not hide what another takes. */
+  /**
+   * Returns the sum of all increases in resident size. Decreases are ignored, so that memory freed
+   * by one query does not hide another query's growth.
+   */
   long grownBytes() {
     return grownBytes;
   }

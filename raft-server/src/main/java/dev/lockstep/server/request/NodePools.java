@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
  * @param results memory for large answers until their clients have read them
  */
 public record NodePools(ScheduledThreadPoolExecutor timer, Workers workers, MemoryBudget results) {
-  /** The other half of the processors is for the event loops. */
+  /**
+   * The limit on workers for short tasks: half of the processors, leaving half for the event loops.
+   */
   private static final int QUICK_WORKERS_MAX =
       Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 

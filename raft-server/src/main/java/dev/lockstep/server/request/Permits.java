@@ -22,8 +22,10 @@ final class Permits {
   }
 
   /**
-   * @return true when the caller has a permit, which it must {@link #giveBack}; false if it has
-   *     waited too long. May be cancelled
+   * Requests a permit.
+   *
+   * @return a cancellable future that yields true when a permit is granted, or false on timeout.
+   *     The caller must release a granted permit with {@link #giveBack}
    */
   synchronized CompletableFuture<Boolean> take(long nanoTime) {
     Waiter waiter = new Waiter(new CompletableFuture<>(), nanoTime);

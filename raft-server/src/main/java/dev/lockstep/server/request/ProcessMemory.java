@@ -15,21 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of this process as the operating system counts it, which includes SQLite's. SQLite
- * itself cannot tell: sqlite-jdbc builds it without its statistics of memory.
+ * The memory of this process as the operating system counts it, including SQLite's allocations.
+ * SQLite cannot report its own usage, because sqlite-jdbc builds it without memory statistics.
  *
- * @param limitBytes beyond which the process is killed
- * @param heapBytesMax up to which Java's heap may grow
- * @param residentBytes what the process has now, without pages of files, which the system can take
- *     back; negative if it cannot be told at the moment
- * @param trim begins to give back what was freed; false if it is to be asked again
+ * @param limitBytes the size at which the process is killed
+ * @param heapBytesMax the maximum size of the Java heap
+ * @param residentBytes supplies the resident size without reclaimable file-backed pages, or a
+ *     negative number if unavailable
+ * @param trim starts returning freed memory to the system; yields false if it must be retried
  */
 public record ProcessMemory(
     long limitBytes, long heapBytesMax, LongSupplier residentBytes, BooleanSupplier trim) {
-  /** What a node needs beside its heap. */
+  /** The native memory that a node needs in addition to its Java heap. */
   public static final long BESIDE_HEAP_BYTES = 200L << 20;
 
-  /** What one query with the largest values needs. */
+  /** The memory needed by one query that handles values of the maximum size. */
   public static final long ROOM_BYTES_MIN = 256L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(ProcessMemory.class);
@@ -84,8 +84,10 @@ public record ProcessMemory(
   }
 
   /**
-   * @param status as in proc_pid_status(5)
-   * @return -1 if it does not say
+   * Parses the size of the anonymous resident memory.
+   *
+   * @param status text in the format of proc_pid_status(5)
+   * @return the size in bytes, or -1 if the field is missing
    */
   static long residentIn(String status) {
     int line = status.indexOf(ANONYMOUS);

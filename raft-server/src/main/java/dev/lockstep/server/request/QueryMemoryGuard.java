@@ -37,13 +37,19 @@ public final class QueryMemoryGuard {
 
   private static final long LOOK_MILLIS = 20;
 
-  /** A younger query has not taken much, and is likely to end by itself. */
+  /**
+   * The minimum age at which a query may be cancelled. A younger query has not allocated much, and
+   * is likely to finish by itself.
+   */
   private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** A query is not suspected if the process grows by less than this while it runs. */
+  /** A query counts as using little memory if the process grows by less than this while it runs. */
   private static final long MODEST_BYTES = 16L << 20;
 
-  /** The minimum number of medium permits, so that a few long queries cannot block all others. */
+  /**
+   * The minimum number of permits for queries with medium-sized values, so that a few long queries
+   * cannot block all others.
+   */
   private static final int MEDIUM_PERMITS_MIN = 4;
 
   /** The copies of a row during a sort: as values, as a record, in the sorter and as output. */
@@ -53,23 +59,26 @@ public final class QueryMemoryGuard {
   private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long queries with large values run one by one after several have exhausted the memory. All
-   * of those were ended, and if they were repeated together none might ever finish.
+   * How long queries with large values run one at a time after several queries have exhausted the
+   * memory. Those queries were all cancelled, and might never finish if retried concurrently.
    */
   private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** A write may always read one row of the greatest size, and store another. */
+  /**
+   * The minimum memory granted to a write: enough to read one maximum-size row and store another.
+   */
   private static final long WRITE_ROOM_BYTES_MIN = 2L * QueryMemory.VALUE_BYTES_MAX;
 
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Null where memory cannot be watched. */
+  /** Measures the process's memory; null on platforms where that is not possible. */
   private final ProcessMemory memory;
 
-  // Used only by the periodic check, which never runs concurrently.
+  // Estimates the memory left for queries. Used only by the periodic check, which never runs
+  // concurrently.
   private final MemoryGauge gauge;
 
-  /** When a query was last seen during which the process has grown. */
+  /** When the periodic check last saw a query during which the process had grown significantly. */
   private long hungryNanos;
 
   /** When several queries have last exhausted the memory together. */
@@ -88,19 +97,22 @@ public final class QueryMemoryGuard {
 
   private volatile long sortedBytesMax;
 
-  /** The memory beside the heap, as of the last look. */
+  /** The native memory available to queries, as of the last periodic check. */
   private volatile long roomBytes = Long.MAX_VALUE;
 
   private final Set<Query> running = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean looking = new AtomicBoolean();
 
-  /** Whether a query has begun since the last look. */
+  /** Whether a query has started since the last periodic check. */
   private volatile boolean used;
 
   /** The latest value of {@link MemoryGauge#grownBytes}. */
   private volatile long grownBytes;
 
-  /** Whether a query has ended since the last look whose memory the allocator may keep. */
+  /**
+   * Whether a memory-intensive query has ended since the last periodic check. The native allocator
+   * may still retain that query's memory.
+   */
   private final AtomicBoolean freed = new AtomicBoolean();
 
   /** A running query. Confined to the thread that executes its request. */
@@ -111,7 +123,7 @@ public final class QueryMemoryGuard {
     /** The pool from which the query holds a permit; null while its values are small. */
     private Permits permits;
 
-    /** Its part of {@link #sortedBytes}. */
+    /** This query's share of {@link #sortedBytes}. */
     private long sortBytes;
 
     // When the query started or resumed. Set before it is added to {@link #running}.
@@ -122,7 +134,10 @@ public final class QueryMemoryGuard {
       this.request = request;
     }
 
-    /** As {@link Request#enter}, also for the time after a wait for a permit. */
+    /**
+     * Registers the interrupt action with {@link Request#enter}, and saves the action so that it
+     * can be registered again after a wait for a permit.
+     */
     public void enter(Runnable newInterrupt) throws RefusedException {
       interrupt = newInterrupt;
       request.enter(newInterrupt);
@@ -148,7 +163,8 @@ public final class QueryMemoryGuard {
       end();
       try {
         if (!awaitPermit(wanted)) {
-          // Nothing runs, and an interruption would hit the other cursors of its transaction.
+          // Clear the interrupt action before aborting. The query is not running, so an interrupt
+          // would only hit the transaction's other cursors.
           request.check();
           request.outcome().end(GIVES_WAY);
           return false;
@@ -157,7 +173,7 @@ public final class QueryMemoryGuard {
         request.enter(interrupt);
         return true;
       } catch (RefusedException e) {
-        // The request remembers why it has ended.
+        // The exception can be dropped, because the request has stored the reason for the abort.
         return false;
       }
     }
@@ -187,9 +203,10 @@ public final class QueryMemoryGuard {
     }
 
     /**
-     * Hands the memory of the last statement's sorts over to its cursor.
+     * Transfers the last statement's sort memory reservation to the statement's cursor.
      *
-     * @return gives it back, for any thread and once; null if there is none
+     * @return an action that releases the reservation, to be run once on any thread; null if
+     *     nothing is reserved
      */
     public Runnable handOverSort() {
       long bytes = sortBytes;
@@ -221,15 +238,17 @@ public final class QueryMemoryGuard {
       return grownBytes - grownBefore < MODEST_BYTES;
     }
 
-    /** The driver cannot ask again for the rows of a cursor that was interrupted. */
+    /** Returns whether the driver can retry the request. An interrupted fetch cannot be retried. */
     private boolean isRepeatable() {
       return !(request.message() instanceof ClientMessage.Fetch);
     }
   }
 
   /**
-   * @param memory null if it cannot be watched
-   * @param later runs the next look when its time has come
+   * Creates a guard.
+   *
+   * @param memory the process's memory, or null if it cannot be measured
+   * @param later runs the next periodic check after a delay
    */
   QueryMemoryGuard(ProcessMemory memory, LongSupplier nanoTime, Executor later) {
     this.memory = memory;
@@ -255,10 +274,10 @@ public final class QueryMemoryGuard {
   }
 
   /**
-   * Begins a query, which may be ended with 53200. The caller says afterwards by {@link
-   * Query#enter} how it is interrupted.
+   * Starts monitoring a query, which may be aborted with SQLSTATE 53200 (out of memory). The caller
+   * then registers an interrupt action with {@link Query#enter}.
    *
-   * @return what the caller must end
+   * @return a handle on which the caller must call {@link Query#end}
    */
   public Query begin(Request request) {
     Query query = new Query(request);
@@ -275,17 +294,19 @@ public final class QueryMemoryGuard {
   }
 
   /**
-   * How large the values of a statement on the writer may be, so that all fit the room together.
-   * SQLite cannot be interrupted within one row, so watching the process would come too late.
+   * Returns the size limit per value for a statement on the writing connection, such that all its
+   * values fit in memory together. Polling would react too late, because SQLite cannot be
+   * interrupted within a row.
    *
-   * @param largeValues how many it may hold at once, beside the row that it writes
+   * @param largeValues how many large values the statement may hold at once, besides the row it
+   *     writes
    */
   public int valueBytesMax(int largeValues) {
     long room = Math.max(roomBytes, WRITE_ROOM_BYTES_MIN);
     return (int) Math.min(QueryMemory.VALUE_BYTES_MAX, room / (largeValues + 1));
   }
 
-  /** An eighth of the room is for medium values, three for large ones, and half for sorts. */
+  /** Divides the query memory: 1/8 for medium values, 3/8 for large values, and half for sorts. */
   private void shareOut(boolean oneByOne) {
     roomBytes = gauge.roomBytes();
     long eighth = roomBytes / 8;

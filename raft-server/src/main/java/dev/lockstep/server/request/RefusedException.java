@@ -2,7 +2,7 @@ package dev.lockstep.server.request;
 
 import dev.lockstep.protocol.ServerMessage;
 
-/** A request that is answered by a failure, before it had any effect. */
+/** Signals that a request was rejected before it had any effect. Carries the failure to send. */
 public final class RefusedException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,9 @@ public final class RefusedException extends Exception {
   }
 
   /**
-   * @param probe see {@link #probe}
+   * Creates an exception for a failure that may depend on the schema.
+   *
+   * @param probe a query that fails while the schema problem persists, or null
    */
   public RefusedException(ServerMessage.Failure failure, String probe) {
     super(failure.message(), null, false, false);

@@ -25,7 +25,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   private final long arrivedNanos = System.nanoTime();
   private final RequestOutcome outcome = new RequestOutcome(this);
 
-  // The timestamps are published to the event loop by the answer.
+  // When execution began. Setting the answer makes this field and the next visible to the event
+  // loop.
   private long begunNanos = arrivedNanos;
   private long committedNanos = arrivedNanos;
 
@@ -58,7 +59,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome;
   }
 
-  /** Answers, unless that is decided elsewhere. */
+  /** Answers the request. Returns false if another party has answered it or claimed that right. */
   public final boolean answer(ServerMessage answer) {
     return outcome.answer(answer);
   }
@@ -68,12 +69,12 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome.given();
   }
 
-  /** Sets what is added to the answer on its way to the client, whoever gives the answer. */
+  /** Sets a function that transforms the answer before it is sent, whichever thread answers. */
   public final void decorateAnswer(UnaryOperator<ServerMessage> newDecorator) {
     decorator = newDecorator;
   }
 
-  /** The answer as the client gets it. */
+  /** Returns the answer after applying the function set by {@link #decorateAnswer}. */
   public final ServerMessage decoratedAnswer() {
     return decorator.apply(given());
   }
@@ -86,7 +87,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome.run(NO_INTERRUPT);
   }
 
-  /** The answer is sent by the event loop: this thread has more to do. */
+  /** Makes the event loop send the answer, because the executing thread has more work to do. */
   public final void leaveSending() {
     carrier = null;
   }
@@ -101,16 +102,16 @@ public abstract class Request implements RequestOutcome.Recipient {
     return ended != null || outcome.over();
   }
 
-  /** Throws why the request has ended, if it has. */
+  /** Throws the reason for the abort if the request has been aborted. */
   public final void check() throws RefusedException {
     enter(NO_INTERRUPT);
   }
 
   /**
-   * Begins work that an end of the request interrupts.
+   * Begins work that is interrupted if the request is aborted.
    *
-   * @param interrupt called by any thread, perhaps several times, until {@link #leave}
-   * @throws RefusedException if the request has ended already
+   * @param interrupt stops the work; any thread may call it, even repeatedly, until {@link #leave}
+   * @throws RefusedException if the request is already aborted
    */
   public final void enter(Runnable interrupt) throws RefusedException {
     require(ended == null && outcome.run(interrupt));
@@ -126,7 +127,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     require(ended == null && outcome.claim());
   }
 
-  /** From here on the request waits without a thread. */
+  /** Suspends the request without blocking a thread. The given handler is called on an abort. */
   public final void park(RequestOutcome.Waiting waiting) throws RefusedException {
     require(ended == null && outcome.await(waiting));
   }

@@ -20,9 +20,12 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>Thread-safe. Blocks only while another thread delivers an interrupt.
  */
 public final class RequestOutcome {
-  /** Takes the answer to the client. */
+  /** Delivers a request's answer to the client. */
   public interface Recipient {
-    /** The answer is {@link #given}. Called once, by the thread that has settled it. */
+    /**
+     * Signals that the answer is available from {@link #given}. Called once, by the answering
+     * thread.
+     */
     void settled();
   }
 
@@ -37,7 +40,7 @@ public final class RequestOutcome {
   /** The state in which a thread executes the request. */
   private record Running(Runnable interrupt) {}
 
-  /** The work was interrupted. The monitor is held while that is being done. */
+  /** The state of an interrupted request. Its monitor is held while the interrupt is delivered. */
   private record Interrupted(Runnable interrupt, Failure why) {}
 
   /** The state in which an abort has arrived after {@link #claim}. */
@@ -53,7 +56,9 @@ public final class RequestOutcome {
 
   private final Recipient recipient;
 
-  /** One of the states above, or the answer itself, which saves an allocation. */
+  /**
+   * The request's current state. Once answered, holds the answer itself, which saves an allocation.
+   */
   private final AtomicReference<Object> state = new AtomicReference<>(WAITING);
 
   /** The timeout task. Set before the request is shared with other threads. */
@@ -141,7 +146,7 @@ public final class RequestOutcome {
   /**
    * Answers the request, unless it is already claimed or answered.
    *
-   * @return whether this is the answer
+   * @return whether the given answer was accepted
    */
   public boolean answer(ServerMessage answer) {
     Object now = state.get();
@@ -154,7 +159,7 @@ public final class RequestOutcome {
     return false;
   }
 
-  // ---- by the one party that decides
+  // ---- for the party that has claimed the right to answer
 
   /**
    * Enters the deciding state, in which only {@link #decide} can answer.
@@ -165,7 +170,7 @@ public final class RequestOutcome {
     return goOn(DECIDING);
   }
 
-  /** Answers, after {@link #claim}. Only the first decision counts. */
+  /** Answers a request that was reserved with {@link #claim}. Only the first call has an effect. */
   public boolean decide(ServerMessage answer) {
     Object now = state.get();
     while (now == DECIDING || now instanceof Regretted) {
@@ -193,7 +198,7 @@ public final class RequestOutcome {
 
   // ---- for any thread
 
-  /** Ends the request, if that is possible in its state. */
+  /** Aborts the request with the given failure, if the request's current state allows that. */
   public void end(Failure why) {
     while (true) {
       Object now = state.get();

@@ -14,8 +14,8 @@ import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * The database as this node serves it: its replica, its log, and whether it can answer at the
- * moment. Owns none of them. Safe for use by several threads.
+ * Gives requests access to the database's replica and log, and reports whether this node can
+ * currently serve them. Does not own these components. Thread-safe.
  */
 public final class ServedDatabase {
   private final ServiceOptions options;
@@ -92,7 +92,10 @@ public final class ServedDatabase {
     return clock;
   }
 
-  /** Milliseconds since 1970 for a new command: never before those of earlier ones. */
+  /**
+   * Returns the timestamp for a new command, in epoch milliseconds. Timestamps do not decrease,
+   * except while the database's clock is being reset.
+   */
   public long clockMillis() {
     return clock.next(replica.lastClockMillis());
   }
@@ -102,7 +105,7 @@ public final class ServedDatabase {
     return random.nextLong();
   }
 
-  /** Whether a client must say who it is. */
+  /** Returns whether clients must authenticate. */
   public boolean loginRequired() {
     return options.login().required() || !replica.users().isEmpty();
   }
@@ -116,7 +119,7 @@ public final class ServedDatabase {
     return log.status().leads();
   }
 
-  /** Sends the client to the leader, unless this node is it. */
+  /** Throws a failure that redirects the client to the leader, unless this node is the leader. */
   public void requireLeader() throws RefusedException {
     if (!leads()) {
       throw new RefusedException(Failures.notLeader(topology()));
@@ -141,7 +144,7 @@ public final class ServedDatabase {
     stopping = true;
   }
 
-  /** Why this node serves nothing at the moment, or null. */
+  /** Returns why this node cannot serve requests at the moment, or null if it can. */
   public Failure unavailable() {
     if (stopping) {
       return Failures.unavailable("node " + options.nodeId() + " is stopping");
@@ -158,12 +161,12 @@ public final class ServedDatabase {
         .orElse(null);
   }
 
-  /** Which disk is full, or the empty text. */
+  /** Returns a description of the disk that is full, or an empty string if no disk is full. */
   public String fullDisk() {
     return replica.diskFull().orElseGet(replica.room()::shortage);
   }
 
-  /** The answer to a read for which the log found no index, or whose index is not applied. */
+  /** Returns the failure to send when a read index could not be obtained or applied. */
   public Failure failureOfRead(LogFailure failure) {
     String full = fullDisk();
     if (failure.kind() != LogFailure.Kind.BUSY || full.isEmpty()) {
@@ -171,7 +174,7 @@ public final class ServedDatabase {
     }
     String message =
         "node " + options.nodeId() + " cannot apply what was committed, its disk is full: " + full;
-    // From a follower the driver goes to the leader.
+    // A follower reports itself as unavailable, which makes the driver retry on the leader.
     return leads() ? Failures.diskFull(message) : Failures.unavailable(message);
   }
 }

@@ -1,21 +1,21 @@
 package dev.lockstep.server.request;
 
 /**
- * Limits on the resources that clients may use.
+ * Upper limits on the resources that clients may use.
  *
- * @param proposalsMax writes that wait for consensus at the same time
- * @param proposalBytesMax bytes of these writes
- * @param workersMax threads that may block on SQLite
- * @param workQueueMax work that waits for such a thread
- * @param readersMax read-only connections to the database's file, open cursors included
- * @param cursorsPerConnectionMax open cursors of one connection
- * @param cursorIdleMillis time after which a cursor that nobody fetches from is closed
- * @param statementMillisMax time of a read, or of a request in a transaction; 0 for any
- * @param writeBytesMax size of a write's entry in the log
- * @param resultBytesMax memory for large answers until their clients have taken them
- * @param databaseBytesMax size of the database's content; 0 for any
- * @param slowStatementMillis time after which a request is logged as slow; 0 for never
- * @param slowStatementParameters whether with its literals and parameters
+ * @param proposalsMax the number of writes awaiting consensus
+ * @param proposalBytesMax the total size of those writes
+ * @param workersMax the number of threads that may block on SQLite
+ * @param workQueueMax the number of tasks waiting for such a thread
+ * @param readersMax the number of read-only SQLite connections, including those held by cursors
+ * @param cursorsPerConnectionMax the number of open cursors per connection
+ * @param cursorIdleMillis the idle timeout of a cursor
+ * @param statementMillisMax the timeout of a read or of a request in a transaction; 0 for none
+ * @param writeBytesMax the size of a write's log entry
+ * @param resultBytesMax the memory for large answers that clients have not read yet
+ * @param databaseBytesMax the size of the database's content; 0 for unlimited
+ * @param slowStatementMillis the threshold for logging a request as slow; 0 disables that log
+ * @param slowStatementParameters whether that log includes literals and parameters
  */
 public record ServiceLimits(
     int proposalsMax,

@@ -6,15 +6,16 @@ import java.nio.file.Path;
 /**
  * The settings of the service that answers clients.
  *
- * @param clusterId the cluster, as clients are told
- * @param nodeId this node
- * @param database the one database that is served
- * @param productVersion this software's version
- * @param sqliteVersion the version of SQLite under it
- * @param copies directory for copies of the state that other nodes read
- * @param limits what clients may take
- * @param login how clients and nodes are told from strangers
- * @param readLease whether a leader that holds a lease answers linearizable reads alone
+ * @param clusterId the cluster id reported to clients
+ * @param nodeId this node's id
+ * @param database the name of the served database
+ * @param productVersion the Lockstep version
+ * @param sqliteVersion the SQLite version
+ * @param copies the directory for database copies that other nodes download
+ * @param limits the resource limits for clients
+ * @param login the authentication settings
+ * @param readLease whether a leader with a lease answers linearizable reads without contacting its
+ *     followers
  */
 public record ServiceOptions(
     String clusterId,

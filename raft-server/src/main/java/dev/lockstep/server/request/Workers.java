@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 public final class Workers {
   private static final long THREAD_IDLE_SECONDS = 30;
 
-  /** A task that runs longer counts as slow, and queued tasks get another thread. */
+  /** The run time after which a task counts as slow, so that queued tasks get another thread. */
   private static final long QUICK_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
   /** How often to check for slow workers while tasks are queued. */
@@ -35,10 +35,13 @@ public final class Workers {
   private final ScheduledExecutorService timer;
   private final LongSupplier nanoTime;
 
-  /** Has no limit of its own: each connection has one request that runs or waits. */
+  /**
+   * The underlying threads. The pool needs no size limit, because each connection has at most one
+   * request running or waiting.
+   */
   private final ThreadPoolExecutor pool;
 
-  // Guarded by this.
+  // The tasks waiting for a worker. Guarded by {@code this}.
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final List<Worker> running = new ArrayList<>();
 
@@ -47,12 +50,14 @@ public final class Workers {
 
   private boolean lookScheduled;
 
-  /** Whether a task had to wait for a quick thread since the last look. */
+  /** Whether a task has had to wait because of {@link #quickMax} since the last periodic check. */
   private boolean keptWaiting;
 
   /**
-   * @param quickMax threads that run quick tasks
-   * @param runningMax threads that do not wait
+   * Creates the pool.
+   *
+   * @param quickMax the maximum number of threads running short tasks
+   * @param runningMax the maximum number of running threads, not counting threads blocked in a wait
    */
   public Workers(int quickMax, int runningMax, int queueMax, ScheduledExecutorService timer) {
     this(quickMax, runningMax, queueMax, timer, System::nanoTime);
@@ -137,10 +142,10 @@ public final class Workers {
   }
 
   /**
-   * Wakes one worker, which wakes the next if tasks remain. When all cores are busy, the running
-   * workers take the tasks first, which avoids useless wakeups.
+   * Wakes one worker if needed, which wakes the next if tasks remain. When all cores are busy, the
+   * running workers take the tasks first, which avoids useless wakeups.
    *
-   * @return false if there is no thread to be had
+   * @return false if no thread could be started
    */
   private boolean wakeIfWanted() {
     synchronized (this) {
@@ -233,7 +238,9 @@ public final class Workers {
     return queue.remove();
   }
 
-  /** The calling thread does not run any more: another one takes the next task. */
+  /**
+   * Marks the calling worker as no longer running, and wakes another worker if tasks are queued.
+   */
   private void leave() {
     synchronized (this) {
       running.remove((Worker) Thread.currentThread());
@@ -252,7 +259,10 @@ public final class Workers {
     return running.size();
   }
 
-  /** Whether the queue is so long that workers should hand off the work that they can. */
+  /**
+   * Returns whether the queue is so long that workers should leave sending answers to the event
+   * loop.
+   */
   public boolean hasBacklog() {
     return queued() >= BACKLOG_MIN;
   }
@@ -261,7 +271,9 @@ public final class Workers {
     return queue.size();
   }
 
-  /** Lets queued work end, up to the time given, then interrupts what is left. */
+  /**
+   * Shuts down the pool. Waits up to the timeout for tasks to finish, then interrupts the workers.
+   */
   public void close(long millis) {
     pool.shutdown();
     try {

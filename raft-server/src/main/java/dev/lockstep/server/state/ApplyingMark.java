@@ -32,7 +32,7 @@ public final class ApplyingMark implements AutoCloseable {
 
   private final Path path;
 
-  /** The file itself, mapped: a mark for each entry must not cost a system call. */
+  /** The memory-mapped file. Mapping avoids a system call for every applied entry. */
   private final MappedLongs values;
 
   private ApplyingMark(Path path) throws IOException {
@@ -47,7 +47,9 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * @param state the directory of the generations
+   * Opens or creates the mark file beside the state directory.
+   *
+   * @param state the directory that holds the generations of the database file
    */
   public static ApplyingMark open(Path state) throws IOException {
     return new ApplyingMark(fileOf(state));
@@ -76,7 +78,9 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * @param boot another number after each start of the machine
+   * Evaluates the mark left by the previous process, using the given boot id.
+   *
+   * @param boot a number that changes whenever the machine reboots
    */
   public void takeOver(long appliedIndex, long boot) {
     long index = values.getLong(INDEX);
@@ -106,9 +110,10 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * The entry that a process was applying when it ended; 0 if none, or if it was applied since.
+   * Returns the index of the log entry that a process was applying when it exited; 0 if there was
+   * none, or if the entry has been applied since.
    *
-   * @param state the directory of the generations
+   * @param state the directory that holds the generations of the database file
    */
   public static long read(Path state) throws IOException {
     Path file = fileOf(state);

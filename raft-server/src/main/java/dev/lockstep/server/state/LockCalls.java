@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The calls of {@code lockstep_lock()} and {@code lockstep_unlock()} by the command that is being
- * applied. What they decide depends on the log alone: on the sessions and the clock as of this
- * entry. It takes effect if the whole command does.
+ * Handles the calls of {@code lockstep_lock()} and {@code lockstep_unlock()} made by the command
+ * being applied. The results are deterministic: they depend only on the sessions and the replicated
+ * clock at this log entry. Lock changes take effect only if the whole command succeeds.
  */
 public final class LockCalls implements NamedLocks {
   /**
@@ -48,9 +48,9 @@ public final class LockCalls implements NamedLocks {
   }
 
   /**
-   * The calls that follow are this session's.
+   * Begins a command, whose lock calls are made on behalf of the given session.
    *
-   * @param limited whether a session has a limit of its own
+   * @param limited whether the per-session limit on the number of locks applies
    */
   public void begin(Session caller, long clock, boolean callerWaits, boolean limited) {
     session = caller;
@@ -80,7 +80,7 @@ public final class LockCalls implements NamedLocks {
     return told;
   }
 
-  /** Forgets the command. */
+  /** Discards the current command's pending lock changes. */
   public void abandon() {
     changed.clear();
     added = 0;
@@ -149,7 +149,9 @@ public final class LockCalls implements NamedLocks {
   }
 
   /**
-   * @param lock null for one that nobody has
+   * Returns whether the current session holds the lock.
+   *
+   * @param lock the lock, or null if no session holds it
    */
   private boolean isMine(Lock lock) {
     return lock != null && lock.opened() == session.opened() && lock.session().equals(session.id());

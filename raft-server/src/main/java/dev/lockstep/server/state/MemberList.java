@@ -4,10 +4,10 @@ import dev.lockstep.protocol.ClusterMember;
 import java.util.List;
 
 /**
- * Who belongs to the cluster, as the replicated state says.
+ * The cluster's members, as recorded in the replicated state.
  *
- * @param clusterId the cluster's id; empty before the first list
- * @param version log index of the entry that made the list; 0 before the first one
+ * @param clusterId the cluster's id; empty until a list is stored
+ * @param version the index of the log entry that stored the list; 0 until a list is stored
  */
 public record MemberList(String clusterId, long version, List<ClusterMember> members) {
   public static final MemberList NONE = new MemberList("", 0, List.of());

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The named locks in memory, as {@link SessionTable} keeps sessions: the changes of the transaction
- * in progress beside what was committed. Used by the applying thread alone, except {@link
- * #committedCount} and {@link #holders}.
+ * The in-memory table of named locks. Like {@link SessionTable}, it keeps the open transaction's
+ * changes separate from the committed data. Confined to the thread that applies log entries, except
+ * for {@link #committedCount} and {@link #holders}.
  */
 public final class NamedLockTable {
-  /** Locks of a database at the same time: a rule of the replicated state. */
+  /** The maximum number of locks held in a database. All replicas must use the same limit. */
   static final int LOCKS_MAX = 10_000;
 
   /** The maximum number of locks per session, since {@link LockCalls#SESSION_LIMIT_FORMAT}. */
@@ -34,7 +34,7 @@ public final class NamedLockTable {
 
   private final Map<String, Lock> committed = new ConcurrentHashMap<>();
 
-  /** Changed since the last commit; null stands for a released lock. */
+  /** The locks changed since the last commit, by name. A null value marks a released lock. */
   private final Map<String, Lock> changed = new LinkedHashMap<>();
 
   /** The locks released since the last call of {@link #takeReleased}. */
@@ -42,39 +42,39 @@ public final class NamedLockTable {
 
   private int count;
 
-  /** Locks that are held as of the last commit. */
+  /** The number of locks held as of the last commit. */
   private volatile int committedCount;
 
-  /** Replaces everything by what the file holds. */
+  /** Replaces the table's content with the locks stored in the database file. */
   void load(StateConnection connection) throws SQLException {
     committed.clear();
     connection.sessions().readLocks(lock -> committed.put(lock.name(), lock));
     rollback();
   }
 
-  /** Null if nobody holds it. */
+  /** Returns the lock with this name, or null if no session holds it. */
   Lock get(String name) {
     return changed.containsKey(name) ? changed.get(name) : committed.get(name);
   }
 
-  /** Locks that are held, the changes of the transaction in progress included. */
+  /** Returns the number of held locks, including the open transaction's changes. */
   int count() {
     return count;
   }
 
-  /** Locks of the session that this entry has opened, counted one by one. */
+  /** Counts, in linear time, the locks of the session that was opened at this log index. */
   int countOf(long opened) {
     return (int) held().stream().filter(lock -> lock.opened() == opened).count();
   }
 
-  /** Locks that are held as of the last commit; for any thread. */
+  /** Returns the number of locks held as of the last commit. Thread-safe. */
   public int committedCount() {
     return committedCount;
   }
 
   /**
-   * The sessions that hold locks as of the last commit; for any thread. One that was not used for
-   * long may lose them to others who ask.
+   * Returns the sessions that hold locks as of the last commit, including long-idle sessions whose
+   * locks other sessions may take over. Thread-safe.
    */
   public Set<SessionId> holders() {
     return committed.values().stream().map(Lock::session).collect(Collectors.toSet());
@@ -132,7 +132,7 @@ public final class NamedLockTable {
     }
   }
 
-  /** The transaction is committed. */
+  /** Makes the pending lock changes permanent, after the SQLite transaction has committed. */
   void commit() {
     changed.forEach(
         (name, lock) -> {
@@ -146,7 +146,7 @@ public final class NamedLockTable {
     committedCount = committed.size();
   }
 
-  /** The transaction is rolled back. */
+  /** Discards the pending lock changes, after the SQLite transaction has rolled back. */
   void rollback() {
     changed.clear();
     count = committed.size();

@@ -11,9 +11,9 @@ public final class NewerFormatException extends StateException {
   /**
    * Checks that this version can read a format.
    *
-   * @param what is of this format, for the message
-   * @param formatMax the newest format that is read
-   * @throws NewerFormatException if it is newer
+   * @param what the name of the data being checked, for the error message
+   * @param formatMax the newest readable format
+   * @throws NewerFormatException if {@code format} is greater than {@code formatMax}
    */
   public static void check(String what, int format, int formatMax) {
     if (format > formatMax) {

@@ -42,7 +42,7 @@ public final class ReplicaFault extends RuntimeException {
     return diskFull;
   }
 
-  /** Whether there was no memory for it, in Java's heap or for SQLite. */
+  /** Returns whether the fault was caused by the Java heap or SQLite running out of memory. */
   public boolean isNoMemory() {
     return getCause() instanceof OutOfMemoryError || SqlErrors.isNoMemory(getCause());
   }

@@ -4,7 +4,10 @@ import java.sql.SQLException;
 
 /** Lets statement execution inspect the schema and announce changes to it. */
 public interface SchemaAccess {
-  /** Whether a trigger, a view or a default may call a function of the session. */
+  /**
+   * Returns whether a trigger, view or column default may call a session-dependent function such as
+   * {@code last_insert_rowid()}.
+   */
   boolean schemaUsesSession() throws SQLException;
 
   /**

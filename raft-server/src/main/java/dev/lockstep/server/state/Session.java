@@ -3,13 +3,13 @@ package dev.lockstep.server.state;
 import dev.lockstep.protocol.SessionId;
 
 /**
- * A session as it is stored. Immutable.
+ * A client session as stored in the replicated state. Immutable.
  *
- * @param opened index of the entry that opened it: the key of its row
- * @param lastUsedMillis the replica's clock at its last command
- * @param result the encoded result of the last write; null before the first, and where it stands in
- *     the file alone
- * @param resultBytes size of that result, wherever it stands
+ * @param opened the index of the log entry that opened the session, which is the key of its row
+ * @param lastUsedMillis the replicated clock at the session's last command
+ * @param result the encoded result of the last write; null before the first write, or if the result
+ *     is stored only on disk
+ * @param resultBytes the size of that result, whether in memory or on disk
  */
 public record Session(
     SessionId id,
@@ -43,12 +43,15 @@ public record Session(
         id, opened, lastSequence, lastIndex, lastUsedMillis, null, resultBytes, values);
   }
 
-  /** Index of the entry that used it last; no two sessions have the same. */
+  /**
+   * Returns the log index of the session's last write, or else of its opening. No two sessions have
+   * the same value.
+   */
   long usedAt() {
     return Math.max(opened, lastIndex);
   }
 
-  /** Bytes of its result in memory. */
+  /** Returns the size of the result cached in memory, or 0 if none is cached. */
   int memoryBytes() {
     return result == null ? 0 : result.length;
   }

@@ -3,15 +3,15 @@ package dev.lockstep.server.state;
 import dev.lockstep.server.command.CommandResult;
 
 /**
- * What the replicas know of a session.
+ * The replicated state of a client session.
  *
- * @param lastSequence the number of its last write, 0 before the first
- * @param lastIndex index of that write's entry, 0 before the first
- * @param lastResult result of that write, or null before the first or if it is too large to be held
- *     in memory: proposing the write again brings it
- * @param lastInsertRowid what {@code last_insert_rowid()} answers to the session
- * @param changes what {@code changes()} answers to the session
- * @param totalChanges what {@code total_changes()} answers to the session
+ * @param lastSequence the sequence number of the last write, or 0 if there was none
+ * @param lastIndex the log index of that write, or 0
+ * @param lastResult the result of that write; null if there was none, or if the result is too large
+ *     to cache, in which case proposing the write again retrieves it
+ * @param lastInsertRowid the session's value of {@code last_insert_rowid()}
+ * @param changes the session's value of {@code changes()}
+ * @param totalChanges the session's value of {@code total_changes()}
  */
 public record SessionState(
     long lastSequence,

@@ -24,14 +24,14 @@ public final class SessionTable {
   private final SessionLimits limits;
   private volatile Map<SessionId, Session> committed = new ConcurrentHashMap<>();
 
-  /** Changed since the last commit; null stands for a removed session. */
+  /** The sessions changed since the last commit. A null value marks a removed session. */
   private final Map<SessionId, Session> changed = new LinkedHashMap<>();
 
   private final NamedLockTable locks = new NamedLockTable();
   private final Set<Long> removedRows = new TreeSet<>();
   private int count;
 
-  /** Bytes of all kept results, those of the transaction in progress included. */
+  /** The total size of the write results stored for retries, including uncommitted results. */
   private long resultBytes;
 
   /** The value of {@link #resultBytes} at the last commit. */
@@ -44,7 +44,7 @@ public final class SessionTable {
     this.limits = limits;
   }
 
-  /** Replaces everything by what the file holds. */
+  /** Replaces the table's content with the sessions and locks stored in the database file. */
   public void load(StateConnection connection) throws SQLException {
     Map<SessionId, Session> stored = new ConcurrentHashMap<>();
     committedResultBytes = 0;
@@ -66,12 +66,12 @@ public final class SessionTable {
     return locks;
   }
 
-  /** Sessions that are open as of the last commit; for any thread. */
+  /** Returns the number of open sessions as of the last commit. Thread-safe. */
   public int committedCount() {
     return committed.size();
   }
 
-  /** The session as the last commit left it, or null; for any thread. */
+  /** Returns the session as of the last commit, or null if it does not exist. Thread-safe. */
   public Session committed(SessionId id) {
     return committed.get(id);
   }
@@ -95,7 +95,10 @@ public final class SessionTable {
     count++;
   }
 
-  /** Whether the result of a session's next write is kept, in the place of its last one. */
+  /**
+   * Returns whether the size limits allow a new write result to be stored in place of the session's
+   * previous result.
+   */
   public boolean keeps(Session session, int newResultBytes) {
     long total = resultBytes - session.resultBytes() + newResultBytes;
     return newResultBytes <= limits.resultBytesAlways()
@@ -181,7 +184,7 @@ public final class SessionTable {
     locks.write(connection);
   }
 
-  /** The transaction is committed: its changes are seen by all. */
+  /** Publishes the pending changes to other threads, after the SQLite transaction has committed. */
   public void commit() {
     changed.forEach(
         (id, session) -> {
@@ -209,7 +212,7 @@ public final class SessionTable {
     sessions.put(session.id(), stored);
   }
 
-  /** The transaction is rolled back. */
+  /** Discards the pending changes, after the SQLite transaction has rolled back. */
   public void rollback() {
     changed.clear();
     removedRows.clear();

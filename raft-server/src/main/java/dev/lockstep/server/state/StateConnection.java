@@ -24,8 +24,9 @@ import java.util.List;
  */
 public final class StateConnection implements SchemaAccess, AutoCloseable {
   /**
-   * The format that each state begins with, whatever this version reads: nodes of several versions
-   * may found a cluster, and their states must be alike. An entry of the log raises it.
+   * The format of every newly created database, even if this version supports newer formats. Nodes
+   * of different versions may found a cluster together, and must start with identical data. A log
+   * entry raises the format later.
    */
   static final int FIRST_FORMAT = 1;
 
@@ -59,7 +60,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
   private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
 
-  /** The statements of a savepoint, made once: each step of a transaction runs them. */
+  /** The SQL for one savepoint, cached because it runs for every request of a transaction. */
   private record Savepoint(String begin, String rollback, String release) {}
 
   private final SqliteWriter writer;
@@ -102,7 +103,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
   }
 
-  /** Makes a file with an empty state. */
+  /**
+   * Creates Lockstep's internal tables in the file, recording that no log entry has been applied.
+   */
   public static void create(Path file, String clusterId, String database) throws SQLException {
     try (SqliteWriter writer = SqliteWriter.open(file);
         Statement statement = writer.connection().createStatement()) {
@@ -127,20 +130,21 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Opens the state.
+   * Opens the writing connection to a replica's database file.
    *
-   * @throws NewerFormatException if it is of a newer format than is read
-   * @throws StateException if it belongs to another cluster or database
+   * @throws NewerFormatException if the file's format is too new for this version
+   * @throws StateException if the file belongs to another cluster or database
    */
   public static StateConnection open(Path file, StateOptions options) throws SQLException {
     SqliteWriter writer = SqliteWriter.open(file);
     try {
       check(writer, file, options);
-      // Files of the first builds have no locks, and no users.
+      // Files created by early builds lack the tables for locks and users.
       writer.createInternalTable(LOCK_TABLE);
       writer.createInternalTable(AccessStatements.CREATE_TABLE);
       try (Statement statement = writer.connection().createStatement()) {
-        // Checkpoints cost two fsyncs: WalCheckpoints makes them where nobody waits.
+        // Disable automatic checkpoints, which cost two fsyncs each. WalCheckpoints runs
+        // checkpoints in the background instead.
         statement.execute("PRAGMA wal_autocheckpoint = 0");
       }
       return new StateConnection(writer);
@@ -200,9 +204,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * As {@link #begin()}.
+   * Begins a write transaction.
    *
-   * @param foreignKeys whether foreign keys are enforced up to the end of the transaction
+   * @param foreignKeys whether foreign keys are enforced during the transaction
    */
   public void begin(boolean foreignKeys) throws SQLException {
     writer.enforceForeignKeys(foreignKeys);
@@ -215,7 +219,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     forgetSchema();
   }
 
-  /** Rolls back what is open; SQLite may have done so itself. */
+  /** Rolls back the open transaction, unless SQLite has already rolled it back. */
   public void rollback() throws SQLException {
     undoing();
     format = committedFormat;
@@ -229,14 +233,17 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     forgetSchema();
   }
 
-  /** To be called before a statement may change the schema or the planner's statistics. */
+  /**
+   * Marks the schema as changed. Call before any statement that may change the schema or the query
+   * planner's statistics.
+   */
   @Override
   public void defining() {
     schemaTouched = true;
     schemaDigest = 0;
   }
 
-  /** See {@link SqlMode#schemaDigest}; with the definitions of the open transaction. */
+  /** Returns the {@link SqlMode#schemaDigest}, including the open transaction's schema changes. */
   public int schemaDigest() throws SQLException {
     if (schemaDigest == 0) {
       schemaDigest = SqlMode.schemaDigest(writer.connection());
@@ -244,7 +251,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return schemaDigest;
   }
 
-  /** To be called with every rollback, which may undo definitions. */
+  /** Invalidates the cached schema digest if DDL may be undone. Call on every rollback. */
   public void undoing() {
     if (schemaTouched) {
       schemaDigest = 0;
@@ -271,8 +278,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Whether a transaction is open. SQLite closes it by itself after INSERT OR ROLLBACK, RAISE
-   * (ROLLBACK), an interrupt, and grave errors; sqlite-jdbc does not show that, so this tries.
+   * Returns whether a transaction is open, by attempting a BEGIN. SQLite ends a transaction on its
+   * own after INSERT OR ROLLBACK, RAISE(ROLLBACK), an interrupt or a severe error, and sqlite-jdbc
+   * does not report that.
    */
   public boolean inTransaction() throws SQLException {
     try {
@@ -366,9 +374,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Whether the cluster has agreed on this format before the entry that is being applied. Whatever
-   * decides a result differently than in an older format asks here: all replicas get the same
-   * answer at the same entry.
+   * Returns whether the cluster agreed on at least this format before the log entry being applied.
+   * Code whose result differs between formats must check this method, which gives the same answer
+   * on all replicas at the same entry.
    */
   public boolean hasAgreedOn(int wanted) {
     return format >= wanted;
@@ -383,10 +391,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Raises the format that the cluster has agreed on; it is never lowered.
+   * Raises the format that the cluster has agreed on. The format is never lowered.
    *
-   * @param key what random numbers are drawn from, from now on; left out if there is a key already,
-   *     or if it is null
+   * @param key the key for generating random numbers from now on; ignored if null or if a key is
+   *     already stored
    */
   public void raiseFormat(int agreed, RandomKey key) throws SQLException {
     try (PreparedStatement state =

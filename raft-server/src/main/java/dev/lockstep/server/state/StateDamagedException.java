@@ -1,6 +1,6 @@
 package dev.lockstep.server.state;
 
-/** The file with the state is no SQLite database any more, or one that SQLite cannot read. */
+/** Signals that a replica's database file is not a valid or readable SQLite database. */
 public final class StateDamagedException extends StateException {
   private static final long serialVersionUID = 1L;
 

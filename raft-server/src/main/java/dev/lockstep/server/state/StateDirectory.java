@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The generations of a database's state: directories named by numbers, each with one {@code
- * data.db} and its WAL. A generation is written under a name ending in {@code .new}, forced to the
- * disk, and renamed: so a directory named by a number alone is complete, the highest of them is the
- * state, and everything else is rubbish.
+ * Manages the generations of a replica's database file. A generation is a numbered directory with
+ * one {@code data.db} and its WAL. It is written under a name ending in {@code .new}, fsynced, and
+ * then renamed. A directory with a purely numeric name is therefore complete. The highest number is
+ * the current generation, and everything else is garbage.
  */
 public final class StateDirectory {
   public static final String FILE = "data.db";
@@ -29,18 +29,20 @@ public final class StateDirectory {
     this.generation = generation;
   }
 
-  /** Writes the first content of a generation, and checks it. */
+  /** Writes and verifies the initial content of a new database file. */
   public interface Content {
     /**
-     * @param target the file to write; other files beside it must be gone afterwards
+     * Writes the database file.
+     *
+     * @param target the file to write; no other files may remain in its directory afterwards
      */
     void write(Path target) throws IOException;
   }
 
   /**
-   * Finds the state and removes rubbish.
+   * Opens the directory, finds the newest generation of the database, and deletes all else.
    *
-   * @param first makes the first generation if there is none
+   * @param first writes the first generation if none exists
    */
   public static StateDirectory open(Path directory, FileOperations disk, Content first)
       throws IOException {
@@ -55,14 +57,14 @@ public final class StateDirectory {
     return state;
   }
 
-  /** The file with the state. */
+  /** Returns the current database file. */
   public Path file() {
     return directoryOf(generation).resolve(FILE);
   }
 
   /**
-   * Makes the next generation the state. On failure, or a crash at any point, either the former
-   * generation is the state, or the whole new one is.
+   * Writes a new generation of the database file and switches to it atomically. After a failure or
+   * crash, either the previous generation or the complete new generation is current.
    */
   public void install(Content content) throws IOException {
     Path unfinished = directory.resolve(generation + 1 + UNFINISHED);
@@ -78,7 +80,10 @@ public final class StateDirectory {
     generation++;
   }
 
-  /** Removes all generations before the former one, which readers may still have open. */
+  /**
+   * Deletes old generations of the database file. The previous generation is kept, because readers
+   * may still have it open.
+   */
   public void removeFormer() throws IOException {
     removeRubbish(generation - 1);
   }
@@ -92,7 +97,10 @@ public final class StateDirectory {
     }
   }
 
-  /** The entries of a directory that are named by a number, in its order; none if it is missing. */
+  /**
+   * Returns a directory's entries with numeric names, in ascending order, or an empty list if the
+   * directory does not exist.
+   */
   public static List<Path> numberedIn(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries
@@ -110,7 +118,7 @@ public final class StateDirectory {
     }
   }
 
-  /** The generation's number, or -1 for anything else. */
+  /** Parses the file name as a generation number. Returns -1 if it is not a positive number. */
   public static long numberOf(Path entry) {
     String name = entry.getFileName().toString();
     return name.matches("[1-9][0-9]{0,17}") ? Long.parseLong(name) : -1;

@@ -7,11 +7,12 @@ import java.nio.file.Path;
 /**
  * The settings for opening a database's state.
  *
- * @param directory the directory of the generations, {@code <data>/<database>/state}
+ * @param directory the directory that holds the generations of the database file, {@code
+ *     <data>/<database>/state}
  * @param clusterId the cluster that the state must belong to
- * @param database the database that the state must hold
- * @param snapshotBytesPerSecond of a snapshot that are written or installed at most
- * @param formatMax the newest format that is read: {@link Command#FORMAT_VERSION}, but in tests
+ * @param database the expected database name
+ * @param snapshotBytesPerSecond the rate limit for writing or installing a snapshot
+ * @param formatMax the newest readable format: {@link Command#FORMAT_VERSION}, except in tests
  */
 public record StateOptions(
     Path directory, String clusterId, String database, long snapshotBytesPerSecond, int formatMax) {

@@ -11,7 +11,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rows of members and users. For the thread that has the connection. */
+/**
+ * Accesses the internal tables of cluster members and users. Confined to the thread that owns the
+ * connection.
+ */
 public final class StoredCluster {
   private final SqliteWriter writer;
 
@@ -19,7 +22,7 @@ public final class StoredCluster {
     this.writer = writer;
   }
 
-  /** Who belongs to the cluster. */
+  /** Reads the list of cluster members. */
   public MemberList readMembers() throws SQLException {
     List<ClusterMember> members = new ArrayList<>();
     try (Statement statement = writer.connection().createStatement()) {

@@ -17,8 +17,8 @@ public final class StoredSchema {
   }
 
   /**
-   * The tables, in lower case, of which a constraint may be deferred to the end of the transaction.
-   * Any other mention of the word has the same cautious consequence.
+   * Returns the lower-case names of the tables that may have a deferred constraint. The check is
+   * conservative: any occurrence of "deferr" in a table's SQL counts.
    */
   public Set<String> deferringTables() throws SQLException {
     try (Statement statement = writer.connection().createStatement();
@@ -33,7 +33,9 @@ public final class StoredSchema {
     }
   }
 
-  /** See {@code Command.triggerDigest}. Never 0. */
+  /**
+   * Returns a nonzero hash of the SQL of all triggers and views. See {@code Command.triggerDigest}.
+   */
   public int triggerDigest() throws SQLException {
     Digest digest = Digest.ZERO;
     try (Statement statement = writer.connection().createStatement();
@@ -49,12 +51,18 @@ public final class StoredSchema {
     return (int) digest.low() | 1;
   }
 
-  /** Whether the schema has a table of full-text search, whose writes are stored at the commit. */
+  /**
+   * Returns whether the schema has a full-text search table. Such tables flush their writes at
+   * commit time.
+   */
   public boolean hasFullTextTables() throws SQLException {
     return schemaHas("type = 'table' AND rootpage = 0 AND sql LIKE '%fts%'");
   }
 
-  /** Whether a trigger, a view or a default may call a function of the session. */
+  /**
+   * Returns whether a trigger, view or column default may call a session-dependent function such as
+   * {@code last_insert_rowid()}.
+   */
   boolean usesSession() throws SQLException {
     return schemaHas(
         "(sql LIKE '%changes%' OR sql LIKE '%last_insert_rowid%')"

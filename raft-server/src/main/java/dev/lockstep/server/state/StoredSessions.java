@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.Consumer;
 
-/** The rows of sessions and of their named locks. For the thread that has the connection. */
+/**
+ * Reads and writes the internal tables of sessions and named locks. Confined to the thread that
+ * owns the connection.
+ */
 public final class StoredSessions {
   private final SqliteWriter writer;
   private final PreparedStatement writeSession;
@@ -19,7 +22,7 @@ public final class StoredSessions {
   private final PreparedStatement writeLock;
   private final PreparedStatement deleteLock;
 
-  /** The connection owns the statements. */
+  /** Prepares the SQL statements on the given connection, which is responsible for closing them. */
   StoredSessions(StateConnection connection) throws SQLException {
     writer = connection.writer();
     writeSession =

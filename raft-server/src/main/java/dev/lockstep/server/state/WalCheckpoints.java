@@ -22,22 +22,25 @@ import org.slf4j.LoggerFactory;
 public final class WalCheckpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WalCheckpoints.class);
 
-  /** Commits between two looks at the WAL. */
+  /** The number of commits between two checks of the WAL's size. */
   private static final int COMMITS_BETWEEN = 32;
 
-  /** Commits after which the background tries again where it could not copy all. */
+  /** The number of commits between retries of an incomplete background checkpoint. */
   private static final int COMMITS_BETWEEN_TRIES = 16 * COMMITS_BETWEEN;
 
-  /** Pages that the WAL grows by between two checkpoints in the background: 16 MiB. */
+  /** The WAL growth, in pages, that triggers a background checkpoint: 16 MiB. */
   private static final int BACKGROUND_PAGES = 4_096;
 
   /** The size above which the WAL should be reset: 64 MiB. */
   private static final int LONG_PAGES = 16_384;
 
-  /** Pages that the applying thread copies itself at most: 16 MiB. */
+  /** The most pages that the thread applying log entries checkpoints itself: 16 MiB. */
   private static final int LAST_PAGES = 4_096;
 
-  /** Pages still to be copied beyond which the applying thread waits for the background. */
+  /**
+   * The backlog, in pages, above which the thread applying log entries waits for the background
+   * checkpoint.
+   */
   private static final int BEHIND_PAGES = 65_536;
 
   private static final long WAIT_MILLIS_MAX = 50;
@@ -55,8 +58,10 @@ public final class WalCheckpoints implements AutoCloseable {
   private long requestedAt;
 
   /**
-   * @param onFault told by the background thread, once: what a checkpoint has written cannot be
-   *     relied on
+   * Starts the checkpoint thread.
+   *
+   * @param onFault called at most once, on that thread, if a checkpoint fails in a way that makes
+   *     the written data unreliable
    */
   public WalCheckpoints(String database, Consumer<ReplicaFault> onFault) {
     this.onFault = onFault;
@@ -64,12 +69,18 @@ public final class WalCheckpoints implements AutoCloseable {
     thread.start();
   }
 
-  /** Whether the WAL should begin anew, which it can only while no reader pins a state. */
+  /**
+   * Returns whether the WAL is large enough to need a reset. SQLite can reset the WAL only while no
+   * reader holds a snapshot.
+   */
   public boolean isWalLong() {
     return walLong;
   }
 
-  /** Called by the holder of the writing connection after a commit. */
+  /**
+   * Counts a commit, and triggers a checkpoint if one is due. The thread that owns the writing
+   * connection calls this method after each commit.
+   */
   public void committed(StateConnection connection, Path file) throws SQLException {
     if (++commits % COMMITS_BETWEEN != 0) {
       return;

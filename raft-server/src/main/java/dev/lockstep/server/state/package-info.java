@@ -1,5 +1,5 @@
 /**
- * The state of a database on this node: its file and the generations of it, Lockstep's own tables,
- * sessions and named locks, snapshots, and room on the disk.
+ * Stores a database's state on this node: the generations of the SQLite file, Lockstep's internal
+ * tables, sessions, named locks and snapshots.
  */
 package dev.lockstep.server.state;

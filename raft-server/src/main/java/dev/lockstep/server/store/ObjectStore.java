@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * A place for files, each of which is there whole or not at all: nothing is appended or renamed.
- * Names are relative, with {@code /} between their parts. An {@link IOException} says in its
- * message what is wrong and what to do. Safe for use by several threads.
+ * A store of files that are written atomically, and never appended to or renamed. Names are
+ * relative paths separated by {@code /}. The message of an {@link IOException} describes the
+ * problem and its remedy. Thread-safe.
  */
 public interface ObjectStore extends AutoCloseable {
   /** Returns the sorted names that have this prefix. */
@@ -17,14 +17,14 @@ public interface ObjectStore extends AutoCloseable {
   /**
    * Stores a file, replacing any object of the same name.
    *
-   * @param file may be gone afterwards
+   * @param file the local file, which the store may move instead of copying
    */
   void put(String name, Path file) throws IOException;
 
   /**
-   * Reads a whole file.
+   * Downloads a whole object.
    *
-   * @param file is written over
+   * @param file the local destination, which is overwritten
    */
   void get(String name, Path file) throws IOException;
 
@@ -35,7 +35,9 @@ public interface ObjectStore extends AutoCloseable {
   @Override
   void close();
 
-  /** Finds the stores of one kind; looked for on the class path. */
+  /**
+   * Creates clients for one kind of object store. Implementations are discovered on the class path.
+   */
   interface Provider {
     /**
      * Creates a client without contacting the store.
@@ -55,8 +57,8 @@ public interface ObjectStore extends AutoCloseable {
   }
 
   /**
-   * As {@link #open(StoreLocation)}, for work that takes long, and must not be begun again because
-   * the store was away for some minutes.
+   * Like {@link #open(StoreLocation)}, but operations retry for minutes during an outage. Meant for
+   * long jobs that would be expensive to restart.
    */
   static ObjectStore openPatiently(StoreLocation location) throws IOException {
     return open(location, true);

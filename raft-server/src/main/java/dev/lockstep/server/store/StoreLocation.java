@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where files are in a store: {@code s3://bucket/path?endpoint=…&region=…&path-style=…}. Has no
- * secrets, and may be logged.
+ * A location in an object store: {@code s3://bucket/path?endpoint=…&region=…&path-style=…}. It
+ * contains no secrets, and may be logged.
  *
- * @param path without a slash at its ends; empty for the whole bucket
- * @param endpoint URL of a store that is not Amazon's; empty if the environment tells
- * @param region empty if the environment tells
- * @param pathStyle whether the bucket stands in the path of requests and not in the host's name;
- *     null for what is usual at the endpoint
+ * @param path the path without leading or trailing slashes; empty for the whole bucket
+ * @param endpoint the URL of a non-Amazon store; empty to use the environment's setting
+ * @param region the region; empty to use the environment's setting
+ * @param pathStyle whether requests put the bucket in the path instead of the host name; null for
+ *     the endpoint's default
  */
 public record StoreLocation(
     String bucket, String path, String endpoint, String region, Boolean pathStyle) {
@@ -32,10 +32,10 @@ public record StoreLocation(
   }
 
   /**
-   * Reads a URL.
+   * Parses an {@code s3://} URL.
    *
-   * @throws IllegalArgumentException if it is none, or of another kind of store; the message says
-   *     what is expected
+   * @throws IllegalArgumentException if the URL is malformed or has another scheme; the message
+   *     says what is expected
    */
   public static StoreLocation parse(String url) {
     if (!url.startsWith(SCHEME)) {
@@ -104,12 +104,12 @@ public record StoreLocation(
     return path.replaceAll("/{2,}", "/").replaceAll("^/|/$", "");
   }
 
-  /** Where a file or directory below this one is. */
+  /** Returns the location of a file or directory below this location. */
   public StoreLocation resolve(String name) {
     return at(path.isEmpty() ? name : path + "/" + name);
   }
 
-  /** Where the directory is that holds this file. */
+  /** Returns the location of the parent directory. */
   public StoreLocation parent() {
     return at(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
   }
@@ -123,7 +123,7 @@ public record StoreLocation(
     return new StoreLocation(bucket, newPath, endpoint, region, pathStyle);
   }
 
-  /** For messages: without the options. */
+  /** Returns the URL without its options, for use in messages. */
   @Override
   public String toString() {
     List<String> parts = new ArrayList<>(List.of(bucket));

@@ -31,7 +31,7 @@ public final class HttpsCertificate {
     this.context = TlsMaterial.forBrowsers(certificate, key);
   }
 
-  /** The context for a connection that begins now. */
+  /** Returns the current TLS context, to be used for a new connection. */
   public SslContext context() {
     return context;
   }

@@ -39,7 +39,7 @@ public final class NodeTls {
   private final AtomicLong lastLook = new AtomicLong(System.nanoTime());
   private volatile TlsMaterial material;
 
-  /** What the files looked like when they were last read, successfully or not. */
+  /** The files' timestamps, sizes and identities when they were last read, successfully or not. */
   private String seen;
 
   private Instant nextWarning = Instant.MIN;
@@ -62,9 +62,9 @@ public final class NodeTls {
   }
 
   /**
-   * Sockets of a client without a certificate of its own.
+   * Returns a socket factory for a client that has no certificate of its own.
    *
-   * @param authority PEM file with the authority of the nodes that are to be trusted
+   * @param authority the PEM file of the certificate authority to trust
    * @throws TlsException if the file cannot be used
    */
   public static SSLSocketFactory socketsTrusting(Path authority) throws TlsException {
@@ -75,7 +75,8 @@ public final class NodeTls {
     long last = lastLook.get();
     long now = System.nanoTime();
     if (now - last > LOOK_NANOS && lastLook.compareAndSet(last, now)) {
-      // The caller may be an event loop, and the disk slow.
+      // Reload on a separate thread, because the caller may be an event loop and the disk may be
+      // slow.
       DaemonThreads.create("lockstep-tls", this::readIfChanged).start();
     }
     return material;
@@ -96,7 +97,7 @@ public final class NodeTls {
     return material().toNodes();
   }
 
-  /** As {@link #toNodes}, for blocking sockets. */
+  /** Returns a factory of blocking sockets for mutual TLS with other nodes. */
   public SSLSocketFactory socketsToNodes() {
     return material().toNodes().context().getSocketFactory();
   }
@@ -128,12 +129,12 @@ public final class NodeTls {
     return material.own();
   }
 
-  /** When this node's certificate ends. */
+  /** Returns when this node's certificate expires. */
   public Instant expires() {
     return material.own().getNotAfter().toInstant();
   }
 
-  /** Reads the files if they are not those that were read last. */
+  /** Reloads the certificate files if they have changed since they were last read. */
   public synchronized void readIfChanged() {
     try {
       String now = look();
@@ -163,7 +164,9 @@ public final class NodeTls {
     return versionsOf(files.certificate(), files.key(), files.authority());
   }
 
-  /** A text that changes whenever one of the files does. */
+  /**
+   * Returns a fingerprint of the files' metadata, which changes whenever any of the files changes.
+   */
   static String versionsOf(Path... paths) {
     List<String> looks = new ArrayList<>();
     for (Path file : paths) {

@@ -64,7 +64,7 @@ record PemFile(Path path, String text) {
     return blocks;
   }
 
-  /** All certificates, in their order; at least one. */
+  /** Parses all certificates in file order. Throws if the file has none. */
   List<X509Certificate> certificates() throws TlsException {
     List<X509Certificate> certificates = new ArrayList<>();
     for (Block block : blocks()) {
@@ -78,7 +78,9 @@ record PemFile(Path path, String text) {
     return certificates;
   }
 
-  /** The first private key, which has to be of the same kind as this public one. */
+  /**
+   * Parses the file's first private key, which must use the same algorithm as the given public key.
+   */
   PrivateKey key(PublicKey publicKey) throws TlsException {
     String algorithm = publicKey.getAlgorithm();
     for (Block block : blocks()) {

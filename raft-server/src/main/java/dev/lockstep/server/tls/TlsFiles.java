@@ -6,10 +6,10 @@ import java.util.Objects;
 /**
  * The PEM files of a node.
  *
- * @param certificate the node's own certificate first, then those between it and the authority
- * @param key the private key of the certificate, without a password
- * @param authority certificates of the authorities that sign nodes' certificates, and nobody
- *     else's: whoever presents a certificate signed by one of them <em>is</em> a node
+ * @param certificate the node's certificate, followed by any intermediate certificates
+ * @param key the certificate's unencrypted private key
+ * @param authority the certificate authorities, which must sign only nodes' certificates: any peer
+ *     with a certificate signed by one of them is trusted as a node
  */
 public record TlsFiles(Path certificate, Path key, Path authority) {
   public TlsFiles {

@@ -26,13 +26,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The TLS contexts built from one reading of the certificate files.
+ * The TLS contexts built from one version of the certificate files.
  *
  * @param own the node's certificate
- * @param trust whom the nodes' authorities vouch for
- * @param forClients accepts anybody, and asks who has one for a certificate
- * @param forNodes accepts nodes only
- * @param toNodes connects to nodes
+ * @param trust validates certificates against the nodes' certificate authorities
+ * @param forClients the server context in which client certificates are optional
+ * @param forNodes the server context that requires a node certificate
+ * @param toNodes the client context for connecting to other nodes
  */
 record TlsMaterial(
     X509Certificate own,
@@ -68,7 +68,7 @@ record TlsMaterial(
     }
   }
 
-  /** For clients without a certificate. */
+  /** Creates a client context that trusts the given authority and presents no certificate. */
   static JdkSslContext trusting(Path authority) throws TlsException {
     try {
       return build(

@@ -8,14 +8,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Where a web port listens, and whom it lets in. The constructor refuses options by which passwords
- * would cross a network in plain text.
+ * The address and access rules of the web port. The constructor rejects settings that would send
+ * passwords over a network in plain text.
  *
- * @param port 0 for any free port
- * @param certificate null for plain HTTP
- * @param behindProxy whether a proxy ends TLS and names the client in {@code X-Forwarded-For}
+ * @param port the port, or 0 for any free port
+ * @param certificate the HTTPS certificate, or null for plain HTTP
+ * @param behindProxy whether a proxy terminates TLS and names the client in {@code X-Forwarded-For}
  * @param insecure whether other machines may use a cluster that has no users
- * @param hosts names allowed in {@code Host}, besides IP addresses and localhost
+ * @param hosts the names allowed in {@code Host}, besides IP addresses and localhost
  * @param origins other sites whose pages may send requests
  */
 public record WebOptions(
@@ -42,7 +42,7 @@ public record WebOptions(
     }
   }
 
-  /** Plain HTTP for this machine alone. */
+  /** Returns options for plain HTTP on the loopback interface only. */
   public static WebOptions loopback(int port) {
     return new WebOptions("127.0.0.1", port, null, false, false, List.of(), List.of());
   }

@@ -27,7 +27,9 @@ public interface WebProvider {
     /** The address of the console. */
     URI uri();
 
-    /** Gives running requests a moment to end, and rolls open transactions back. */
+    /**
+     * Closes the port after a short wait for running requests, and rolls back open transactions.
+     */
     @Override
     void close();
   }

@@ -1,4 +1,5 @@
 /**
- * What the command line knows of the web port, which the module {@code lockstep-web} implements.
+ * The interfaces through which the command line opens the web port. The module {@code lockstep-web}
+ * implements them.
  */
 package dev.lockstep.server.web;

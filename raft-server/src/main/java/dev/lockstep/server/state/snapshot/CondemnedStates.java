@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the last two states that a node has replaced by another node's, for an operator to examine.
- * Each is a generation of the state that was moved into a numbered directory, with a note of what
- * is known about it. A move needs no room and is atomic, so after a crash the generation is in one
- * place or the other.
+ * Keeps the last two condemned databases for an operator to examine. A database is condemned when
+ * it is known to be wrong and must be replaced with a copy from another node. Its files are moved
+ * into a numbered directory, together with a diagnostic note. The move needs no disk space and is
+ * atomic, even across a crash.
  *
  * <p>Nothing is held in memory: an operator may delete a directory at any time. One thread at a
  * time changes the files; {@link #describe} is for any thread.
@@ -34,7 +34,7 @@ public final class CondemnedStates {
 
   static final int KEPT_MAX = 2;
 
-  /** The note beside a state's file. Its keys are those of the node's status. */
+  /** The name of the diagnostic file beside a database file. It uses the node's status keys. */
   static final String NOTE = "note.properties";
 
   private static final long UNREADABLE = -1;
@@ -44,8 +44,10 @@ public final class CondemnedStates {
   private final FileOperations disk;
 
   /**
-   * @param directory where the states are kept
-   * @param state the directory of the generations in use
+   * Creates a store for databases that are known to be wrong.
+   *
+   * @param directory the directory in which those databases are kept
+   * @param state the state directory of the live database
    */
   public CondemnedStates(Path directory, Path state, FileOperations disk) {
     this.directory = directory;
@@ -53,7 +55,7 @@ public final class CondemnedStates {
     this.disk = disk;
   }
 
-  /** Adds to the note of the state that is in use. A note that cannot be written is logged. */
+  /** Adds values to the live database's diagnostic note. A write failure is only logged. */
   public void note(Map<String, String> values) {
     try {
       Path generation = last(StateDirectory.numberedIn(state));
@@ -72,8 +74,8 @@ public final class CondemnedStates {
   }
 
   /**
-   * Takes the condemned state out of use, and keeps it if the disk allows. Afterwards the next
-   * replica opens an empty state. No replica may be open. Can be repeated after a crash.
+   * Takes a database that is known to be wrong out of use, and keeps its files if possible. The
+   * replica must be closed, and will reopen with an empty database. Safe to repeat after a crash.
    */
   public void setAside(String reason) throws IOException {
     if (!Files.exists(state)) {
@@ -95,7 +97,7 @@ public final class CondemnedStates {
   private void keep(Path generation, String reason) {
     long index = appliedIndexOf(generation.resolve(StateDirectory.FILE));
     if (index == 0) {
-      // The empty state with which a node waits for another node's.
+      // Do not keep the empty database that a node uses while it waits for a copy from a peer.
       return;
     }
     note(
@@ -136,8 +138,8 @@ public final class CondemnedStates {
   }
 
   /**
-   * Deletes kept states, the oldest first, until the disk has room for the node's new state.
-   * Deletes none if that would not be enough, and never a note.
+   * Deletes retained databases, oldest first, until the disk has space for the node's new database.
+   * Deletes nothing if that would not free enough space. Diagnostic notes are always kept.
    */
   public void makeRoom(long bytes) throws IOException {
     List<Path> kept = StateDirectory.numberedIn(directory);
@@ -167,7 +169,10 @@ public final class CondemnedStates {
     }
   }
 
-  /** Adds the newest note to a node's status, with the state's file if that is still there. */
+  /**
+   * Adds the newest diagnostic note to a node's status, along with the path of the retained
+   * database file if that file still exists.
+   */
   public void describe(Map<String, String> values) {
     try {
       List<Path> kept = StateDirectory.numberedIn(directory);
@@ -175,7 +180,7 @@ public final class CondemnedStates {
       values.put("condemned.bytes", String.valueOf(bytes));
       List<Path> generations = StateDirectory.numberedIn(state);
       if (!generations.isEmpty() && Files.exists(last(generations).resolve(NOTE))) {
-        // This state is not replaced yet.
+        // The database that is known to be wrong has not been replaced yet.
         values.putAll(noteOf(last(generations)));
       } else if (!kept.isEmpty()) {
         Path file = last(kept).resolve(StateDirectory.FILE);
@@ -204,7 +209,10 @@ public final class CondemnedStates {
     return databaseFilesOf(generation).stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
-  /** The database comes first: without its WAL it would pass for an earlier state. */
+  /**
+   * Returns a database's files in deletion order. The main file comes first, because without its
+   * WAL it would look like a valid older database.
+   */
   private static List<Path> databaseFilesOf(Path generation) {
     return List.of(
         generation.resolve(StateDirectory.FILE),

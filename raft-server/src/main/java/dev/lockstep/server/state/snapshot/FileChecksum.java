@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 public record FileChecksum(long bytes, String crc) {
   private static final int BUFFER_BYTES = 1 << 20;
 
-  /** Reads the whole file. */
+  /** Computes the length and checksum by reading the whole file. */
   static FileChecksum of(Path file) throws IOException {
     CRC32C crc = new CRC32C();
     long bytes = 0;
@@ -33,7 +33,9 @@ public record FileChecksum(long bytes, String crc) {
   }
 
   /**
-   * @throws StateException if the file's length or checksum differs
+   * Verifies a file against this length and checksum.
+   *
+   * @throws StateException if either differs
    */
   public void check(Path file) throws IOException {
     FileChecksum found = of(file);

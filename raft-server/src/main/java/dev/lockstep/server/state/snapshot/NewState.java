@@ -19,12 +19,13 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * Makes a database file the first state of a new cluster. What belonged to a former cluster is not
- * taken over: its members, the sessions of its clients and their locks.
+ * Converts a database file into the initial state of a new cluster. The members, client sessions
+ * and named locks of any previous cluster are dropped.
  */
 public final class NewState {
   /**
-   * The term of the state, whatever the former cluster's was: a new cluster's terms begin with 1.
+   * The Raft term stored in the initial state. A new cluster starts at term 1, regardless of the
+   * previous cluster's term.
    */
   private static final long FIRST_TERM = 1;
 
@@ -34,10 +35,11 @@ public final class NewState {
   private NewState() {}
 
   /**
-   * Changes the file, which nobody else uses, and gives it the form of a snapshot.
+   * Converts a database file in place into a new cluster's first snapshot. The file must not be in
+   * use.
    *
-   * @param directory holds the file under the name of {@link StateCopy#fileIn} and nothing else
-   * @throws NewerFormatException if it is a state that a newer version has made
+   * @param directory a directory that contains only the file named by {@link StateCopy#fileIn}
+   * @throws NewerFormatException if the file's format is too new for this version
    */
   public static StateCopy found(Path directory, StateOptions options)
       throws IOException, SQLException {
@@ -59,7 +61,7 @@ public final class NewState {
                   + table
                   + " refers to one behind a virtual table; that makes the virtual table fail");
         }
-        // A snapshot is of an entry, and the first one has index 1.
+        // A snapshot must refer to a log entry, and log indexes start at 1.
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));
       }
     }
@@ -100,7 +102,7 @@ public final class NewState {
     }
   }
 
-  /** Whether the file has Lockstep's tables, and not the user's alone. */
+  /** Returns whether the SQLite file contains Lockstep's internal tables. */
   public static boolean isState(Path file) throws SQLException {
     try (java.sql.Connection connection =
             java.sql.DriverManager.getConnection("jdbc:sqlite:" + file);

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/** Makes the state of a snapshot the next generation of the state's files. */
+/** Installs a snapshot as the replica's new database file. */
 public final class SnapshotInstall {
   private final StateOptions options;
   private final FileOperations disk;
@@ -29,8 +29,8 @@ public final class SnapshotInstall {
   /**
    * Checks the manifest against this database and the log's snapshot metadata.
    *
-   * @param index the last entry that the log says the snapshot holds; its own may be smaller,
-   *     because the state machine does not see the engine's entries
+   * @param index the snapshot's last entry according to the log. The manifest's index may be lower,
+   *     because the state machine does not see SOFAJRaft's internal entries
    */
   public void check(long index, long term) {
     check();
@@ -61,7 +61,7 @@ public final class SnapshotInstall {
     }
   }
 
-  /** Copies the snapshot; the state changes only if the copy is whole and is what it should be. */
+  /** Copies the snapshot, and switches to the copy only if the copy matches the manifest. */
   public void run(Path snapshot, StateDirectory directory) throws IOException {
     directory.install(
         target -> {

@@ -37,7 +37,9 @@ public record SnapshotManifest(
   }
 
   /**
-   * @throws StateException if it is not a manifest, or one of a newer format
+   * Parses a manifest file.
+   *
+   * @throws StateException if the file is malformed or has an unsupported format
    */
   public static SnapshotManifest read(Path file) throws IOException {
     if (Files.size(file) > FILE_BYTES_MAX) {

@@ -13,10 +13,10 @@ public final class SnapshotStatus {
   private long millis;
 
   /**
-   * A snapshot is complete.
+   * Records a completed snapshot.
    *
-   * @param size of the database's file in it
-   * @param nanos that it took
+   * @param size the size of the snapshot's database file
+   * @param nanos the time taken to write the snapshot
    */
   synchronized void taken(long size, long nanos) {
     failure = null;
@@ -35,7 +35,10 @@ public final class SnapshotStatus {
     return Optional.ofNullable(failure);
   }
 
-  /** Counts since the replica was opened; size and time of the last complete one. */
+  /**
+   * Adds status values: the snapshot counts since the replica was opened, and the size and duration
+   * of the last completed snapshot.
+   */
   public synchronized void describe(Map<String, String> values) {
     values.put("snapshot.failure", failure().orElse(""));
     values.put("snapshot.taken", String.valueOf(taken));

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 
 /**
- * A copy of a replica's state outside of its own directory, in the form of a snapshot: a file and a
- * manifest.
+ * A copy of a replica's database outside the replica's directory. Like a snapshot, it consists of a
+ * database file and a manifest.
  *
- * @param directory holds nothing else
- * @param state what the copy holds
+ * @param directory the directory that contains only this copy
+ * @param state the copy's position in the log
  */
 public record StateCopy(Path directory, AppliedState state) {
 
@@ -26,7 +26,7 @@ public record StateCopy(Path directory, AppliedState state) {
     return fileIn(directory);
   }
 
-  /** Where the database file of a copy in this directory is. */
+  /** Returns the path of the database file within a copy's directory. */
   public static Path fileIn(Path directory) {
     return directory.resolve(StateDirectory.FILE);
   }
@@ -45,8 +45,8 @@ public record StateCopy(Path directory, AppliedState state) {
   /**
    * Verifies a downloaded database file and adds its manifest. Discard the file on any failure.
    *
-   * @param expected what the sender said that it holds
-   * @throws StateException if it is not the state it should be
+   * @param expected the log position that the sender announced
+   * @throws StateException if the file does not hold the expected state
    */
   public static StateCopy received(Path directory, StateOptions options, AppliedState expected)
       throws IOException, SQLException {
@@ -74,7 +74,7 @@ public record StateCopy(Path directory, AppliedState state) {
     return new StateCopy(directory, state);
   }
 
-  /** Removes the copy, whatever there is of it. */
+  /** Deletes a copy's directory, if it exists. The copy may be incomplete. */
   public static void remove(Path directory) throws IOException {
     if (Files.exists(directory)) {
       new FileOperations().deleteTree(directory);

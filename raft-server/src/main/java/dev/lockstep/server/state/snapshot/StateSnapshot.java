@@ -14,11 +14,11 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a pinned state into a snapshot directory. */
+/** Writes a consistent copy of the database into a snapshot directory. */
 public final class StateSnapshot implements StateMachine.SnapshotWriter {
   private static final Logger LOG = LoggerFactory.getLogger(StateSnapshot.class);
 
-  /** What a snapshot leaves free on its disk, for the log above all. */
+  /** The disk space that must remain free after a snapshot, mainly for the Raft log. */
   public static final long ROOM_BYTES_LEFT = 64L << 20;
 
   private final SqliteBackup backup;
@@ -62,7 +62,10 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
     }
   }
 
-  /** A snapshot that fills the disk would keep the log from growing, and the node from serving. */
+  /**
+   * Throws if the snapshot would leave too little disk space. On a full disk the log could not
+   * grow, and the node could not serve clients.
+   */
   private void checkRoom(Path directory) throws IOException {
     long usable = disk.usableBytes(directory);
     if (usable < backup.sizeBytes() + ROOM_BYTES_LEFT) {

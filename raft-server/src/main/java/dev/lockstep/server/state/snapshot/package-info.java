@@ -1,2 +1,2 @@
-/** Copies of a database's state: takes, verifies, installs and keeps them. */
+/** Creates, verifies, installs and retains copies of a replica's database. */
 package dev.lockstep.server.state.snapshot;
