@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** Reads or updates one account, in autocommit mode. */
-final class AccountOperation implements Operation {
+final class AccountOperation implements TimedOperation {
   private final PreparedStatement select;
   private final PreparedStatement update;
   private final int accounts;

@@ -148,7 +148,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
       }
     }
     if (json != null) {
-      Files.writeString(json, Json.of(all), StandardCharsets.UTF_8);
+      Files.writeString(json, JsonText.of(all), StandardCharsets.UTF_8);
     }
     return failed ? 1 : 0;
   }

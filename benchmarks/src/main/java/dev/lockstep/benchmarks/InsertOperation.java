@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Inserts a row, or a batch of rows. */
-final class InsertOperation implements Operation {
+final class InsertOperation implements TimedOperation {
   private final PreparedStatement insert;
   private final AtomicInteger nextId;
   private final int rows;

@@ -123,7 +123,7 @@ public final class LoadBenchmark implements Callable<Integer> {
     values.putAll(result.values());
     probeDisk("after", values);
     if (json != null) {
-      Files.writeString(json, Json.of(values), StandardCharsets.UTF_8);
+      Files.writeString(json, JsonText.of(values), StandardCharsets.UTF_8);
     }
     return result.operations() > 0 && result.errors() == 0 ? 0 : 1;
   }

@@ -100,8 +100,8 @@ final class LoadRun {
     return result;
   }
 
-  private Operation prepare(Connection connection, AtomicInteger nextId) throws SQLException {
-    Operation operation = workload.prepare(connection, scale, nextId);
+  private TimedOperation prepare(Connection connection, AtomicInteger nextId) throws SQLException {
+    TimedOperation operation = workload.prepare(connection, scale, nextId);
     return lock == null ? operation : new SerialOperation(operation, lock);
   }
 

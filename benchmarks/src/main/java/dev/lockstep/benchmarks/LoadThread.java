@@ -36,7 +36,7 @@ final class LoadThread extends Thread {
 
   /** Prepares an operation on a new connection. */
   interface Preparation {
-    Operation prepare(Connection connection) throws SQLException;
+    TimedOperation prepare(Connection connection) throws SQLException;
   }
 
   Histogram micros() {
@@ -64,7 +64,7 @@ final class LoadThread extends Thread {
   public void run() {
     while (!phase.hasEnded() && failuresInARow < FAILURES_IN_A_ROW_MAX) {
       try (Connection connection = connections.open()) {
-        try (Operation operation = preparation.prepare(connection)) {
+        try (TimedOperation operation = preparation.prepare(connection)) {
           repeat(operation, connection);
         } finally {
           connection.setAutoCommit(true);
@@ -76,7 +76,7 @@ final class LoadThread extends Thread {
   }
 
   /** Repeats the operation until the run ends or the connection is lost. */
-  private void repeat(Operation operation, Connection connection) throws SQLException {
+  private void repeat(TimedOperation operation, Connection connection) throws SQLException {
     while (!phase.hasEnded() && failuresInARow < FAILURES_IN_A_ROW_MAX) {
       try {
         measure(operation);
@@ -90,7 +90,7 @@ final class LoadThread extends Thread {
     }
   }
 
-  private void measure(Operation operation) throws SQLException {
+  private void measure(TimedOperation operation) throws SQLException {
     boolean counts = phase.isMeasuring();
     long begin = System.nanoTime();
     while (!attempt(operation)) {
@@ -106,7 +106,7 @@ final class LoadThread extends Thread {
   }
 
   /** Runs the operation once. Returns false if it was rolled back and should be retried. */
-  private boolean attempt(Operation operation) throws SQLException {
+  private boolean attempt(TimedOperation operation) throws SQLException {
     try {
       operation.run(random);
       return true;

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** An order with a generated key, three lines that refer to it and to accounts, and a commit. */
-final class OrderOperation implements Operation {
+final class OrderOperation implements TimedOperation {
   static final int LINES = 3;
 
   private final Connection connection;

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** Reads all accounts, a thousand at a time. */
-final class ScanOperation implements Operation {
+final class ScanOperation implements TimedOperation {
   private static final int FETCH_SIZE = 1_000;
 
   private final PreparedStatement select;

@@ -5,11 +5,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.Lock;
 
 /** Runs an operation under a shared lock, to model a database with one global lock. */
-final class SerialOperation implements Operation {
-  private final Operation operation;
+final class SerialOperation implements TimedOperation {
+  private final TimedOperation operation;
   private final Lock lock;
 
-  SerialOperation(Operation operation, Lock lock) {
+  SerialOperation(TimedOperation operation, Lock lock) {
     this.operation = operation;
     this.lock = lock;
   }

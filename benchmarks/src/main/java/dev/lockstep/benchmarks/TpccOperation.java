@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * time. The statements keep the tables consistent at READ COMMITTED too: a transaction updates a
  * row before it relies on the row's values.
  */
-final class TpccOperation implements Operation {
+final class TpccOperation implements TimedOperation {
   private static final String CUSTOMER_KEY = " WHERE c_w_id = ? AND c_d_id = ? AND c_id = ?";
   private static final String DISTRICT_KEY = " WHERE d_w_id = ? AND d_id = ?";
   private static final String ORDER_KEY = " WHERE o_w_id = ? AND o_d_id = ? AND o_id = ?";

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** Moves money between two accounts in a transaction of three statements and a commit. */
-final class TransferOperation implements Operation {
+final class TransferOperation implements TimedOperation {
   private static final int AMOUNT_MAX = 10;
 
   private final Connection connection;

@@ -10,7 +10,7 @@ enum Workload {
   /** Inserts one row of three columns, about 120 bytes, in autocommit mode. */
   INSERT(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new InsertOperation(connection, nextId, 1);
     }
@@ -18,7 +18,7 @@ enum Workload {
   /** Updates a random account in autocommit mode. */
   UPDATE(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new AccountOperation(connection, scale.rows(), 1.0);
     }
@@ -26,7 +26,7 @@ enum Workload {
   /** Inserts a JDBC batch of 100 rows in autocommit mode. */
   BATCH100(100) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new InsertOperation(connection, nextId, 100);
     }
@@ -34,7 +34,7 @@ enum Workload {
   /** Reads a random account by key in autocommit mode. */
   READ(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new AccountOperation(connection, scale.rows(), 0.0);
     }
@@ -42,7 +42,7 @@ enum Workload {
   /** 95 % {@link #READ} and 5 % {@link #UPDATE}. */
   MIXED(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new AccountOperation(connection, scale.rows(), 0.05);
     }
@@ -50,7 +50,7 @@ enum Workload {
   /** A transaction: reads a balance, moves money from that account to another one, commits. */
   TRANSFER(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new TransferOperation(connection, scale.rows());
     }
@@ -58,7 +58,7 @@ enum Workload {
   /** A transaction: an order with a generated key, three lines, three accounts charged. */
   ORDER(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new OrderOperation(connection, scale.rows());
     }
@@ -72,7 +72,7 @@ enum Workload {
   /** Reads all rows of the account table. */
   SCAN(0) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new ScanOperation(connection, scale.rows());
     }
@@ -80,7 +80,7 @@ enum Workload {
   /** The five transactions of TPC-C. */
   TPCC(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new TpccOperation(connection, scale, nextId.getAndIncrement());
     }
@@ -99,7 +99,7 @@ enum Workload {
   /** Short transactions like YCSB's, with scans. */
   YCSB(1) {
     @Override
-    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+    TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
       return new YcsbOperation(connection, scale.records(), nextId);
     }
@@ -122,7 +122,7 @@ enum Workload {
   }
 
   /** Prepares the statements of one thread. */
-  abstract Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+  abstract TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
       throws SQLException;
 
   /** Makes the workload's tables anew and fills them. */

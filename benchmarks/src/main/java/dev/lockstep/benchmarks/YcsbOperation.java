@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * One operation of YCSB (Cooper et al., "Benchmarking Cloud Serving Systems with YCSB") as a
  * transaction: 50 % read, 20 % update, 15 % scan, 10 % read-modify-write, 5 % insert.
  */
-final class YcsbOperation implements Operation {
+final class YcsbOperation implements TimedOperation {
   private static final int SCAN_ROWS_MAX = 100;
   private static final String INSERT =
       "INSERT INTO bench_record VALUES (?" + ", ?".repeat(YcsbTable.FIELDS) + ")";

@@ -16,7 +16,7 @@ final class JsonTest {
     values.put("d", List.of(true, "µs"));
     values.put("e", null);
 
-    assertThat(Json.of(values))
+    assertThat(JsonText.of(values))
         .isEqualTo(
             "{\"a \\\"b\\\" \\\\ \\u000a\": 1, \"c\": 0.500, \"d\": [true,\n \"µs\"],"
                 + " \"e\": null}\n");

@@ -104,7 +104,7 @@ final class TransactionMixesIT {
   private static void run(Workload workload, Connection connection, int transactions)
       throws SQLException {
     SplittableRandom random = new SplittableRandom(1);
-    try (Operation operation = workload.prepare(connection, SMALL, new AtomicInteger())) {
+    try (TimedOperation operation = workload.prepare(connection, SMALL, new AtomicInteger())) {
       for (int i = 0; i < transactions; i++) {
         operation.run(random);
       }

@@ -93,7 +93,7 @@ public final class Hrana implements WebService {
     String baton = null;
     HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
     try {
-      try (Cancellation cancellation = running.begin(exchange)) {
+      try (RequestCancellation cancellation = running.begin(exchange)) {
         if (pipeline.needsConnection()) {
           stream.connect();
         }
@@ -119,7 +119,7 @@ public final class Hrana implements WebService {
     HranaBatch batch = HranaBatch.parse(exchange.json().object("batch"));
     String baton = null;
     HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
-    try (Cancellation cancellation = running.begin(exchange);
+    try (RequestCancellation cancellation = running.begin(exchange);
         JsonGenerator json = Json.generator(exchange.stream("text/plain"))) {
       stream.connect();
       StreamExecutor executor = new StreamExecutor(stream, cancellation, exchange.memory());

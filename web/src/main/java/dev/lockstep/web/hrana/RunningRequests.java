@@ -11,16 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 final class RunningRequests {
   private record Key(Account account, String id) {}
 
-  private final Map<Key, Cancellation> requests = new ConcurrentHashMap<>();
+  private final Map<Key, RequestCancellation> requests = new ConcurrentHashMap<>();
 
   /**
    * Registers a request and returns its cancellation handle, which is also triggered if the client
    * disconnects.
    */
-  Cancellation begin(WebExchange exchange) throws HttpException {
+  RequestCancellation begin(WebExchange exchange) throws HttpException {
     Optional<Key> key =
         exchange.header("Lockstep-Request-Id").map(id -> new Key(exchange.account(), id));
-    Cancellation cancellation = new Cancellation(() -> key.ifPresent(requests::remove));
+    RequestCancellation cancellation =
+        new RequestCancellation(() -> key.ifPresent(requests::remove));
     if (key.isPresent() && requests.putIfAbsent(key.get(), cancellation) != null) {
       throw HttpException.badRequest("a request with this Lockstep-Request-Id is running");
     }
@@ -35,7 +36,7 @@ final class RunningRequests {
    * Cancels the account's running request with this id. Returns false if there is no such request.
    */
   boolean cancel(Account account, String id) {
-    Cancellation cancellation = requests.get(new Key(account, id));
+    RequestCancellation cancellation = requests.get(new Key(account, id));
     if (cancellation != null) {
       cancellation.cancel();
     }

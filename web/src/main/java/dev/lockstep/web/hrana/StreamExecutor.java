@@ -13,10 +13,10 @@ final class StreamExecutor {
   private static final StatementText ROLLBACK = StatementText.of("ROLLBACK");
 
   private final HranaStream stream;
-  private final Cancellation cancellation;
+  private final RequestCancellation cancellation;
   private final MemoryLease memory;
 
-  StreamExecutor(HranaStream stream, Cancellation cancellation, MemoryLease memory) {
+  StreamExecutor(HranaStream stream, RequestCancellation cancellation, MemoryLease memory) {
     this.stream = stream;
     this.cancellation = cancellation;
     this.memory = memory;

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.importer.csv;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
-import dev.lockstep.cli.importer.core.DateTimes;
 import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.core.ImportedTimes;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
@@ -50,12 +50,12 @@ final class CsvParameters {
   }
 
   private Object typed(String text, ColumnKind kind) {
-    Temporal moment = kind.isTemporal() ? DateTimes.parse(text, kind) : null;
+    Temporal moment = kind.isTemporal() ? ImportedTimes.parse(text, kind) : null;
     if (!target.isStandardMode()) {
       return moment == null ? text : moment;
     }
     if (moment != null) {
-      return Objects.requireNonNullElse(DateTimes.storedText(moment, target.zone()), text);
+      return Objects.requireNonNullElse(ImportedTimes.storedText(moment, target.zone()), text);
     }
     return switch (kind) {
       // Files also write true as -1 or 1.0.

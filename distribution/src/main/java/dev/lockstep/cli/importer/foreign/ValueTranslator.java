@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
-import dev.lockstep.cli.importer.core.DateTimes;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.core.ImportedTimes;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.dialect.BackslashEscapes;
 import dev.lockstep.cli.importer.dialect.DumpToken;
@@ -221,12 +221,12 @@ final class ValueTranslator {
   }
 
   private String dateOrTime(String text, DumpType type, String column) {
-    Temporal value = DateTimes.parse(text, type.kind());
+    Temporal value = ImportedTimes.parse(text, type.kind());
     ZoneId dumpZone = type.notation() == Notation.INSTANT ? session.zone() : null;
     if (dumpZone != null && value instanceof LocalDateTime local) {
       value = local.atZone(dumpZone).toInstant();
     }
-    String stored = value == null ? null : DateTimes.storedText(value, context.target().zone());
+    String stored = value == null ? null : ImportedTimes.storedText(value, context.target().zone());
     if (stored == null && !context.target().isStandardMode()) {
       report.changed(
           "values that are no dates or times here, such as infinity or 0000-00-00, stay text",

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.cli.importer.core.DateTimes;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.core.ImportedTimes;
 import dev.lockstep.cli.importer.dialect.DialectDetector;
 import dev.lockstep.cli.importer.dialect.DumpDialect;
 import dev.lockstep.cli.importer.foreign.ForeignDump;
@@ -370,9 +370,9 @@ final class ForeignDumpTest {
   void instantsAreStoredInTheZoneOfTheConnection() {
     ZoneId berlin = ZoneId.of("Europe/Berlin");
 
-    assertThat(DateTimes.storedText(Instant.parse("2026-10-25T00:30:00Z"), berlin))
+    assertThat(ImportedTimes.storedText(Instant.parse("2026-10-25T00:30:00Z"), berlin))
         .isEqualTo("2026-10-25 02:30:00");
-    assertThat(DateTimes.storedText(Instant.parse("2026-10-25T01:30:00Z"), berlin))
+    assertThat(ImportedTimes.storedText(Instant.parse("2026-10-25T01:30:00Z"), berlin))
         .isEqualTo("2026-10-25 02:30:00+01:00");
   }
 

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * cancel from reaching the pooled connection after the statement has ended, when another client may
  * be using that connection.
  */
-final class Cancellation implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Cancellation.class);
+final class RequestCancellation implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RequestCancellation.class);
 
   /**
    * The maximum number of cancel attempts. Retries are needed because a cancel that reaches the
@@ -30,7 +30,7 @@ final class Cancellation implements AutoCloseable {
   /** The connection on which a statement of the request runs now, or null. */
   private RawConnection active;
 
-  Cancellation(Runnable onClose) {
+  RequestCancellation(Runnable onClose) {
     this.onClose = onClose;
   }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Reads dates and times as databases export them. SQLite compares them as texts, so a query finds
  * an imported value only if the value is spelled as the driver spells a parameter.
  */
-public final class DateTimes {
+public final class ImportedTimes {
   private static final String CLOCK =
       "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:\\.(?<fraction>\\d{1,9}))?)?"
           + " ?(?<offset>Z|[-+]\\d\\d(?::?\\d\\d){0,2})?";
@@ -31,7 +31,7 @@ public final class DateTimes {
 
   private static final int YEAR_MAX = 9999;
 
-  private DateTimes() {}
+  private ImportedTimes() {}
 
   /**
    * Parses a value for a column of dates, times or timestamps.

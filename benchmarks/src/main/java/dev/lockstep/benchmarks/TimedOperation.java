@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** The unit of work that a client thread repeats, and whose latency is measured. */
-interface Operation extends AutoCloseable {
+interface TimedOperation extends AutoCloseable {
   void run(SplittableRandom random) throws SQLException;
 
   @Override

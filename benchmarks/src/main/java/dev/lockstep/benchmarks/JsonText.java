@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Writes maps, lists, texts, numbers and booleans as JSON. */
-final class Json {
-  private Json() {}
+final class JsonText {
+  private JsonText() {}
 
   static String of(Object value) {
     StringBuilder out = new StringBuilder();
