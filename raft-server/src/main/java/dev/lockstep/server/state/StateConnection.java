@@ -60,11 +60,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
   private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
 
-  /** The SQL for one savepoint, cached because it runs for every request of a transaction. */
-  private record Savepoint(String begin, String rollback, String release) {}
-
   private final SqliteWriter writer;
-  private final List<Savepoint> numbered = new ArrayList<>();
   private final List<PreparedStatement> statements = new ArrayList<>();
   private final PreparedStatement writeApplied;
   private final StoredSessions sessions;
@@ -321,28 +317,6 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
     writer.control(RELEASE_SAVEPOINT);
     return true;
-  }
-
-  /** Begins a savepoint that {@link #rollbackToSavepoint(int)} finds by its number. */
-  public void savepoint(int number) throws SQLException {
-    writer.control(numbered(number).begin());
-  }
-
-  /** Undoes what was done since this savepoint, which stays open. */
-  public void rollbackToSavepoint(int number) throws SQLException {
-    undoing();
-    writer.control(numbered(number).rollback());
-    // Recreate the savepoint: SQLite would keep its journal and replay it on every rollback.
-    writer.control(numbered(number).release());
-    savepoint(number);
-  }
-
-  private Savepoint numbered(int number) {
-    while (numbered.size() <= number) {
-      String name = "sqlite_lockstep_proposed_" + numbered.size();
-      numbered.add(new Savepoint("SAVEPOINT " + name, "ROLLBACK TO " + name, "RELEASE " + name));
-    }
-    return numbered.get(number);
   }
 
   public AppliedState readApplied() throws SQLException {
