@@ -21,7 +21,10 @@ final class BatchLoader {
     this.table = table;
   }
 
-  /** Adds a row with a value for each column. It is stored by {@link #flush} at the latest. */
+  /**
+   * Buffers a row, which must have a value for each column. The row is inserted when the batch is
+   * full or {@link #flush} is called.
+   */
   void add(Object... row) throws SQLException {
     pending.add(row);
     if (pending.size() == BATCH_ROWS) {

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes on this machine, each a process. Closing it ends them. */
+/** A local cluster of three node processes. Closing the cluster stops the processes. */
 final class BenchmarkCluster implements AutoCloseable {
   static final int NODES = 3;
   private static final int RAFT_PORT_OFFSET = 10;
@@ -32,8 +32,10 @@ final class BenchmarkCluster implements AutoCloseable {
   private final List<ProcessNode> nodes = new ArrayList<>();
 
   /**
-   * @param base a directory for data and logs
-   * @param firstPort client port of the first node; the others take the next ones
+   * Creates a cluster without starting it.
+   *
+   * @param base the directory for data and logs
+   * @param firstPort the first node's client port; the other nodes use the following ports
    */
   BenchmarkCluster(Path base, int firstPort, List<String> jvmOptions) {
     this(base, firstPort, jvmOptions, List.of());
@@ -63,9 +65,9 @@ final class BenchmarkCluster implements AutoCloseable {
   }
 
   /**
-   * Starts the nodes and waits until the database takes a write.
+   * Starts the nodes and waits until the database accepts a write.
    *
-   * @throws IllegalStateException if it does not within a minute
+   * @throws IllegalStateException if no write succeeds within a minute
    */
   void start() throws IOException, InterruptedException {
     Files.createDirectories(base);
@@ -84,7 +86,10 @@ final class BenchmarkCluster implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
-  /** The directory of a node's database, with its {@code log} and {@code state}. */
+  /**
+   * Returns a node's database directory, which contains the {@code log} and {@code state}
+   * subdirectories.
+   */
   Path directory(int node) {
     return base.resolve(id(node)).resolve(DATABASE);
   }

@@ -16,7 +16,10 @@ final class DiskProbe {
 
   private DiskProbe() {}
 
-  /** Appends blocks of 4 KiB to a new file, each forced to the disk before the next. */
+  /**
+   * Appends 4 KiB blocks to a temporary file, with an fdatasync after each, and returns the
+   * latencies in nanoseconds.
+   */
   static Histogram fdatasync(Path directory, long seconds) throws IOException {
     Histogram nanos = new Histogram(HIGHEST_NANOS, 3);
     Path file = Files.createTempFile(directory, "fdatasync", ".probe");

@@ -107,7 +107,10 @@ public final class EngineBenchmark implements Callable<Integer> {
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 
-  /** Prints what a member has measured; the end of a member's output ends the run, too. */
+  /**
+   * Prints the results from a member process's output. Counts down {@code done} when the member
+   * finishes or its output ends.
+   */
   private static void relay(Process process, CountDownLatch done) {
     try (BufferedReader lines =
         new BufferedReader(

@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Nodes on this machine, each a process, which join one after another. Closing it ends them. */
+/**
+ * A local cluster of node processes that join one after another. Closing the cluster kills the
+ * processes.
+ */
 final class GrowingCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final String DATABASE = "bench";

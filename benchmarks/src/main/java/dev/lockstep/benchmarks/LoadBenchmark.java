@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures a database behind any JDBC URL. */
+/** Runs a benchmark workload against any database that has a JDBC URL. */
 @Command(
     name = "benchmarks/run-load.sh",
     sortOptions = false,

@@ -34,7 +34,7 @@ record LoadResult(
     return operations / seconds;
   }
 
-  /** Processor time for one operation, in microseconds. */
+  /** Returns the mean CPU time per operation, in microseconds. */
   double cpuMicrosEach() {
     return operations == 0 ? 0 : (double) cpuMicros / operations;
   }
@@ -80,7 +80,7 @@ record LoadResult(
     return text.toString();
   }
 
-  /** Names and figures for the JSON file. */
+  /** Returns the results by name, for the JSON report. */
   Map<String, Object> values() {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("workload", workload.label());

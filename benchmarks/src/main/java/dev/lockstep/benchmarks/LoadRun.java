@@ -26,7 +26,9 @@ final class LoadRun {
   }
 
   /**
-   * @param lock held by a thread while it runs an operation; null for none
+   * Creates a run whose operations can be serialized by a shared lock.
+   *
+   * @param lock the lock that a thread holds during each operation, or null for no locking
    */
   LoadRun(
       ConnectionSource connections,
@@ -65,7 +67,7 @@ final class LoadRun {
     return result;
   }
 
-  /** Warms up and measures, on tables that the caller has made and will drop. */
+  /** Warms up and then measures the workload. The caller must create and drop the tables. */
   LoadResult measure(double warmUpSeconds, double seconds)
       throws SQLException, InterruptedException {
     AtomicInteger nextId = new AtomicInteger();

@@ -43,7 +43,7 @@ final class LoadThread extends Thread {
     return micros;
   }
 
-  /** All operations that succeeded, also those before and after the measurement. */
+  /** Returns the number of successful operations, including those outside the measured period. */
   long succeeded() {
     return succeeded;
   }

@@ -10,7 +10,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** Keeps a number of commands in flight: a new one is proposed when one is applied. */
+/**
+ * Generates load on the replicated log. Keeps a fixed number of commands in flight by proposing a
+ * new command whenever an earlier command completes.
+ */
 final class LogLoad {
   private static final long HIGHEST_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

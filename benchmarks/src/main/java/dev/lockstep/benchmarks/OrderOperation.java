@@ -6,7 +6,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.SplittableRandom;
 
-/** An order with a generated key, three lines that refer to it and to accounts, and a commit. */
+/**
+ * A transaction that inserts an order with a generated key and three order lines, and charges each
+ * line's account.
+ */
 final class OrderOperation implements TimedOperation {
   static final int LINES = 3;
 

@@ -24,7 +24,10 @@ public final class PostgresBenchmark implements Callable<Integer> {
   /** The warm-up time before each measurement. */
   private static final int SETTLE_SECONDS = 4;
 
-  /** The last three columns have Lockstep's figure, and then PostgreSQL's. */
+  /**
+   * The header of the results table. Each of the last three columns shows Lockstep's value followed
+   * by PostgreSQL's value.
+   */
   private static final String HEADER =
       """
       | workload | clients | round trip µs | Lockstep/s | PostgreSQL/s | ratio | p50 ms | p99 ms \

@@ -18,7 +18,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** Time to encode a row for the wire, and to decode it: four columns, about 120 bytes. */
+/**
+ * Measures the time to encode and decode a row of four columns (about 120 bytes) in the wire
+ * format.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -1,13 +1,13 @@
 package dev.lockstep.benchmarks;
 
 /**
- * How large the tables of the workloads are.
+ * The table sizes of the benchmark workloads.
  *
- * @param rows rows of the account table
- * @param records rows of YCSB's table
- * @param warehouses warehouses of TPC-C
- * @param items items of TPC-C; each warehouse has a stock of each
- * @param customers customers of each district of TPC-C; each begins with one order
+ * @param rows the number of accounts
+ * @param records the number of rows in the YCSB table
+ * @param warehouses the number of TPC-C warehouses
+ * @param items the number of TPC-C items; every warehouse stocks every item
+ * @param customers the number of customers per TPC-C district; each customer starts with one order
  */
 record Scale(int rows, int records, int warehouses, int items, int customers) {
   static final int DEFAULT_WAREHOUSES = 4;

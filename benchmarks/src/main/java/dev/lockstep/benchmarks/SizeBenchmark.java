@@ -68,7 +68,8 @@ public final class SizeBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    // A directory of its own, because the benchmark deletes it, and --data may hold other files.
+    // Use a subdirectory, because the benchmark deletes its directory and --data may hold other
+    // files.
     directory = directory.resolve("lockstep-sizes");
     System.out.println(
         "| MiB | import | start | join | writers' longest pause | killed, and back | replaced |"

@@ -232,8 +232,9 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     int away = BenchmarkCluster.NODES - 1;
     cluster.kill(away);
     int limit = (int) TimeUnit.MINUTES.toSeconds(PATIENCE_MINUTES);
-    // Wait for three snapshots: the first may have begun before the kill, and the log is kept back
-    // to the second-newest snapshot.
+    // Wait until the other nodes have discarded log entries that the killed node needs. That takes
+    // three snapshots: the first may have begun before the kill, and nodes keep all entries since
+    // their second-newest snapshot.
     List<SnapshotCount> others = new ArrayList<>();
     for (int node = 0; node < away; node++) {
       others.add(new SnapshotCount(cluster.directory(node)));

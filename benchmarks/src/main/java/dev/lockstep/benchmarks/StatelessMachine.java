@@ -39,7 +39,7 @@ final class StatelessMachine implements StateMachine {
 
   @Override
   public void leadershipGained(long term) {
-    // LogLoad polls the log's status instead.
+    // No action is needed: LogLoad detects leadership by polling the log's status.
   }
 
   @Override

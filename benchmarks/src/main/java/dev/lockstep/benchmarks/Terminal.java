@@ -24,7 +24,7 @@ final class Terminal implements AutoCloseable {
 
   /** The statements of a transaction. */
   interface Transaction {
-    /** Returns true to commit, false to roll back. */
+    /** Runs the transaction's statements, and returns true to commit or false to roll back. */
     boolean run(SplittableRandom random) throws SQLException;
   }
 
@@ -40,8 +40,9 @@ final class Terminal implements AutoCloseable {
   }
 
   /**
-   * Runs a transaction to its end. The call after a failure draws the same random values again.
-   * Otherwise a database that aborts the difficult transactions would get an easier mix.
+   * Runs a transaction and commits it or rolls it back. After a failure, the next call reuses the
+   * random seed and so retries the same transaction. Otherwise a database that aborts difficult
+   * transactions would be measured on an easier workload.
    */
   void run(SplittableRandom random, Transaction transaction) throws SQLException {
     if (!retrying) {

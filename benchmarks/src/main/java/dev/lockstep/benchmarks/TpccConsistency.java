@@ -75,8 +75,9 @@ final class TpccConsistency {
   private TpccConsistency() {}
 
   /**
-   * Two queries whose amounts must have the same sum for each key. The columns of both are the
-   * warehouse, the district or 0, the order or customer or 0, and the amount.
+   * A consistency condition, expressed as two queries whose amounts must add up to the same total
+   * for each key. Both queries return a three-column key (warehouse, district or 0, order or
+   * customer or 0) followed by the amount.
    */
   private record Condition(int number, String left, String right) {
     String violations() {

@@ -13,7 +13,8 @@ record TpccInput(Scale scale, SplittableRandom random) {
   private static final List<String> SYLLABLES =
       List.of("BAR", "OUGHT", "ABLE", "PRI", "PRES", "ESE", "ANTI", "CALLY", "ATION", "EING");
 
-  // The constants C of NURand. Those for last names must differ by 65 to 119, but not 96 or 112.
+  // The values of the constant C in TPC-C's non-uniform random function NURand. For last names, the
+  // values used for loading and for running must differ by 65 to 119, but not by 96 or 112.
   private static final int C_NAME_LOAD = 157;
   private static final int C_NAME_RUN = 223;
   private static final int C_CUSTOMER = 259;
@@ -31,18 +32,26 @@ record TpccInput(Scale scale, SplittableRandom random) {
     return nuRand(8_191, C_ITEM, 1, scale.items());
   }
 
-  /** Any warehouse but the given one, unless that is the only warehouse. */
+  /**
+   * Returns a random warehouse other than {@code home}, or {@code home} if it is the only
+   * warehouse.
+   */
   int otherWarehouse(int home) {
     int count = scale.warehouses();
     return count == 1 ? home : (home - 1 + between(random, 1, count - 1)) % count + 1;
   }
 
-  /** A last name that some customer of each district has. */
+  /**
+   * Returns a random last name that is guaranteed to exist among the customers of every district.
+   */
   String lastName() {
     return spell(nuRand(255, C_NAME_RUN, 0, Math.min(LAST_NAMES, scale.customers()) - 1));
   }
 
-  /** The last name of a customer who is being loaded. The first thousand have each name once. */
+  /**
+   * Returns a customer's last name for the initial data. The first 1,000 customers get the 1,000
+   * possible names in order, and the rest get random names.
+   */
   String lastNameOf(int customer) {
     return spell(
         customer <= LAST_NAMES ? customer - 1 : nuRand(255, C_NAME_LOAD, 0, LAST_NAMES - 1));

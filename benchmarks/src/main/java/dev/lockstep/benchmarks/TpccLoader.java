@@ -82,7 +82,7 @@ final class TpccLoader {
     add("history", district, customer, district, LOAD_TIME_MILLIS, FIRST_PAYMENT_CENTS, note);
   }
 
-  /** The first 70 % of a district's orders have been delivered. */
+  /** Adds an order and its lines. The first 70 % of a district's orders are marked as delivered. */
   private void addOrder(int warehouse, int district, int order, int customer) throws SQLException {
     boolean delivered = order <= scale.customers() * 7 / 10;
     Object[] key = {warehouse, district, order};
@@ -128,7 +128,7 @@ final class TpccLoader {
     return data.substring(0, at) + mark + data.substring(at + mark.length());
   }
 
-  /** Adds a row. An array among the values stands for several columns. */
+  /** Adds a row to a table. Any array in {@code values} is flattened into consecutive columns. */
   private void add(String table, Object... values) throws SQLException {
     List<Object> row = new ArrayList<>();
     for (Object value : values) {

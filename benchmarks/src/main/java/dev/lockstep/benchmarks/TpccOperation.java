@@ -30,7 +30,9 @@ final class TpccOperation implements TimedOperation {
   private final int stockLevelDistrict;
 
   /**
-   * @param client counted from 0; decides the home warehouse
+   * Creates the operation for one client.
+   *
+   * @param client the zero-based client number, which determines the client's home warehouse
    */
   TpccOperation(Connection connection, Scale scale, int client) throws SQLException {
     this.terminal = new Terminal(connection);
@@ -63,7 +65,10 @@ final class TpccOperation implements TimedOperation {
     return true;
   }
 
-  /** Returns false if the order names an item that does not exist. */
+  /**
+   * Runs TPC-C's New-Order transaction. Returns false, to request a rollback, if the order contains
+   * an unknown item.
+   */
   private boolean newOrder(TpccInput input) throws SQLException {
     int district = input.district();
     List<Line> lines = drawLines(input);
@@ -172,7 +177,10 @@ final class TpccOperation implements TimedOperation {
         names);
   }
 
-  /** Books a payment for the home warehouse and a district, and returns the names of the two. */
+  /**
+   * Adds a payment to the year-to-date totals of the home warehouse and the district, and returns
+   * their concatenated names.
+   */
   private String receive(int district, int amount) throws SQLException {
     terminal.updateOne(
         "UPDATE bench_warehouse SET w_ytd = w_ytd + ? WHERE w_id = ?", amount, warehouse);
@@ -227,7 +235,10 @@ final class TpccOperation implements TimedOperation {
     }
   }
 
-  /** Picks a customer by id or, in 60 % of cases, the middle customer with a random last name. */
+  /**
+   * Returns a random customer id. In 60 % of calls, looks up all customers with a random last name,
+   * sorted by first name, and picks the middle row.
+   */
   private long chooseCustomer(TpccInput input, int ofWarehouse, int district) throws SQLException {
     if (!percent(input.random(), 60)) {
       return input.customer();

@@ -72,7 +72,7 @@ final class TpccTables {
 
   private TpccTables() {}
 
-  /** Makes the tables anew and fills them. */
+  /** Recreates and populates the TPC-C tables. */
   static void create(Connection connection, Scale scale) throws SQLException {
     drop(connection);
     try (Statement statement = connection.createStatement()) {

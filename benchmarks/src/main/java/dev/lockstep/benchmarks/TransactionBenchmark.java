@@ -20,9 +20,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares queued and optimistic transactions with a global lock held until the commit is applied,
- * and with plain SQLite. The variants alternate in rounds, so that the ratios stay valid when the
- * machine's speed varies.
+ * Compares four ways to run transactions: queued mode, optimistic mode, a global lock held until
+ * the commit is applied, and plain SQLite. The variants alternate in rounds, so that the ratios
+ * stay valid when the machine's speed varies.
  */
 @Command(
     name = "benchmarks/run-transactions.sh",
@@ -246,7 +246,10 @@ public final class TransactionBenchmark implements Callable<Integer> {
     return () -> DriverManager.getConnection(cluster.url(), properties);
   }
 
-  /** Connects to plain SQLite with the same durability, and with writers waiting for its lock. */
+  /**
+   * Returns a source of plain SQLite connections that fsync every commit, as a node does, and wait
+   * for SQLite's write lock instead of failing.
+   */
   private LoadRun.ConnectionSource sqlite() {
     Properties properties = new Properties();
     properties.setProperty("journal_mode", "WAL");

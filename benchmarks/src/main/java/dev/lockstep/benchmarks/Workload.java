@@ -55,7 +55,10 @@ enum Workload {
       return new TransferOperation(connection, scale.rows());
     }
   },
-  /** A transaction: an order with a generated key, three lines, three accounts charged. */
+  /**
+   * Inserts an order with a generated key and three order lines, and charges three accounts, in one
+   * transaction.
+   */
   ORDER(1) {
     @Override
     TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -125,15 +128,15 @@ enum Workload {
   abstract TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
       throws SQLException;
 
-  /** Makes the workload's tables anew and fills them. */
+  /** Recreates and populates the workload's tables. */
   void createTables(Connection connection, Scale scale) throws SQLException {
     BenchmarkTables.create(connection, scale.rows());
   }
 
   /**
-   * Drops the workload's tables, after checking what must hold after any number of runs.
+   * Checks the workload's consistency conditions, if it has any, and drops its tables.
    *
-   * @throws IllegalStateException if their content is wrong
+   * @throws IllegalStateException if the tables are inconsistent
    */
   void checkAndDropTables(Connection connection) throws SQLException {
     BenchmarkTables.drop(connection);

@@ -20,14 +20,16 @@ final class YcsbOperation implements TimedOperation {
   private final AtomicInteger lastId;
 
   /**
-   * @param records how many rows were loaded; only these are chosen for reads and updates
-   * @param lastId shared by all clients; the highest key given to a row
+   * Creates the operation for one client.
+   *
+   * @param records the number of initially loaded rows; only these rows are read and updated
+   * @param lastId the highest key assigned so far, shared by all clients
    */
   YcsbOperation(Connection connection, int records, AtomicInteger lastId) throws SQLException {
     this.records = records;
     this.keys = new Zipfian(records);
     this.lastId = lastId;
-    // An earlier run on the same table may have inserted rows.
+    // Start new keys after the highest existing key, since an earlier run may have inserted rows.
     long highest = BenchmarkTables.count(connection, "SELECT max(id) FROM bench_record");
     lastId.accumulateAndGet(Math.toIntExact(highest), Math::max);
     this.terminal = new Terminal(connection);

@@ -12,7 +12,7 @@ final class YcsbTable {
 
   private YcsbTable() {}
 
-  /** Makes the table anew and fills it, with keys from 0. */
+  /** Recreates the table and populates it with rows whose keys start at 0. */
   static void create(Connection connection, int records) throws SQLException {
     drop(connection);
     StringBuilder columns = new StringBuilder("id INTEGER NOT NULL PRIMARY KEY");

@@ -7,7 +7,10 @@ import java.util.SplittableRandom;
 final class Zipfian {
   private static final double EXPONENT = 0.99;
 
-  /** A prime above any n, so that multiplying by it modulo n permutes the keys. */
+  /**
+   * A prime greater than any key count. Multiplying by it modulo the key count maps each popularity
+   * rank to a distinct key.
+   */
   private static final long SCATTER = 2_654_435_761L;
 
   private final double[] cumulativeWeights;

@@ -106,7 +106,8 @@ final class Home {
   /**
    * Returns the node's security settings.
    *
-   * @param access the value of the {@code access} property; null if the directory predates it
+   * @param access the value of the {@code access} property; null if the directory was created by a
+   *     version without that property
    */
   private static NodeSecurity security(Path directory, String access) throws IOException {
     if (access == null) {
@@ -160,7 +161,9 @@ final class Home {
     void make() throws IOException;
   }
 
-  /** Creates a missing file under a file lock, so that only one of several processes does. */
+  /**
+   * Creates a file if it is missing or empty. A file lock ensures that only one process creates it.
+   */
   private static void makeOnce(Path directory, Path file, Maker maker) throws IOException {
     try (FileChannel lock =
             FileChannel.open(

@@ -63,7 +63,8 @@ final class NodeRegistry {
       try {
         return !"0".equals(node.status().values().get("connections"));
       } catch (RuntimeException e) {
-        // Retry at the next check. Throwing would cancel the periodic task.
+        // Treat the node as in use until the next check. Throwing would cancel the periodic task
+        // that stops idle nodes.
         LOG.warn("the embedded node of {} gives no status", config.dataDirectory(), e);
         return true;
       }
@@ -102,7 +103,9 @@ final class NodeRegistry {
   private static Path directory(String place) throws SQLException {
     try {
       Path directory = Path.of(place).toAbsolutePath().normalize();
-      // The key must not change when the node creates the directory below a symbolic link.
+      // The directory may not exist yet, so resolve symbolic links in its nearest existing
+      // ancestor. The result identifies the node, and must stay the same once the directory is
+      // created.
       Path existing = directory;
       while (existing.getParent() != null && !Files.exists(existing)) {
         existing = existing.getParent();

@@ -39,7 +39,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Map<String, UnaryOperator<Command>> tampering = new ConcurrentHashMap<>();
   private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
 
-  /** The number in the id of the most recently created node. */
+  /** The numeric suffix of the newest node's id, such as 3 for {@code n3}. */
   private int lastNode;
 
   private LocalCluster(Path directory, UnaryOperator<NodeConfig> settings) {
@@ -175,7 +175,7 @@ public final class LocalCluster implements AutoCloseable {
                                 !cutOff.contains(port) && !cutOff.contains(member.raftPort())))));
   }
 
-  /** Stops a node gracefully: it hands the leadership over. */
+  /** Stops a node gracefully. If the node is the leader, it transfers leadership first. */
   public void stop(String id) {
     node(id).stop();
     running.remove(id);
@@ -187,7 +187,10 @@ public final class LocalCluster implements AutoCloseable {
     running.remove(id);
   }
 
-  /** Makes a node replace its state with another node's, as if it had diverged. */
+  /**
+   * Makes a node replace its database with a copy from another node, as if its own data had
+   * diverged.
+   */
   public void rebuild(String id, String reason) {
     node(id).rebuild(reason);
   }
@@ -235,12 +238,15 @@ public final class LocalCluster implements AutoCloseable {
     return Waiting.until("leader", patience, this::leader);
   }
 
-  /** A URL that names all nodes. */
+  /** Returns a JDBC URL that lists all nodes. */
   public String jdbcUrl() {
     return jdbcUrl(members.stream().map(Member::id).toArray(String[]::new));
   }
 
-  /** A URL that names some nodes; the driver learns of the others from them. */
+  /**
+   * Returns a JDBC URL that lists only the given nodes. The driver discovers the other nodes after
+   * connecting.
+   */
   public String jdbcUrl(String... ids) {
     return "jdbc:lockstep://"
         + List.of(ids).stream()
@@ -250,7 +256,10 @@ public final class LocalCluster implements AutoCloseable {
         + NodeConfig.DEFAULT_DATABASE;
   }
 
-  /** The directory of a node's database, with its {@code log} and {@code state}. */
+  /**
+   * Returns a node's database directory, which contains the {@code log} and {@code state}
+   * subdirectories.
+   */
   public Path databaseDirectory(String id) {
     return directory.resolve(member(id).id()).resolve(NodeConfig.DEFAULT_DATABASE);
   }

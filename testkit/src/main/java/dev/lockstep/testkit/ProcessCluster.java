@@ -23,7 +23,10 @@ public final class ProcessCluster implements AutoCloseable {
   /** Name of the cluster's one database. */
   public static final String DATABASE = "shop";
 
-  /** Nodes of tests live for seconds; these options halve the processor time of their start. */
+  /**
+   * The nodes' JVM options. They halve the CPU time of startup, which matters because test nodes
+   * run for only seconds.
+   */
   private static final List<String> JVM_OPTIONS =
       List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
@@ -34,7 +37,7 @@ public final class ProcessCluster implements AutoCloseable {
   private final Map<String, String> environment;
   private final String[] nodeOptions;
 
-  /** The number in the id of the most recently created node. */
+  /** The numeric suffix of the newest node's id, such as 3 for {@code n3}. */
   private int lastNode;
 
   private ProcessCluster(Path directory, Map<String, String> environment, String[] nodeOptions) {
@@ -244,7 +247,7 @@ public final class ProcessCluster implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(lastResort);
     } catch (IllegalStateException e) {
-      // The JVM is about to end, and the hook runs anyway.
+      // The hook cannot be removed because the JVM is already shutting down.
     }
   }
 

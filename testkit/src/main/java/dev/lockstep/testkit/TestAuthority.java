@@ -41,7 +41,10 @@ public final class TestAuthority {
 
   private static final byte[] TRUE = {0x01, 0x01, (byte) 0xFF};
 
-  /** ecdsa-with-SHA256, 1.2.840.10045.4.3.2. */
+  /**
+   * The DER-encoded identifier of the signature algorithm ecdsa-with-SHA256 (OID
+   * 1.2.840.10045.4.3.2).
+   */
   private static final byte[] ALGORITHM =
       der(SEQUENCE, new byte[] {6, 8, 0x2A, (byte) 0x86, 0x48, (byte) 0xCE, 0x3D, 4, 3, 2});
 

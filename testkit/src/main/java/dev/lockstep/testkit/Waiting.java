@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 final class Waiting {
   private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The longest polling interval. Polling slows down over time, because it loads the nodes. */
+  /**
+   * The longest polling interval. The interval grows during a wait, because frequent polling puts
+   * load on the nodes.
+   */
   private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
   private Waiting() {}

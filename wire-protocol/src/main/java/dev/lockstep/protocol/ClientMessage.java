@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request of a client. Each is answered by one {@link ServerMessage} with the same request id.
+ * A request from a client. The node answers each request with one {@link ServerMessage} that has
+ * the same request id.
  */
 public sealed interface ClientMessage extends Message {
 
@@ -110,8 +111,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * A step of {@link ScramClient}'s login, in answer to a {@link ServerMessage.Challenge}. The last
-   * one is answered by {@link ServerMessage.Welcome}.
+   * A message of the SCRAM login (see {@link ScramClient}), sent in response to a {@link
+   * ServerMessage.Challenge}. The node answers the last login message with {@link
+   * ServerMessage.Welcome}.
    */
   record Login(String text) implements ClientMessage {
     @Override
@@ -151,8 +153,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Restarts the expiry time of the session's named locks. Never opens a session, so a late or
-   * duplicate request is harmless. Answered by {@code Done}, or a failure of kind SESSION_UNKNOWN.
+   * Restarts the expiry timer of the session's named locks. A late or duplicate request is
+   * harmless, because this request never reopens a closed session. Answered by {@code Done}, or a
+   * failure of kind SESSION_UNKNOWN.
    */
   record RenewSession(SessionId session) implements ClientMessage {
     @Override
@@ -188,8 +191,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Runs statements: as one log command if any of them writes, otherwise as reads. Answered by
-   * {@code Executed}, or by {@code Stepped} if the request is a step of a transaction.
+   * Runs SQL statements. If any statement writes, all are replicated as one Raft log entry;
+   * otherwise they run as reads. Answered by {@code Executed}, or by {@code Stepped} if the request
+   * is a step (one request within a transaction).
    *
    * @param session the connection's session, or {@link SessionId#NONE} before the first write; a
    *     write without a session fails with SESSION_REQUIRED
@@ -248,7 +252,10 @@ public sealed interface ClientMessage extends Message {
       }
     }
 
-    /** Creates a request whose {@code fitsAnswer} is false. */
+    /**
+     * Creates a request that does not require its result rows to fit into one response ({@code
+     * fitsAnswer} is false).
+     */
     public Execute(
         SessionId session,
         long sequence,
@@ -414,7 +421,10 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Commits the transaction as a write with this sequence number. Answered by {@code Done}. */
+  /**
+   * Commits a transaction. The commit counts as one write of the session, identified by {@code
+   * sequence}. Answered by {@code Done}.
+   */
   record Commit(SessionId session, long sequence, long transaction) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -437,8 +447,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Continues a transaction that began on another node or connection. The node replays the steps
-   * and answers {@code Done} if they give the same results as before, otherwise TRANSACTION_LOST.
+   * Continues a transaction that began on another node or connection. The node replays the
+   * transaction's earlier requests (its steps) and answers {@code Done} if they give the same
+   * results as before, otherwise TRANSACTION_LOST.
    *
    * @param transaction the transaction's number on this connection, greater than all earlier ones
    * @param readOnly whether the transaction only reads a snapshot
@@ -462,7 +473,7 @@ public sealed interface ClientMessage extends Message {
       int maxStalenessMillis,
       List<ScriptStep> steps)
       implements ClientMessage {
-    /** The first protocol version that allows an empty list of steps. */
+    /** The first protocol version that can resume a transaction with no requests to replay. */
     public static final int NO_STEPS_VERSION = 2;
 
     public Resume {
@@ -493,7 +504,10 @@ public sealed interface ClientMessage extends Message {
       steps.forEach(step -> step.encode(out));
     }
 
-    /** Returns a copy for protocol versions 1 and 2, which cannot carry locked rows. */
+    /**
+     * Returns a copy without the lists of locked rows, which protocol versions 1 and 2 cannot
+     * encode.
+     */
     Resume withoutLockedRows() {
       return new Resume(
           session,
@@ -716,9 +730,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Reads the node's whole state in chunks, to build a replica. The request for offset 0 makes the
-   * node copy its state, and later requests of the connection read from that copy. Answered by
-   * {@code StatePart}.
+   * Requests one chunk of the node's database, to build another replica from it. The request for
+   * offset 0 makes the node copy its database, and later requests on the same connection read from
+   * that copy. Answered by {@code StatePart}.
    *
    * @param appliedIndexMin the log index that the copy must include
    * @param offset the chunk's offset in the copy
@@ -751,8 +765,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Makes every replica pin its state at the same log index, for {@link ReadContent}. The leader
-   * answers {@code Done} with that index.
+   * Makes every replica keep a snapshot of its database at the same log index, so that the replicas
+   * can be compared with {@link ReadContent}. The leader answers {@code Done} with that index.
    */
   record FixState() implements ClientMessage {
     @Override
@@ -812,9 +826,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Resets the database clock to the nodes' time after a write from a clock that ran ahead. Must go
-   * to the leader; the connection need not name a database. Since protocol version 2. Answered by
-   * {@code Done}.
+   * Resets the database clock to the nodes' current time. This is needed after a node whose clock
+   * ran ahead has given a write a future timestamp. The request must go to the leader; the
+   * connection need not name a database. Since protocol version 2. Answered by {@code Done}.
    */
   record ResetClock() implements ClientMessage {
     @Override
@@ -857,7 +871,7 @@ public sealed interface ClientMessage extends Message {
       ADD,
       /** Removes the member. */
       REMOVE,
-      /** Makes a learner a voter. */
+      /** Promotes a non-voting member (a learner) to a voting member. */
       PROMOTE,
       /** Changes the member's address. */
       MOVE,

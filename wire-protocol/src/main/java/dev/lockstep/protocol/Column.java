@@ -1,11 +1,11 @@
 package dev.lockstep.protocol;
 
 /**
- * A column of a result.
+ * Describes a column of a query result.
  *
- * @param label the name after AS, or the one that SQLite gives
- * @param table the table that the column comes from, or the empty text for an expression
- * @param declaredType the type in the table's declaration, or the empty text where there is none
+ * @param label the column's alias, or the name that SQLite assigns
+ * @param table the column's source table, or an empty string for an expression
+ * @param declaredType the type in the table's declaration, or an empty string if there is none
  */
 public record Column(String label, String table, String declaredType) {
   void encode(WireWriter out) {

@@ -4,7 +4,9 @@ package dev.lockstep.protocol;
 public enum Consistency {
   /** Sees every write that was acknowledged before the read began. */
   LINEARIZABLE(0),
-  /** Sees the connection's own writes and never goes back in time. */
+  /**
+   * The read sees the connection's own writes, and never sees older data than an earlier read did.
+   */
   SESSION(1),
   /** Sees a state that is no older than the request's maximum staleness. */
   BOUNDED(2),

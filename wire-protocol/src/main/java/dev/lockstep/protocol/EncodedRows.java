@@ -7,12 +7,15 @@ import java.util.NoSuchElementException;
 import java.util.RandomAccess;
 
 /**
- * Parameter rows kept in their wire encoding and decoded on every access, because a row of small
- * numbers takes 10 to 17 times as much memory as objects. Retains the source array. Immutable and
- * thread-safe.
+ * A list of parameter rows that stay in their wire encoding and are decoded on every access. This
+ * saves memory: a row of small numbers is 10 to 17 times larger when decoded into Java objects. The
+ * list retains the source array. Immutable and thread-safe.
  */
 final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
-  /** The distance between indexed rows. Other rows are found by scanning from an indexed row. */
+  /**
+   * The number of rows from one stored byte offset to the next. A row in between is found by
+   * scanning forward from the preceding stored offset.
+   */
   private static final int ROWS_APART = 8;
 
   /** Extra capacity, since {@link WireWriter} reserves ten bytes before it writes any varint. */
@@ -33,9 +36,10 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   }
 
   /**
-   * Validates and indexes rows without decoding them.
+   * Validates encoded rows and records their offsets, without decoding the values.
    *
-   * @param columns at least 1, so that the bytes that are left limit the number of rows
+   * @param columns the number of values per row; must be at least 1, so that every row consumes
+   *     input and the input's size bounds the row count
    */
   static EncodedRows read(WireReader in, int columns, int rowCount) {
     int[] positions = new int[(rowCount + ROWS_APART - 1) / ROWS_APART + 1];
@@ -49,7 +53,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return new EncodedRows(in.buffer(), columns, rowCount, positions);
   }
 
-  /** Encodes rows that have the same number of values, at least 1. */
+  /** Encodes the given rows. All rows must have the same, non-zero number of values. */
   static EncodedRows of(List<Object[]> rows) {
     WireWriter out = new WireWriter(expectedBytes(rows), Limits.FRAME_BYTES_MAX);
     for (Object[] row : rows) {

@@ -5,11 +5,14 @@ package dev.lockstep.protocol;
  * effect.
  */
 public enum Expectation {
-  /** {@code execute}: anything. */
+  /** Accepts either rows or an update count, as JDBC's {@code execute} does. */
   ANY(0),
-  /** {@code executeQuery}: rows. */
+  /** Requires a statement that returns rows, as JDBC's {@code executeQuery} does. */
   ROWS(1),
-  /** {@code executeUpdate} and {@code executeBatch}: no rows. */
+  /**
+   * Requires a statement that returns no rows, as {@code executeUpdate} and {@code executeBatch}
+   * do.
+   */
   COUNT(2);
 
   private final int code;

@@ -3,9 +3,9 @@ package dev.lockstep.protocol;
 import java.nio.ByteBuffer;
 
 /**
- * A 128-bit hash of data that a client has received: the result of a transaction step, or the rows
- * of a result. {@link RowsDigest} computes the hash of rows. All other fingerprints come from the
- * node and are opaque to clients.
+ * A 128-bit hash of data that a client has received: either the result of one request in a
+ * transaction, or the rows of a query. {@link RowsDigest} computes the hash of rows. All other
+ * fingerprints come from the node and are opaque to clients.
  */
 public record Fingerprint(long high, long low) {
   public static final int BYTES = 16;

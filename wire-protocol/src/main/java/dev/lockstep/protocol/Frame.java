@@ -1,8 +1,9 @@
 package dev.lockstep.protocol;
 
 /**
- * A frame: four bytes of length (of what follows), one byte of message type, four bytes of request
- * id, the message. The request id is the client's choice; the answer repeats it.
+ * The envelope in which a message is sent. A frame consists of the length of the remaining bytes
+ * (four bytes), the message type (one byte), the request id (four bytes) and the message. The
+ * client chooses the request id, and the response repeats it.
  */
 public record Frame(int requestId, Message message) {
   /** The size of the length field. */
@@ -78,7 +79,7 @@ public record Frame(int requestId, Message message) {
   }
 
   /**
-   * Checks a length field before memory is taken for the frame.
+   * Validates and returns a frame's length field. Call this before allocating the frame's buffer.
    *
    * @param bytesMax {@link Limits#HELLO_BYTES_MAX} for the first frame of a client, else {@link
    *     Limits#FRAME_BYTES_MAX}

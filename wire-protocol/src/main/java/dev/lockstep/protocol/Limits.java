@@ -69,7 +69,10 @@ public final class Limits {
   /** The maximum chunk size when a node's state is copied to another node: 4 MiB. */
   public static final int STATE_PART_BYTES_MAX = 4 << 20;
 
-  /** The maximum size of an encoded position in a database (table name and key): 64 KiB. */
+  /**
+   * The maximum size of the encoded position (table name and row key) at which a comparison of
+   * replicas continues: 64 KiB.
+   */
   public static final int PLACE_BYTES_MAX = 1 << 16;
 
   /** The SQLSTATE with which a TLS-only node rejects a plaintext client. */

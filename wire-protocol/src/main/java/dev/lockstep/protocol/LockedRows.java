@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of one table that a transaction step locked with SKIP LOCKED. After a failover the new
- * leader locks exactly these rows instead of the first free ones. Since protocol version 3.
+ * The rows of one table that a request in a transaction locked with SKIP LOCKED. When a new leader
+ * replays the request after a failover, it locks exactly these rows instead of the first unlocked
+ * rows. Since protocol version 3.
  *
  * @param table the table name in lower case
  * @param keys each row's key, a {@link Long} or a {@link String}; empty if no row was found
@@ -14,10 +15,13 @@ public record LockedRows(String table, List<Object> keys) {
   /** The first protocol version that carries locked rows. */
   public static final int VERSION = 3;
 
-  /** The maximum number of tables per transaction step: SQLite's limit for a join. */
+  /**
+   * The maximum number of tables in which one request can lock rows. Equals SQLite's limit on the
+   * tables in a join.
+   */
   public static final int TABLES_MAX = 64;
 
-  /** The maximum number of rows that one transaction step locks. */
+  /** The maximum number of rows that one request in a transaction can lock. */
   public static final int KEYS_MAX = 100_000;
 
   public LockedRows {
@@ -32,7 +36,9 @@ public record LockedRows(String table, List<Object> keys) {
     return value instanceof Long || value instanceof String;
   }
 
-  /** Writes a list, which must not be empty. */
+  /**
+   * Writes the locked rows of each table, preceded by the table count. The list must not be empty.
+   */
   static void encodeAll(WireWriter out, List<LockedRows> tables) {
     out.writeVarInt(tables.size());
     for (LockedRows rows : tables) {

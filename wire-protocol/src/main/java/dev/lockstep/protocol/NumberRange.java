@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Values of an SQL sequence that were reserved in the log for a transaction step. Since protocol
- * version 2.
+ * A range of values of an SQL sequence, reserved through the Raft log for one request in a
+ * transaction. Since protocol version 2.
  *
  * @param sequence the sequence name in lower case
  * @param increment the difference between consecutive values
  * @param count the number of values, at least 1
  */
 public record NumberRange(String sequence, long first, long increment, long count) {
-  /** The maximum number of ranges per transaction step. */
+  /** The maximum number of sequence ranges that one request in a transaction can reserve. */
   public static final int RANGES_MAX = 1_024;
 
   public NumberRange {
@@ -26,7 +26,7 @@ public record NumberRange(String sequence, long first, long increment, long coun
     return first + increment * index;
   }
 
-  /** Writes a list, which must not be empty. */
+  /** Writes the ranges, preceded by their count. The list must not be empty. */
   public static void encodeAll(WireWriter out, List<NumberRange> ranges) {
     out.writeVarInt(ranges.size());
     for (NumberRange range : ranges) {

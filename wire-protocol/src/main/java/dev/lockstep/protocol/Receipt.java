@@ -3,8 +3,8 @@ package dev.lockstep.protocol;
 import java.util.List;
 
 /**
- * The data that a client needs, besides its own request, to replay a transaction step on another
- * node.
+ * The data that a node returns for each step (request) of a transaction, so that the client can
+ * replay the step on another node.
  *
  * @param clockMillis the clock value shared by all steps of the transaction
  * @param seed the random seed shared by all steps of the transaction
@@ -36,7 +36,10 @@ public record Receipt(
     return new Receipt(clockMillis, seed, seen, numbers, others);
   }
 
-  /** Writes the fixed fields. The caller writes sequence values and locked rows after its flags. */
+  /**
+   * Writes the clock, seed and fingerprint. The caller writes the optional sequence values and
+   * locked rows, after flags that say whether they are present.
+   */
   void encode(WireWriter out) {
     out.writeVarLong(clockMillis);
     out.writeLong(seed);

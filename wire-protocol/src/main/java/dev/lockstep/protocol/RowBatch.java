@@ -14,7 +14,10 @@ public final class RowBatch {
   private final int offset;
   private final int length;
 
-  /** Takes ownership of the array, which the caller must not modify afterwards. */
+  /**
+   * Creates a batch from encoded rows in a slice of {@code buffer}. The array is not copied, so the
+   * caller must not modify it afterwards.
+   */
   public RowBatch(int rowCount, byte[] buffer, int offset, int length) {
     if (rowCount < 0 || offset < 0 || length < 0 || length > buffer.length - offset) {
       throw new IllegalArgumentException(

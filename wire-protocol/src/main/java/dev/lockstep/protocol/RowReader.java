@@ -64,12 +64,15 @@ public final class RowReader {
     readOffsets();
   }
 
-  /** Storage class of a column of the current row, counted from 0: a constant of Values. */
+  /**
+   * Returns the SQLite storage class, such as {@link Values#INTEGER}, of a zero-based column in the
+   * current row.
+   */
   public int storageClass(int column) {
     return buffer[offsets[column]];
   }
 
-  /** The value of a column of the current row, counted from 0. */
+  /** Returns the value of a zero-based column in the current row. */
   public Object value(int column) {
     in.moveTo(offsets[column]);
     return Values.read(in);

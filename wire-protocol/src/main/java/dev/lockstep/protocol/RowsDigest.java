@@ -4,9 +4,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The running digest of a result's rows: the first half of SHA-256 over their encoded values, so
- * that it does not depend on how the rows were cut into batches. Not safe for use by several
- * threads.
+ * Incrementally hashes the rows of a result. The digest is the first half of the SHA-256 hash of
+ * the encoded values, and does not depend on how the rows were split into batches. Not thread-safe.
  */
 public final class RowsDigest {
   private final MessageDigest digest;

@@ -27,14 +27,18 @@ public final class ScramClient {
     this(password, binding, Base64.getEncoder().encodeToString(ScramVerifier.random(NONCE_BYTES)));
   }
 
-  /** Starts a login without sharing the cached password hash with other logins. */
+  /**
+   * Starts a login from a plain password. The salted password hash is computed for this login
+   * alone.
+   */
   public ScramClient(String password, byte[] binding) {
     this(new ScramPassword(password), binding);
   }
 
   ScramClient(ScramPassword password, byte[] binding, String nonce) {
     this.password = password;
-    // The flag "y" lets a node that uses TLS detect a downgrade by a man in the middle.
+    // The SCRAM flag "y" says that the client supports channel binding but sees no TLS. A node that
+    // does use TLS can then detect that a man in the middle has removed it.
     this.header = binding == null ? "y,," : "p=" + ChannelBinding.TYPE + ",,";
     this.binding = binding == null ? new byte[0] : binding;
     this.nonce = nonce;
@@ -82,7 +86,10 @@ public final class ScramClient {
         + Base64.getEncoder().encodeToString(ScramVerifier.xor(clientKey, signature));
   }
 
-  /** Verifies the server signature, which proves that the node has the user's verifier. */
+  /**
+   * Returns whether the server's signature is valid, which proves that the node knows the user's
+   * stored password hash.
+   */
   public boolean isProof(String signature) {
     return expectedSignature != null
         && MessageDigest.isEqual(

@@ -24,12 +24,16 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   public static final String MECHANISM = "SCRAM-SHA-256";
 
   /**
-   * Announced along with the mechanism if every user logs in with the node's own secret as the
-   * password. Such a node is private to one process, and its cluster has no users.
+   * The marker that a node sends along with the mechanism name when clients must use the node's own
+   * secret as their password. Such a node is private to one process, and its cluster has no user
+   * accounts.
    */
   public static final String NODE_SECRET = "NODE-SECRET";
 
-  /** The lowest iteration count accepted from a server. Fewer would make guessing cheap. */
+  /**
+   * The lowest hash iteration count accepted from a server. Fewer iterations would make it cheap to
+   * guess the password by brute force.
+   */
   public static final int ITERATIONS_MIN = 4_096;
 
   /** The highest iteration count accepted from a server, which bounds the client's CPU time. */
@@ -42,7 +46,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
       Pattern.compile(
           "SCRAM-SHA-256\\$(\\d{4,7}):([A-Za-z0-9+/=]+)\\$([A-Za-z0-9+/=]+):([A-Za-z0-9+/=]+)");
 
-  /** The verifier of a password, with a new salt. Takes some milliseconds. */
+  /** Derives a verifier from a password and a new random salt. Takes a few milliseconds. */
   public static ScramVerifier of(String password) {
     return of(password, random(SALT_BYTES), ITERATIONS_MIN);
   }
@@ -53,7 +57,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
         iterations, salt, hash(hmac(salted, "Client Key")), hmac(salted, "Server Key"));
   }
 
-  /** A verifier for which nobody knows a password. */
+  /** Returns a verifier with random keys, which no known password matches. */
   public static ScramVerifier ofNobody() {
     return new ScramVerifier(
         ITERATIONS_MIN, random(SALT_BYTES), random(KEY_BYTES), random(KEY_BYTES));
@@ -66,13 +70,14 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
    * @param secret a secret shared by all nodes and unknown to clients
    */
   public static ScramVerifier ofUnknown(String user, byte[] secret) {
-    // The secret is empty until the first user exists, and until then there is nothing to hide.
+    // HMAC needs a non-empty key. The secret is empty only until the first user is created, so a
+    // fixed key is safe: there are no user names to hide yet.
     byte[] key = secret.length == 0 ? new byte[1] : secret;
     byte[] salt = Arrays.copyOf(hmac(key, user), SALT_BYTES);
     return new ScramVerifier(ITERATIONS_MIN, salt, random(KEY_BYTES), random(KEY_BYTES));
   }
 
-  /** Reads {@link #toText}; null if the text has another form. */
+  /** Parses the output of {@link #toText}, or returns null if the text is malformed. */
   public static ScramVerifier parse(String text) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
@@ -97,7 +102,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
     }
   }
 
-  /** {@code SCRAM-SHA-256$iterations:salt$storedKey:serverKey}. */
+  /** Formats this verifier as {@code SCRAM-SHA-256$iterations:salt$storedKey:serverKey}. */
   public String toText() {
     Base64.Encoder encoder = Base64.getEncoder();
     return MECHANISM
@@ -111,7 +116,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
         + encoder.encodeToString(serverKey);
   }
 
-  /** Omits the salt and keys, so that they cannot end up in logs. */
+  /** Returns only the mechanism name, so that the salt and keys cannot end up in logs. */
   @Override
   public String toString() {
     return MECHANISM;
@@ -137,7 +142,8 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
    */
   private static byte[] prepared(String password) {
     String text = Normalizer.normalize(password.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFKC);
-    // An empty key is refused by the JDK; zeros at the end do not change an HMAC.
+    // The JDK rejects an empty HMAC key. A single zero byte is equivalent, because HMAC pads its
+    // key with zeros.
     return text.isEmpty() ? new byte[1] : text.getBytes(StandardCharsets.UTF_8);
   }
 

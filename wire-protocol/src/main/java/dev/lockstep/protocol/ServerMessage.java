@@ -226,7 +226,7 @@ public sealed interface ServerMessage extends Message {
       this(appliedIndex, wrote, results, "");
     }
 
-    /** As version 1 or 2 of the protocol has it. */
+    /** Returns a copy without the warning, which protocol versions 1 and 2 cannot encode. */
     Executed withoutWarning() {
       return new Executed(appliedIndex, wrote, results);
     }
@@ -285,7 +285,8 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * The response to a transaction step, whether its statements succeeded or failed.
+   * The response to a step (one request within a transaction), whether its statements succeeded or
+   * failed.
    *
    * @param executed the results, or null if the statements failed
    * @param failure the error, of kind STATEMENT, or null if the statements succeeded
@@ -356,9 +357,9 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * More rows of a result.
+   * The next batch of a result's rows, in response to {@code Fetch}.
    *
-   * @param last whether these are the last ones; the cursor is closed then
+   * @param last whether this is the final batch, in which case the node has closed the cursor
    */
   record Rows(RowBatch batch, boolean last) implements ServerMessage {
     @Override
@@ -444,8 +445,8 @@ public sealed interface ServerMessage extends Message {
       Topology topology)
       implements ServerMessage {
     /**
-     * The first version of the protocol in which a node waits for a locked row before it answers
-     * BUSY, so that the client asks again without a pause.
+     * The first protocol version in which a node waits for a row lock before answering BUSY. Since
+     * the node has already waited, the client can retry without a backoff.
      */
     public static final int ROW_WAIT_VERSION = 3;
 
@@ -604,7 +605,8 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * The digest of a range of rows in the state that a node pinned at a log index.
+   * The hash of a range of rows, used to compare replicas. The rows come from the database snapshot
+   * that the node took for {@link ClientMessage.FixState}.
    *
    * @param table the rows' table; a range never spans two tables
    * @param rows the number of rows in the range

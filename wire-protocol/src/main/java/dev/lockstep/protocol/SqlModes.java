@@ -1,20 +1,30 @@
 package dev.lockstep.protocol;
 
-/** What client and node tell each other about the standard SQL mode. */
+/**
+ * Protocol constants for the standard SQL mode, an optional database setting that makes SQLite
+ * follow the SQL standard more closely.
+ */
 public final class SqlModes {
-  /** The first version of the protocol with the mode and with warnings. */
+  /** The first protocol version that supports the standard SQL mode and statement warnings. */
   public static final int VERSION = 3;
 
   /**
-   * The property of Hello that says whether the client's settings suit the standard mode: "true" or
-   * "false". A client that sends it is made to reconnect after the switch, to learn the new mode.
+   * The {@code Hello} property that says whether the client's settings are compatible with the
+   * standard SQL mode: "true" or "false". When the database switches its mode, clients that sent
+   * this property are made to reconnect, so that they learn the new mode.
    */
   public static final String SUPPORTS_STANDARD = "supportsStandardMode";
 
-  /** The SQLSTATE of statements that did nothing, and can be sent again as a new request. */
+  /**
+   * The SQLSTATE for statements that were rejected because the schema changed. They had no effect,
+   * so the client can resend them as a new request.
+   */
   public static final String SCHEMA_CHANGED = "55L01";
 
-  /** Why a client's settings may not suit the standard mode. */
+  /**
+   * The error message for a client whose date and time settings are incompatible with the standard
+   * SQL mode.
+   */
   public static final String NEEDS_UTC =
       "the standard SQL mode stores dates and times as texts in UTC: connect without the"
           + " properties timeZone, dateTimeFormat and dateTimePattern";

@@ -16,7 +16,10 @@ import java.util.List;
 public record StatementCall(String sql, List<Object[]> parameterRows) {
   private static final List<Object[]> NO_PARAMETERS = List.<Object[]>of(new Object[0]);
 
-  /** The maximum size of the length prefix of an SQL text that is within the limit. */
+  /**
+   * The maximum size of the varint length prefix of an SQL string of up to {@link
+   * Limits#SQL_BYTES_MAX} bytes.
+   */
   private static final int LENGTH_BYTES_MAX = 3;
 
   /** Parameters of messages up to this size are decoded eagerly. */
@@ -41,15 +44,18 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     this(sql, NO_PARAMETERS);
   }
 
-  /** Gives a row of the same length for a row of parameters, whose number counts from 0. */
+  /**
+   * Transforms a row of parameters, given with its zero-based index, into a row of the same length.
+   */
   public interface RowMapper<E extends Exception> {
     Object[] map(Object[] row, int number) throws E;
   }
 
   /**
-   * A call with other values. The rows of a batch are encoded one by one, to save memory.
+   * Returns a copy of this call with {@code mapper} applied to each parameter row. The rows of a
+   * batch are encoded one by one, to save memory.
    *
-   * @throws ProtocolException if they are larger than a frame
+   * @throws ProtocolException if the mapped rows exceed the maximum frame size
    */
   public <E extends Exception> StatementCall mapRows(RowMapper<E> mapper) throws E {
     if (parameterRows.size() == 1) {

@@ -17,9 +17,10 @@ public record StatementResult(long[] updateCounts, RowSet rows) {
   /**
    * The rows that a statement returned, or the first batch of them.
    *
-   * @param generatedKeys whether these are keys asked for by {@link GeneratedKeys} and not rows
-   *     that the statement's own text returns
-   * @param cursor where to {@link ClientMessage.Fetch} the rest, or 0 if this is all
+   * @param generatedKeys whether the rows are the keys requested through {@link GeneratedKeys},
+   *     rather than the statement's own result
+   * @param cursor the cursor from which to {@link ClientMessage.Fetch} the remaining rows, or 0 if
+   *     no rows remain
    */
   public record RowSet(boolean generatedKeys, List<Column> columns, RowBatch batch, long cursor) {
     public RowSet {

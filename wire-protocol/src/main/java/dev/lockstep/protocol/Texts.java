@@ -8,7 +8,8 @@ final class Texts {
 
   /** Returns the longest prefix of the text that takes at most {@code bytesMax} bytes in UTF-8. */
   static String cut(String text, int bytesMax) {
-    // No character takes more than three bytes (a pair of surrogates takes four).
+    // A short string always fits: a char takes at most three bytes in UTF-8, and a surrogate pair
+    // takes four.
     if (text.length() <= bytesMax / 3) {
       return text;
     }

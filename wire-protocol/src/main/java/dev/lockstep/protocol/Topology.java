@@ -25,7 +25,7 @@ public record Topology(long term, String leader, long version, List<Member> memb
     members = List.copyOf(members);
   }
 
-  /** A node with its address as clients reach it. */
+  /** A node's id and the address at which clients connect to the node. */
   public record Member(String nodeId, String host, int port) {
     void encode(WireWriter out) {
       out.writeString(nodeId);

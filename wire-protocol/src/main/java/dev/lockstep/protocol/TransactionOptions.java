@@ -20,11 +20,14 @@ public record TransactionOptions(
     int scriptBytesMax,
     int resultBytesMax) {
   /**
-   * The value of {@code resultBytesMax} that allows a cursor for results larger than one response.
+   * The value of {@code resultBytesMax} that removes the limit. A result too large for one response
+   * is then fetched through a cursor.
    */
   public static final int ANY_SIZE = Integer.MAX_VALUE;
 
-  /** Queued mode with the node's own limits. */
+  /**
+   * The default options: {@link TransactionMode#QUEUED}, with the limits configured on the node.
+   */
   public static final TransactionOptions DEFAULT =
       new TransactionOptions(TransactionMode.QUEUED, 0, 0, 0, 0, 0, 0);
 

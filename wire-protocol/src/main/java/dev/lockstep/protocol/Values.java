@@ -1,9 +1,9 @@
 package dev.lockstep.protocol;
 
 /**
- * The encoding of SQLite's five storage classes. In Java a value is {@code null}, {@link Long},
- * {@link Double}, {@link String} or {@code byte[]}; on the wire one tag byte is followed by what
- * the class needs.
+ * Encodes and decodes values of SQLite's five storage classes. In Java a value is {@code null},
+ * {@link Long}, {@link Double}, {@link String} or {@code byte[]}. On the wire a value is one byte
+ * for its storage class, followed by its data.
  */
 public final class Values {
   public static final int NULL = 0;

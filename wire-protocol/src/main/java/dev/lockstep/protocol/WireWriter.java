@@ -25,7 +25,7 @@ public final class WireWriter {
     void take(int bytes);
   }
 
-  /** A writer that refuses to grow beyond a frame. */
+  /** Creates a writer whose output is limited to the maximum frame size. */
   public WireWriter() {
     this(256, Limits.FRAME_BYTES_MAX);
   }
@@ -76,7 +76,10 @@ public final class WireWriter {
     return Arrays.copyOf(buffer, size);
   }
 
-  /** The live buffer, valid up to {@link #size()}, until the next write. */
+  /**
+   * Returns the internal buffer without copying it. The first {@link #size()} bytes are valid until
+   * the next write.
+   */
   public byte[] buffer() {
     return buffer;
   }
@@ -96,7 +99,10 @@ public final class WireWriter {
     size += 4;
   }
 
-  /** Overwrites four bytes written earlier: for lengths that are known last. */
+  /**
+   * Overwrites four bytes written earlier, for example to fill in a length prefix once the length
+   * is known.
+   */
   public void setInt(int position, int value) {
     if (position < 0 || position + 4 > size) {
       throw new IllegalArgumentException("position " + position + " of " + size);
@@ -181,8 +187,9 @@ public final class WireWriter {
   }
 
   /**
-   * Like {@link #writeString}, for ASCII bytes. Requires exactly the same capacity, because
-   * versions must agree on whether a result is too large.
+   * Writes ASCII bytes in the format of {@link #writeString}. Both methods must reach the size
+   * limit at exactly the same point, so that nodes of different versions agree on whether a result
+   * is too large.
    */
   public void writeAscii(byte[] text) {
     if (text.length < 128) {

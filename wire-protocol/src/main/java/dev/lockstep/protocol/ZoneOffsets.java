@@ -19,7 +19,10 @@ public final class ZoneOffsets {
   /** 2038-01-18 00:00 UTC in epoch seconds. SQLite never looks up a later time. */
   public static final long LAST_SECOND = 2_147_385_600L;
 
-  /** Stands for a zone that the leader has left out, since the statement seemed to need none. */
+  /**
+   * A placeholder for a time zone that the leader omitted from a log entry because the statement
+   * did not appear to use local time.
+   */
   public static final ZoneOffsets LEFT_OUT = new ZoneOffsets(new byte[0], new long[0], new int[1]);
 
   /** The maximum size of the encoded offsets. */
@@ -155,9 +158,9 @@ public final class ZoneOffsets {
   }
 
   /**
-   * Seconds that the zone's clocks are ahead of UTC.
+   * Returns the zone's offset from UTC, in seconds, at the given time.
    *
-   * @param epochSecond since 1970, up to {@link #LAST_SECOND}
+   * @param epochSecond the time in seconds since 1970, at most {@link #LAST_SECOND}
    */
   public int at(long epochSecond) {
     int place = Arrays.binarySearch(changes, epochSecond);

@@ -1,2 +1,2 @@
-/** An application on Lockstep, run as its users would run it. */
+/** Example applications that use Lockstep. */
 package dev.lockstep.examples;

@@ -30,7 +30,7 @@ public final class LoginDelays {
   private static final int FAILURES_MEANWHILE_MAX = 5;
 
   /**
-   * @param failures since the last login that succeeded
+   * @param failures the number of failed attempts since the last successful login
    * @param next {@link System#nanoTime} before which no attempt is answered
    */
   private record Failures(int failures, long next) {
@@ -91,7 +91,7 @@ public final class LoginDelays {
    * Whether too many attempts have failed since this one began. This stops an attacker from
    * avoiding the delay by starting many attempts at once.
    *
-   * @param before {@link #failures} when it began
+   * @param before the value of {@link #failures} when this attempt began
    */
   public synchronized boolean hasFailedTooOften(String address, String user, int before) {
     return failures(address, user) - before >= FAILURES_MEANWHILE_MAX;

@@ -35,7 +35,7 @@ public final class Users {
    * @param kind {@code user}, {@code role}, {@code database}, {@code table} or {@code secret}
    * @param object the role that the grantee has, or the table that the rights are for
    * @param rights a set of {@link Privilege}s
-   * @param verifier of a user's password; null without one
+   * @param verifier the user's password verifier, or null if there is no password
    */
   public record Entry(String grantee, String kind, String object, int rights, String verifier) {
     /** Omits the password verifier. */

@@ -159,7 +159,8 @@ final class BatchApplier {
    * Applies and commits the commands in log order, and sets their results. Stops early if the
    * results grow large, because together they might not fit in the heap.
    *
-   * @throws ReplicaFault if something other than a statement failed; what is not stored is undone
+   * @throws ReplicaFault if something other than a statement failed; uncommitted changes are rolled
+   *     back
    */
   void apply(List<PendingCommand> batch) {
     resultBytes = 0;
@@ -263,7 +264,8 @@ final class BatchApplier {
    * Applies and commits a prefix of the commands.
    *
    * @return the new state, or null if the transaction was rolled back and must be retried
-   * @throws BudgetExceeded if it was rolled back because one command must now run alone
+   * @throws BudgetExceeded if the transaction was rolled back because one command must now run
+   *     alone
    */
   private AppliedState attempt(List<PendingCommand> commands) throws SQLException, BudgetExceeded {
     AppliedState now = state;

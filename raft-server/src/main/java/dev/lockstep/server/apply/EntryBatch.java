@@ -59,7 +59,7 @@ final class EntryBatch {
   /**
    * Checks the order of the entries and decodes those that are not applied yet.
    *
-   * @throws ReplicaFault if the order is broken or an entry cannot be read
+   * @throws ReplicaFault if the entries are out of order or an entry cannot be read
    */
   List<PendingCommand> decode(AppliedState applied, StateOptions options) {
     List<PendingCommand> decoded = new ArrayList<>(entries.size());

@@ -78,10 +78,10 @@ final class ResourceShortage {
   /**
    * Pauses before a retry, if the cause is a full disk or lack of memory.
    *
-   * @param applied index of the last entry that is applied
-   * @param next index of the first one that is not
-   * @throws ReplicaFault the cause, if it was something else; or if there was no memory for too
-   *     long
+   * @param applied the index of the last applied entry
+   * @param next the index of the first unapplied entry
+   * @throws ReplicaFault if the cause is not a shortage of disk space or memory, or if the memory
+   *     shortage has lasted too long
    * @throws ApplyAbandoned if the log closes
    */
   void await(Throwable cause, long applied, long next) {

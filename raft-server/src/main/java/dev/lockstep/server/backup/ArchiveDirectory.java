@@ -91,7 +91,7 @@ final class ArchiveDirectory {
    * Checks the manifest's index against the file name. A wrong index would cause needed entries to
    * be deleted, or the wrong ones to be replayed.
    *
-   * @throws BackupException if the manifest is not of the base backup with this name
+   * @throws BackupException if the manifest does not belong to the base backup with this name
    */
   static void checkIndex(String name, BackupManifest manifest) throws BackupException {
     if (!baseName(manifest.state().index()).equals(name)) {

@@ -31,7 +31,7 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
    * Creates options for a directory path or an object store URL.
    *
    * @param place the path or URL, or null to disable archiving
-   * @throws IllegalArgumentException if the URL is not that of a supported store
+   * @throws IllegalArgumentException if the URL does not refer to a supported store
    */
   public static ArchiveOptions of(String place, long everyMillis, int keep) {
     boolean stored = place != null && StoreLocation.isUrl(place);

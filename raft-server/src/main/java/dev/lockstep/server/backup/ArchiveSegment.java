@@ -50,9 +50,9 @@ final class ArchiveSegment {
   /**
    * A log entry with a link to its predecessor.
    *
-   * @param previous index of the last command before it; 0 if it is the first
-   * @param digest the node's running digest of results after it; {@link Digest#ZERO} if that is not
-   *     known
+   * @param previous the log index of the preceding command, or 0 if there is none
+   * @param digest the node's running digest of results after this entry; {@link Digest#ZERO} if
+   *     that is not known
    */
   record Entry(long previous, CommittedEntry entry, Digest digest) {
     Entry(long previous, CommittedEntry entry) {

@@ -41,7 +41,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
   /**
    * Verifies the file's checksum, and runs SQLite's integrity check.
    *
-   * @throws BackupException if it is damaged
+   * @throws BackupException if the file is corrupt
    */
   public void verify() throws IOException {
     manifest.check(file);
@@ -55,7 +55,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
   /**
    * Runs SQLite's integrity check on a plain database file, which must not be written meanwhile.
    *
-   * @throws BackupException if something is wrong with it
+   * @throws BackupException if the integrity check fails
    */
   public static void checkIntegrity(Path file) throws IOException {
     List<String> problems = problems(file, Functions.OF_SQLITE);

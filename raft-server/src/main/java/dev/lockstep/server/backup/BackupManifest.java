@@ -168,7 +168,7 @@ public record BackupManifest(
   /**
    * Verifies a database file's length and SHA-256 against this manifest.
    *
-   * @throws BackupException if either differs
+   * @throws BackupException if the length or hash does not match
    */
   public void check(Path file) throws IOException {
     long found = Files.size(file);

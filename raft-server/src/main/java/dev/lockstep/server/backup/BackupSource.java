@@ -53,7 +53,7 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
    * Opens an archive by path or URL. From an object store, only the manifests are downloaded now.
    *
    * @param room a directory with enough space to download the largest file
-   * @throws IllegalArgumentException if the URL is not that of a supported store
+   * @throws IllegalArgumentException if the URL does not refer to a supported store
    */
   public static BackupSource ofArchive(String place, Path room) throws IOException {
     if (!StoreLocation.isUrl(place)) {

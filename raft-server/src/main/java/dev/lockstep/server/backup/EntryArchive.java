@@ -212,7 +212,8 @@ final class EntryArchive implements AutoCloseable {
   /**
    * Returns how far the archive lags in time, or 0 if it is up to date.
    *
-   * @param copied index of the newest base backup, which makes up for entries that were left out
+   * @param copied the log index of the newest base backup, which covers any earlier entries missing
+   *     from the archive
    */
   synchronized long lagMillis(long copied) {
     if (!queue.isEmpty()) {

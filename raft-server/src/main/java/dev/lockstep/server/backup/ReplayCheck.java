@@ -48,7 +48,7 @@ final class ReplayCheck {
   /**
    * Checks the entries that the replica has just applied.
    *
-   * @throws IOException if one of them has another result than in the archive
+   * @throws IOException if an entry's result differs from the archived result
    */
   void applied(List<ArchiveSegment.Entry> entries) throws IOException {
     for (ArchiveSegment.Entry entry : entries) {
@@ -69,7 +69,8 @@ final class ReplayCheck {
   /**
    * Checks the end of the replay.
    *
-   * @throws IOException if it ends with entries that have no digest and are from another SQLite
+   * @throws IOException if the last entries have no digest and were archived by a node with a
+   *     different SQLite version
    */
   void finish() throws IOException {
     if (differs || verifiedIndex == replica.appliedIndex() || isSameSqlite()) {

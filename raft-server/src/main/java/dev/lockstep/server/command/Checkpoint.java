@@ -10,8 +10,8 @@ import java.util.Arrays;
  * The entry carries no digest: replicas exchange theirs, so the leader's has no special weight.
  *
  * @param place where the slice begins; empty for the beginning of the content
- * @param rowsMax rows of the slice, about
- * @param bytesMax bytes of the slice, about
+ * @param rowsMax the approximate maximum number of rows in the slice
+ * @param bytesMax the approximate maximum size of the slice in bytes
  */
 public record Checkpoint(String database, byte[] place, int rowsMax, int bytesMax)
     implements Command {

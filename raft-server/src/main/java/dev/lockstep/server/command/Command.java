@@ -97,7 +97,7 @@ public sealed interface Command
   /**
    * Reads a log entry.
    *
-   * @throws ProtocolException if the bytes are not a command, or one of a newer version
+   * @throws ProtocolException if the bytes are malformed or use a newer format version
    */
   static Command decode(byte[] entry) {
     return decode(entry, FORMAT_VERSION);

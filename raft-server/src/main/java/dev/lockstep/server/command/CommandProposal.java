@@ -29,7 +29,7 @@ public interface CommandProposal extends Proposal {
   /**
    * Creates a proposal from two callbacks, which must not block.
    *
-   * @param onApplied is given the result, and the index of the entry
+   * @param onApplied receives the result and the entry's log index
    */
   static CommandProposal of(
       Command command, ObjLongConsumer<CommandResult> onApplied, Consumer<LogFailure> onFailed) {

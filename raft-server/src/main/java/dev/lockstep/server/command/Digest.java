@@ -51,7 +51,7 @@ public record Digest(long high, long low) {
   /**
    * Reads what {@link #toString} writes.
    *
-   * @throws IllegalArgumentException if the text is something else
+   * @throws IllegalArgumentException if the text is not a valid digest
    */
   public static Digest parse(String text) {
     if (text.length() != 2 * BYTES) {

@@ -10,7 +10,8 @@ import java.util.List;
  * Replaces the member list: ids, addresses and roles. The leader derives it from its applied list,
  * one change at a time and within one term, so concurrent changes are not lost.
  *
- * @param clusterId id of the cluster; a new one where a node goes on alone after the others' loss
+ * @param clusterId the cluster id, which changes when a single surviving node recovers from quorum
+ *     loss
  */
 public record SetMembers(String database, String clusterId, List<ClusterMember> members)
     implements Command {

@@ -11,13 +11,13 @@ import java.util.List;
  * The steps of a transaction to commit. They take effect only if every step reproduces the result
  * that the client saw.
  *
- * @param sequence the session's number of this write, more than 0
+ * @param sequence the positive sequence number of this write within its session
  * @param clockMillis the clock of all steps, fixed when the transaction began
  * @param seed the seed of all steps, used together with the statement's number in the script
  * @param seenIndex ignored, and 0 in new entries. Nodes that read at most format 2 skip queries of
  *     tables that were not written after this index; 0 makes them run every step
- * @param operationsMax operations of SQLite that it may take, because its steps took many before
- *     the commit; 0 for what every transaction may take
+ * @param operationsMax a larger budget of SQLite operations for a transaction that proved expensive
+ *     before its commit, or 0 for the default budget
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
  */

@@ -6,7 +6,7 @@ import dev.lockstep.server.command.Digest;
  * A replica's digests at a checkpoint. Identical replicas have equal reports.
  *
  * @param index the checkpoint's index
- * @param results the running digest of all results up to it
+ * @param results the running digest of all results up to the checkpoint
  * @param content the digest of the checkpoint's slice of the content
  * @param table the table that the slice ends in
  * @param place where the slice begins, encoded; empty at the beginning of the content

@@ -24,7 +24,7 @@ public class FileOperations {
   /**
    * Copies a file at a limited rate with regular fsyncs. One large fsync would stall the log.
    *
-   * @param to must not exist
+   * @param to the destination, which must not exist
    */
   public void copy(Path from, Path to, TransferThrottle pace) throws IOException {
     try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);

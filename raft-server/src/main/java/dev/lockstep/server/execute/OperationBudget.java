@@ -69,7 +69,8 @@ public final class OperationBudget {
   /**
    * Returns the budget to put in a commit's command, or 0 if the default suffices.
    *
-   * @param operations what its steps took when they last ran, one after the other
+   * @param operations the number of SQLite operations that the transaction's requests used when
+   *     they last ran in sequence
    */
   public static long afterSteps(long operations) {
     long operationsMax = SCRIPT_SPARE * operations;

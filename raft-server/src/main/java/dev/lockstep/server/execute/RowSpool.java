@@ -149,7 +149,8 @@ public final class RowSpool implements RowSink, AutoCloseable {
   /**
    * Reads the next row.
    *
-   * @param target has room for {@link #nextRowBytes} from the offset on; null to pass over the row
+   * @param target a buffer with space for {@link #nextRowBytes} bytes at the offset, or null to
+   *     skip the row
    */
   public void read(byte[] target, int offset) throws IOException {
     fill(Integer.BYTES);

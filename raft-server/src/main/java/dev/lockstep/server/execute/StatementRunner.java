@@ -189,7 +189,8 @@ public final class StatementRunner {
    * Loads the session's values into the connection if the statement may read them. SQLite's {@code
    * changes()} can only be set by changing that many rows.
    *
-   * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, set or not
+   * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, even if the statement
+   *     does not set it
    */
   private void giveSession(StatementCommand command, boolean needsRowid, Run run)
       throws SQLException {

@@ -5,7 +5,7 @@ import dev.lockstep.sql.rows.KeyRange;
 /**
  * A lock on a key range.
  *
- * @param rowKey for {@link LockMode#ROW}, what identifies the row in its table; else null
+ * @param rowKey for {@link LockMode#ROW}, the row's key within its table; otherwise null
  */
 public record Lock(LockMode mode, KeyRange range, Object rowKey) {
   public Lock(LockMode mode, KeyRange range) {

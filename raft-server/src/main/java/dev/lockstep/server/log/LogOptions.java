@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The settings with which a member opens the replicated log.
  *
- * @param group the name of the log, which is that of the database
+ * @param group the name of the log, which equals the database name
  * @param cluster the cluster id; members of different clusters reject each other
  * @param member the id of this member, one of {@code members}
  * @param members the known member ids and their addresses

@@ -57,9 +57,8 @@ public final class MonitorServer implements AutoCloseable {
   /**
    * Starts the server, which reports "starting" until {@link #serve} is called.
    *
-   * @param port 0 for any free one
-   * @throws BindException if the port is in use or the address is not this machine's; the message
-   *     says which
+   * @param port the port to bind, or 0 for any free port
+   * @throws BindException if the port is in use or the address is not local; the message says which
    */
   public static MonitorServer open(String host, int port, Optional<MetricsCollector> metrics)
       throws IOException {

@@ -56,8 +56,7 @@ public final class ClientListener implements AutoCloseable {
   /**
    * Binds the port and starts accepting clients.
    *
-   * @throws BindException if the port is in use or the address is not this machine's; the message
-   *     says which
+   * @throws BindException if the port is in use or the address is not local; the message says which
    */
   public static ClientListener open(ListenerOptions options, ClientService service)
       throws IOException {

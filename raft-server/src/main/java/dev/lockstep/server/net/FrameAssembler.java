@@ -56,7 +56,8 @@ final class FrameAssembler {
   /**
    * Reads until a frame is complete or the buffer is empty.
    *
-   * @throws ProtocolException if a length is not allowed; nothing more can be read then
+   * @throws ProtocolException if a frame length is out of range, after which no more frames can be
+   *     read
    */
   Progress read(ByteBuf in) {
     while (lengthBytesRead < Frame.LENGTH_BYTES) {

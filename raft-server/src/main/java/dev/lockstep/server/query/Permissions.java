@@ -162,7 +162,7 @@ public final class Permissions {
   /**
    * Checks all statements. May block on the disk.
    *
-   * @throws RefusedException if one is not allowed
+   * @throws RefusedException if permission is denied for any statement
    */
   public void check(List<Analysis> analyses) throws RefusedException, SQLException {
     for (int i = 0; i < analyses.size(); i++) {

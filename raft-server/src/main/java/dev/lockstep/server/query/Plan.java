@@ -69,7 +69,7 @@ public record Plan(
   /**
    * Validates the request's statements and flattens them into a plan.
    *
-   * @param analyses one for each call
+   * @param analyses the analysis of each call
    * @throws RefusedException if a statement is not allowed here
    */
   public static Plan of(Execute execute, List<Analysis> analyses, Purpose purpose)

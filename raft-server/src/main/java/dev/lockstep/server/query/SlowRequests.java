@@ -18,7 +18,7 @@ public final class SlowRequests {
    * One request. Long texts are cut, to bound the memory.
    *
    * @param sqlState null if the request succeeded
-   * @param plan empty if there is none
+   * @param plan the query plan, or empty if there is none
    */
   public record Entry(
       long endedMillis,

@@ -73,7 +73,7 @@ public final class Failures {
   /**
    * Returns the failure for a statement that could not be analyzed or was rejected.
    *
-   * @param statement its number in the request, from 0
+   * @param statement the zero-based index of the statement in the request
    */
   public static Failure ofAnalysis(StatementException refused, int statement) {
     return refused.error().sqlState().equals(SqlState.INSUFFICIENT_RESOURCES.code())

@@ -51,7 +51,7 @@ public final class FreedMemory {
    * Returns freed native memory to the system, like {@code jcmd System.trim_native_heap}. The
    * equivalent JVM option would prevent older JVMs from starting.
    *
-   * @return false if this JVM or system cannot do it
+   * @return false if this JVM or system does not support trimming the native heap
    */
   public static boolean giveBack() {
     try {

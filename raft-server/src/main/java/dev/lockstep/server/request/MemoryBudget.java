@@ -22,8 +22,8 @@ public final class MemoryBudget {
    * Grows a reservation if the budget allows. A sole holder may exceed the budget, so that no
    * request is refused forever.
    *
-   * @param from bytes that the caller holds
-   * @param to bytes that it wants to hold
+   * @param from the size of the caller's current reservation in bytes
+   * @param to the requested size of the reservation in bytes
    */
   public boolean tryGrow(long from, long to) {
     long before = held.getAndAdd(to - from);

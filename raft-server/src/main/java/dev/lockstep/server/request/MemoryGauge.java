@@ -46,7 +46,7 @@ final class MemoryGauge {
   /**
    * Records the resident size.
    *
-   * @param quiet whether no running or recently finished query contributes to it
+   * @param quiet whether no running or recently finished query contributes to the measured size
    */
   void measured(long bytes, boolean quiet) {
     grownBytes += Math.max(0, bytes - residentBytes);

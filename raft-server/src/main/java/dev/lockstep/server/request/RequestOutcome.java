@@ -83,7 +83,7 @@ public final class RequestOutcome {
   /**
    * Enters the waiting state with an abort handler.
    *
-   * @return false if the request is {@link #over}, and somebody else answers
+   * @return false if the request is {@link #over}, in which case the caller must not answer it
    */
   public boolean await(Waiting waiting) {
     return goOn(waiting);

@@ -27,8 +27,8 @@ public final class NamedLockTable {
   /**
    * A lock that is held.
    *
-   * @param opened index of the entry that opened the session that holds it
-   * @param count how often it must be released
+   * @param opened the log index at which the lock holder's session was opened
+   * @param count the number of releases needed to free the lock
    */
   record Lock(String name, SessionId session, long opened, int count) {}
 

@@ -126,7 +126,7 @@ final class SnapshotTransaction {
   /**
    * Marks the transaction as over. The caller must then call {@link #end}.
    *
-   * @return false if it was already over
+   * @return false if the transaction had already ended
    */
   synchronized boolean finish() {
     boolean open = !over;

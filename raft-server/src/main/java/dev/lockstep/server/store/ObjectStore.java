@@ -50,7 +50,7 @@ public interface ObjectStore extends AutoCloseable {
   /**
    * Opens a store without contacting it. Operations fail fast, for callers that retry themselves.
    *
-   * @throws IOException if its library is not on the class path
+   * @throws IOException if the store's client library is not on the class path
    */
   static ObjectStore open(StoreLocation location) throws IOException {
     return open(location, false);

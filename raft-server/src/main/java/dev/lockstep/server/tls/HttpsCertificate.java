@@ -22,7 +22,7 @@ public final class HttpsCertificate {
   /**
    * Reads two PEM files.
    *
-   * @throws TlsException if one of them cannot be used
+   * @throws TlsException if either file is unreadable or invalid
    */
   public HttpsCertificate(Path certificate, Path key) throws TlsException {
     this.certificate = certificate;

@@ -53,7 +53,7 @@ public final class NodeTls {
   /**
    * Reads the files.
    *
-   * @throws TlsException if one of them cannot be used
+   * @throws TlsException if a file is unreadable or invalid
    */
   public static NodeTls open(TlsFiles files) throws TlsException {
     NodeTls tls = new NodeTls(files);

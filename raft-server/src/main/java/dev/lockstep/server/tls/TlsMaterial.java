@@ -192,9 +192,10 @@ record TlsMaterial(
   }
 
   /**
-   * Checks the chain's signatures and validity period.
+   * Verifies that a certificate chain is currently valid and signed by a certificate authority that
+   * is trusted to issue node certificates.
    *
-   * @throws GeneralSecurityException if this is no certificate of a node
+   * @throws GeneralSecurityException if the chain is untrusted, expired or otherwise invalid
    */
   static void check(X509TrustManager trust, X509Certificate[] chain)
       throws GeneralSecurityException {

@@ -70,7 +70,8 @@ final class ExecutedSteps {
   /**
    * Returns the encoded size of a step.
    *
-   * @throws dev.lockstep.protocol.ProtocolException if it is larger than an entry
+   * @throws dev.lockstep.protocol.ProtocolException if the step exceeds the maximum size of a log
+   *     entry
    */
   static int bytesOf(Step step) {
     return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);

@@ -30,7 +30,8 @@ public interface LogHold extends AutoCloseable {
    * Reserves sequence values for other clients to use during the hold. Call once, first. Blocks,
    * and must not be called with the writer's lock.
    *
-   * @param statements what the transaction has run or is about to; their sequences are left alone
+   * @param statements the statements that the transaction has run or is about to run; no values are
+   *     reserved from the sequences that they use
    * @param wanted as for {@link Source#hold}
    */
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}

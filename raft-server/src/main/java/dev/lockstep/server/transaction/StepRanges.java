@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * The key ranges of the statements of one step, or of one log entry.
  *
- * @param ranges one for each statement
+ * @param ranges the key ranges of each statement
  */
 record StepRanges(List<StatementCommand> statements, List<StatementRanges> ranges) {
   /** Finds the key ranges that an SQL statement reads and writes under the committed schema. */

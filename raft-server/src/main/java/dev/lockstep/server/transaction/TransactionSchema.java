@@ -29,8 +29,8 @@ public final class TransactionSchema {
   /**
    * Analyzes SQL against the transaction's schema. Blocks like a step.
    *
-   * @throws StatementException if a statement is wrong or refused; the transaction goes on
-   * @throws SQLException a fault of this node
+   * @throws StatementException if a statement is invalid or not allowed; the transaction stays open
+   * @throws SQLException if a failure local to this node occurs
    */
   public Analysis analyze(StatementAnalyzer analyzer, String sql)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {

@@ -34,7 +34,7 @@ final class TransactionState {
   private volatile String waitType;
 
   /**
-   * @param onEnd releases all that the transaction has; called once, and must not block
+   * @param onEnd releases all of the transaction's resources; called once, and must not block
    */
   TransactionState(LongSupplier nanoTime, Runnable onEnd) {
     this.nanoTime = nanoTime;

@@ -18,7 +18,8 @@ public interface WebProvider {
    * Opens a port. The nodes need not run yet.
    *
    * @param nodes client addresses of the form HOST:PORT
-   * @param authority PEM file with the nodes' authority; null if the nodes speak plain text
+   * @param authority the PEM file of the nodes' certificate authority, or null if the nodes do not
+   *     use TLS
    */
   OpenPort open(WebOptions options, List<String> nodes, Path authority) throws IOException;
 

@@ -31,7 +31,7 @@ public final class SizeLimit {
   private volatile long usedBytes;
 
   /**
-   * @param bytesMax 0 for no limit
+   * @param bytesMax the maximum size in bytes, or 0 for no limit
    */
   public SizeLimit(long bytesMax, ReaderPool readers, Workers workers) {
     this.bytesMax = bytesMax;

@@ -59,7 +59,7 @@ final class WriteBarrier implements LogHold.Source {
   private final Semaphore free = new Semaphore(1);
 
   /**
-   * @param lockHolders the sessions that have named locks at present
+   * @param lockHolders the sessions that currently hold named locks
    * @param renewal the entry that renews a session
    */
   WriteBarrier(

@@ -156,7 +156,11 @@ public final class Program {
     }
   }
 
-  /** Records an opened cursor. Trigger programs may reuse earlier cursor numbers. */
+  /**
+   * Records the table or index on which an SQLite bytecode instruction opens a cursor. Any earlier
+   * use of the cursor number is forgotten, because a trigger's bytecode may reuse the number for a
+   * different table.
+   */
   private void open(int cursor, int root, ResultSet row, boolean write) throws SQLException {
     int database = row.getInt(5);
     schemaCursors.remove(cursor);

@@ -101,7 +101,7 @@ public final class LockstepExtension
     return this;
   }
 
-  /** Switches the database to the standard SQL mode before it gets its schema. */
+  /** Switches the database to the standard SQL mode before the test schema is created. */
   public LockstepExtension inStandardMode() {
     standardMode = true;
     return this;

@@ -24,7 +24,7 @@ public final class Chance {
     return probability > 0 && random.nextDouble() < probability;
   }
 
-  /** A number from {@code min} to {@code max}, both included. */
+  /** Returns a random number from {@code min} to {@code max}, inclusive. */
   public long between(long min, long max) {
     return random.nextLong(min, max + 1);
   }

@@ -50,7 +50,10 @@ final class Delivery {
     return delivered;
   }
 
-  /** Loads the newest snapshot, as a real Raft engine does. Later entries are delivered again. */
+  /**
+   * Loads the newest snapshot at startup, as a real Raft implementation does. The entries after the
+   * snapshot will be delivered to the state machine again.
+   */
   void start() throws Exception {
     DurableLog.Snapshot snapshot = log.disk().snapshot;
     if (snapshot != null) {
@@ -118,7 +121,10 @@ final class Delivery {
     }
   }
 
-  /** Sometimes delivers a loss of leadership while another caller is using the state machine. */
+  /**
+   * With a small probability, notifies the state machine of a pending loss of leadership right now.
+   * This simulates a notification that arrives while another thread is using the state machine.
+   */
   void meanwhile() {
     Marker marker = markers.peek();
     if (!telling
@@ -186,7 +192,10 @@ final class Delivery {
     }
   }
 
-  /** A batch of entries. Taking an entry transfers its proposal to the state machine. */
+  /**
+   * Iterates over a batch of committed entries. Once {@code next} returns an entry, the state
+   * machine is responsible for completing that entry's proposal.
+   */
   private record Batch(SimulatedLog log, Iterator<DurableLog.Entry> entries)
       implements Iterator<CommittedEntry> {
     @Override

@@ -23,14 +23,15 @@ final class DurableLog {
   private long forced;
 
   /**
-   * The latest term that this member has seen. Durable at once, along with its vote in that term.
+   * The latest Raft term that this member has seen. The term and the member's vote are treated as
+   * fsynced immediately, so a crash never loses them.
    */
   long term;
 
   /** The newest complete snapshot, or null. */
   Snapshot snapshot;
 
-  /** The index before the first entry that is still there. */
+  /** Returns the index of the last entry removed by log compaction, or 0 if none was removed. */
   long baseIndex() {
     return baseIndex;
   }
@@ -43,7 +44,7 @@ final class DurableLog {
     return termAt(lastIndex());
   }
 
-  /** The last index that is certain to survive a crash. */
+  /** Returns the index of the last fsynced entry, which is certain to survive a crash. */
   long forced() {
     return forced;
   }
@@ -104,7 +105,10 @@ final class DurableLog {
     force();
   }
 
-  /** Returns the highest index at which both logs match, or -1 if their retained parts never do. */
+  /**
+   * Returns the highest index at which this log and the follower's log have the same term, or -1 if
+   * their uncompacted parts have no such index.
+   */
   long agreement(DurableLog follower) {
     long first = Math.max(baseIndex, follower.baseIndex);
     for (long i = Math.min(lastIndex(), follower.lastIndex()); i >= first; i--) {

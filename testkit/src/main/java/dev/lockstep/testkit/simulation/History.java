@@ -20,13 +20,13 @@ final class History {
   private final Set<Long> unknownTickets = new HashSet<>();
   private int truncated;
 
-  /** A new proposal's number. */
+  /** Assigns a unique number to a new proposal, and records the term in which it was proposed. */
   long nextTicket(long term) {
     ticketTerms.put(++tickets, term);
     return tickets;
   }
 
-  /** The last index that is committed anywhere. */
+  /** Returns the highest log index that any member has committed. */
   long committedIndex() {
     return committed.size();
   }
@@ -133,12 +133,15 @@ final class History {
     return leaders.size();
   }
 
-  /** Proposals that were committed although their proposer was told UNKNOWN. */
+  /** Returns how many proposals were committed although their outcome was reported as UNKNOWN. */
   int unknownThenCommitted() {
     return unknownThenCommitted;
   }
 
-  /** Returns how many copies of proposals were truncated from members' logs. */
+  /**
+   * Returns how many uncommitted proposals were truncated from logs, counting each member
+   * separately.
+   */
   int truncated() {
     return truncated;
   }

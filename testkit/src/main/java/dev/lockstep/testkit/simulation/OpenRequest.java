@@ -4,7 +4,10 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog.Completion;
 import dev.lockstep.server.log.ReplicatedLog.ReadIndexCompletion;
 
-/** A pending request to the log. Only its first completion counts. */
+/**
+ * A pending request to the simulated log. The request's callback runs at most once; later attempts
+ * to complete the request are ignored.
+ */
 final class OpenRequest implements Completion, ReadIndexCompletion {
   private final Completion completion;
   private final ReadIndexCompletion readIndexCompletion;

@@ -56,7 +56,10 @@ final class ReadIndexRound {
         });
   }
 
-  /** Confirms with a majority that the leader was still in office when it chose the index. */
+  /**
+   * Checks that a majority still accepts the leader that chose the read index, then answers the
+   * request.
+   */
   private void confirm(SimulatedLog leader, long term, long index) {
     leader.later(
         networkDelay(),
@@ -84,7 +87,8 @@ final class ReadIndexRound {
   }
 
   /**
-   * Completes the request once the state machine has reached the index; it lags after a restart.
+   * Completes the request once the state machine has applied the entry at {@code index}. The state
+   * machine can lag after a restart.
    */
   private void whenDelivered(long index) {
     if (request.done()) {

@@ -47,7 +47,7 @@ public final class SimulatedCluster {
     members.forEach(member -> disks.put(member, new DurableLog()));
   }
 
-  /** Starts a member with the files it has; does nothing if it runs. */
+  /** Starts a member from its existing files, unless the member is already running. */
   public void start(String member) {
     if (running(member) != null) {
       return;
@@ -188,7 +188,10 @@ public final class SimulatedCluster {
     return simulation;
   }
 
-  /** What state machines threw, by member; a member with a fault stays stopped. */
+  /**
+   * Returns the exceptions thrown by state machines, by member id. A member whose state machine has
+   * failed stays stopped.
+   */
   public Map<String, Throwable> faults() {
     return faults;
   }
@@ -198,12 +201,15 @@ public final class SimulatedCluster {
     return history.terms();
   }
 
-  /** Proposals that were committed although their proposer was told UNKNOWN. */
+  /** Returns how many proposals were committed although their outcome was reported as UNKNOWN. */
   public int unknownThenCommitted() {
     return history.unknownThenCommitted();
   }
 
-  /** Returns how many copies of proposals were truncated from members' logs. */
+  /**
+   * Returns how many uncommitted proposals were truncated from logs, counting each member
+   * separately.
+   */
   public int truncated() {
     return history.truncated();
   }

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A member's {@link ReplicatedLog} from one start to the next stop, with its volatile state. */
+/**
+ * The simulated {@link ReplicatedLog} of one member. An instance holds the member's in-memory state
+ * and is replaced when the member restarts.
+ */
 final class SimulatedLog implements ReplicatedLog {
   private enum Life {
     RUNNING,
@@ -42,7 +45,7 @@ final class SimulatedLog implements ReplicatedLog {
   /** Proposals that wait to be appended. */
   private final Deque<Ticket> queue = new ArrayDeque<>();
 
-  /** Proposals that are appended, by their index. */
+  /** The proposals that have been appended to the log but not yet applied, by log index. */
   private final TreeMap<Long, Ticket> open = new TreeMap<>();
 
   /** Failed proposals whose proposers have not been notified yet. */
@@ -415,7 +418,10 @@ final class SimulatedLog implements ReplicatedLog {
     }
   }
 
-  /** The proposal of an entry that is about to be handed to the state machine, or null. */
+  /**
+   * Removes and returns the pending proposal of an entry that is about to be applied. Returns null
+   * if this member has no such proposal.
+   */
   Ticket takeOpen(DurableLog.Entry entry) {
     Ticket ticket = open.remove(entry.index());
     if (ticket != null) {
@@ -453,7 +459,10 @@ final class SimulatedLog implements ReplicatedLog {
     return installing;
   }
 
-  /** Whether a leader has committed an entry of its term, so that it knows what is committed. */
+  /**
+   * Returns whether this member is the leader and has committed an entry in its own term. Only then
+   * does Raft guarantee that its commit index is up to date.
+   */
   boolean knowsCommit() {
     return role == Role.LEADER && commit >= firstIndexOfTerm;
   }

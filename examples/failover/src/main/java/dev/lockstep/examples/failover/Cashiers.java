@@ -21,7 +21,10 @@ import javax.sql.DataSource;
  * retry.
  */
 final class Cashiers implements AutoCloseable {
-  /** Well above the 30 s for which a write waits for a leader before it fails. */
+  /**
+   * The timeout for waiting on the cashiers. It is well above the 30 s that a write waits for a
+   * leader before failing.
+   */
   private static final int PATIENCE_SECONDS = 300;
 
   private final DataSource dataSource;

@@ -22,9 +22,7 @@ public final class Failover {
 
   private Failover() {}
 
-  /**
-   * @param args a directory for the nodes' data
-   */
+  /** Runs the example, storing the nodes' data in the directory {@code args[0]}. */
   public static void main(String[] args) throws Exception {
     run(Path.of(args[0]), System.out);
   }
@@ -59,7 +57,8 @@ public final class Failover {
   }
 
   /**
-   * Creates the table and starts the cashiers. Receipts are not UNIQUE, so duplicates would show.
+   * Creates the table and starts the cashiers. The receipt column deliberately has no UNIQUE
+   * constraint, so that a write applied twice would show up as a duplicate row.
    */
   private static Cashiers open(DataSource dataSource) throws SQLException {
     try (Connection connection = dataSource.getConnection();

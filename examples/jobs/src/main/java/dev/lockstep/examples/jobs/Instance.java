@@ -32,7 +32,9 @@ public final class Instance {
   }
 
   /**
-   * @param args the database's URL and the instance's name
+   * Runs one application instance.
+   *
+   * @param args the database's JDBC URL and the instance's name
    */
   public static void main(String[] args) throws Exception {
     try (HikariDataSource pool = Libraries.pool(args[0])) {
@@ -64,7 +66,10 @@ public final class Instance {
     jdbc.update("INSERT INTO effect VALUES (?, ?, ?)", library, job, name);
   }
 
-  /** Writes a report once across all instances. The lock is held longer than any instance lags. */
+  /**
+   * Writes a report unless another instance has locked it. The lock is kept for ten minutes, so
+   * that a slower instance cannot write the same report again.
+   */
   private void writeReport(String report, LockingTaskExecutor shedLock) {
     Duration kept = Duration.ofMinutes(10);
     shedLock.executeWithLock(

@@ -53,9 +53,7 @@ public final class Jobs {
             .build();
   }
 
-  /**
-   * @param args a directory for the nodes' data
-   */
+  /** Runs the example, storing the nodes' data in the directory {@code args[0]}. */
   public static void main(String[] args) throws Exception {
     run(Path.of(args[0]), System.out);
   }

@@ -36,14 +36,18 @@ final class Libraries {
     return new StdSchedulerFactory(quartzSettings(url, instance)).getScheduler();
   }
 
-  /** Loads Quartz's settings. It needs {@code requireRollback}, since it continues after errors. */
+  /**
+   * Loads Quartz's settings. The JDBC URL sets {@code requireRollback}, because Quartz keeps using
+   * a transaction after an error.
+   */
   static Properties quartzSettings(String url, String instance) throws IOException {
     Properties settings = new Properties();
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {
       settings.load(file);
     }
     settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?requireRollback=true");
-    // AUTO would give the same id to processes that start on one host in the same millisecond.
+    // Set the instance id explicitly. Quartz's AUTO setting would give the same id to processes
+    // that start on one host in the same millisecond.
     settings.setProperty("org.quartz.scheduler.instanceId", instance);
     return settings;
   }

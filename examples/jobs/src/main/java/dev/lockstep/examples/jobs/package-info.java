@@ -1,2 +1,4 @@
-/** Libraries that keep jobs, locks and sessions in the database, while the leader is killed. */
+/**
+ * An example that runs job, lock and session libraries on the database while the leader is killed.
+ */
 package dev.lockstep.examples.jobs;

@@ -50,7 +50,10 @@ public final class PlainJdbc {
     }
   }
 
-  /** In autocommit mode: when this returns, a majority of the nodes has the row on disk. */
+  /**
+   * Inserts an artist in autocommit mode and returns the generated id. When this method returns, a
+   * majority of the nodes has the row on disk.
+   */
   private static long insertArtist(Connection connection, String name) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(
@@ -109,8 +112,8 @@ public final class PlainJdbc {
   }
 
   /**
-   * Between our read and our write another customer buys the same album, so that the first attempt
-   * cannot be committed.
+   * Sells an album in a transaction that has to be retried: during the first attempt, another
+   * connection changes the stock between the read and the write.
    *
    * @return how many times the transaction was run
    */

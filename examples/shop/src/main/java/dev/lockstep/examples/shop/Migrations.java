@@ -7,7 +7,7 @@ import org.flywaydb.core.Flyway;
 final class Migrations {
   private Migrations() {}
 
-  /** Returns how many migrations were applied: none if the database was up to date. */
+  /** Applies the pending migrations and returns their number. */
   static int apply(DataSource dataSource) {
     return Flyway.configure()
         .dataSource(dataSource)

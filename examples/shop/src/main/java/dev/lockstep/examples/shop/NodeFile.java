@@ -22,7 +22,10 @@ import org.sqlite.SQLiteConfig;
  * transaction, so they see a stable snapshot.
  */
 final class NodeFile implements AutoCloseable {
-  /** Selects user tables by excluding the prefix of SQLite's and Lockstep's internal tables. */
+  /**
+   * An SQL condition that matches only user objects, by excluding the name prefix of SQLite's and
+   * Lockstep's internal tables.
+   */
   private static final String OF_THE_USER = "name NOT LIKE 'sqlite\\_%' ESCAPE '\\'";
 
   private final String nodeId;
@@ -57,7 +60,8 @@ final class NodeFile implements AutoCloseable {
   }
 
   /**
-   * Returns the file of the highest generation. Each installed snapshot starts a new generation.
+   * Returns the node's current SQLite file, which is in the highest-numbered subdirectory. The node
+   * creates a new subdirectory for each snapshot that it installs.
    */
   private static Path newestState(Path states) throws IOException {
     try (Stream<Path> generations = Files.list(states)) {
@@ -105,7 +109,7 @@ final class NodeFile implements AutoCloseable {
     return tables;
   }
 
-  /** A digest of all definitions: tables, indexes, views, triggers. */
+  /** Returns a hash of the schema: all user tables, indexes, views and triggers. */
   TableDigest schemaDigest() throws SQLException {
     return digest(
         "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE "
@@ -113,7 +117,7 @@ final class NodeFile implements AutoCloseable {
             + " ORDER BY type, name");
   }
 
-  /** A digest of all rows in the order of the primary key, hidden rowids included. */
+  /** Returns a hash of a table's rows in key order, including their hidden rowids. */
   TableDigest tableDigest(String table) throws SQLException {
     String quoted = '"' + table.replace("\"", "\"\"") + '"';
     return digest(
@@ -160,7 +164,10 @@ final class NodeFile implements AutoCloseable {
     return new TableDigest(rows, HexFormat.of().formatHex(digest.digest()));
   }
 
-  /** Hashes a value with its type and length, so that different rows give different input. */
+  /**
+   * Adds a value to the hash, prefixed with its type and length so that different rows never
+   * produce the same byte sequence.
+   */
   private static void add(MessageDigest digest, Object value) {
     byte[] content =
         value instanceof byte[] blob

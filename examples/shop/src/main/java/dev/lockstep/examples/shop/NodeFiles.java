@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The files of all nodes, each with the same part of the log applied. */
+/** The open SQLite files of all nodes, all at the same applied log index. */
 final class NodeFiles implements AutoCloseable {
   private static final int POLL_MILLIS = 50;
 

@@ -29,9 +29,10 @@ final class OrderDesk {
   private OrderDesk() {}
 
   /**
-   * Places the order; when this returns, it is on a majority of the nodes.
+   * Inserts and commits an order. When this method returns, a majority of the nodes has stored the
+   * order.
    *
-   * @param connection with autocommit off
+   * @param connection a connection with autocommit disabled
    */
   static Receipt place(Connection connection, Order order) throws SQLException {
     long invoiceId = insertInvoice(connection, order);

@@ -3,20 +3,20 @@ package dev.lockstep.examples.shop;
 import java.util.List;
 
 /**
- * The loss of a leader as the customers saw it.
+ * Records that a leader was killed, in order to measure how long customers had to wait.
  *
- * @param killedNanos {@link System#nanoTime()} when it was killed
+ * @param killedNanos the {@link System#nanoTime()} at which the leader was killed
  */
 record Outage(String nodeId, long killedNanos) {
   /** A pause that begins later than this after the kill is not attributed to the kill. */
   private static final long WINDOW_NANOS = 10_000_000_000L;
 
   /**
-   * How long writes paused: the longest time without an acknowledged order that begins before, or
-   * shortly after, the kill and ends after it.
+   * Returns how long writes paused because the leader was killed. This is the longest gap between
+   * two acknowledged orders that spans the kill or begins shortly after it.
    *
-   * @param receipts in the order of time
-   * @return nanoseconds, or -1 if no order was acknowledged after the kill
+   * @param receipts the acknowledged orders, oldest first
+   * @return the pause in nanoseconds, or -1 if no order was acknowledged after the kill
    */
   long pauseNanos(List<Receipt> receipts) {
     long longest = -1;

@@ -96,7 +96,10 @@ final class Proof {
     return found;
   }
 
-  /** Prices are stored as floating point numbers, as SQLite has no decimals. */
+  /**
+   * Reads a price and rounds it to whole cents. Prices are stored as floating-point numbers,
+   * because SQLite has no decimal type.
+   */
   private static BigDecimal cents(ResultSet row, int column) throws SQLException {
     return BigDecimal.valueOf(row.getDouble(column)).setScale(2, RoundingMode.HALF_UP);
   }

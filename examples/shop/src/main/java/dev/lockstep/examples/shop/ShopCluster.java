@@ -15,14 +15,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Three nodes on this machine. Closing it ends their processes, whatever state they are in. */
+/**
+ * A local cluster of three node processes. Closing the cluster terminates the processes, whatever
+ * their state.
+ */
 final class ShopCluster implements AutoCloseable {
   static final String DATABASE = "shop";
 
   private static final int NODES = 3;
   private static final String HOST = "127.0.0.1";
 
-  /** Raft ports follow the client ports at this distance. */
+  /** The number added to a node's client port to get its Raft port. */
   private static final int RAFT_PORT_OFFSET = 10;
 
   private static final int POLL_MILLIS = 20;
@@ -31,8 +34,10 @@ final class ShopCluster implements AutoCloseable {
   private final List<ShopNode> nodes = new ArrayList<>();
 
   /**
-   * @param base the directory under which each node has its own
-   * @param firstPort client port of the first node; the others take the next ones
+   * Creates a cluster without starting it.
+   *
+   * @param base the parent of the nodes' data directories
+   * @param firstPort the first node's client port; the other nodes use the following ports
    */
   ShopCluster(Path base, int firstPort) {
     List<NodeAddress> addresses = new ArrayList<>();

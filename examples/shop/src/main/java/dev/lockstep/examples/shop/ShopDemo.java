@@ -26,9 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The whole of Lockstep in one run: starts three nodes, migrates a database, takes orders while it
- * kills leaders, and proves from the nodes' files that nothing was lost or doubled. Ends with code
- * 0 only if all of it is true.
+ * An end-to-end demo of Lockstep. It starts three nodes, migrates a database, places orders while
+ * killing leaders, and checks in the nodes' files that no order was lost or duplicated. Exits with
+ * code 0 only if all checks pass.
  */
 @Command(
     name = "examples/run-shop.sh",

@@ -20,7 +20,9 @@ final class ShopNode {
   private Process process;
 
   /**
-   * @param members all nodes, as the command line wants them
+   * Prepares a node without starting it.
+   *
+   * @param members all nodes, in the format of the {@code --members} option
    * @param base the directory for all nodes' data and logs
    */
   ShopNode(NodeAddress address, String members, Path base) {
@@ -82,7 +84,10 @@ final class ShopNode {
             .start();
   }
 
-  /** Returns the CPU time used, in whole seconds, which grow during startup but not while idle. */
+  /**
+   * Returns the process's CPU time in whole seconds. The value indicates progress: it grows while
+   * the node starts, but not while the node is idle.
+   */
   long cpuSeconds() {
     return process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L);
   }

@@ -3,7 +3,10 @@ package dev.lockstep.examples.shop;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Tells the user what happens: a line for each step with the seconds since the start. */
+/**
+ * Prints the demo's progress. Each step is one line, prefixed with the seconds elapsed since the
+ * start.
+ */
 final class Story {
   private static final String INDENT = " ".repeat(11);
 

@@ -6,14 +6,16 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
 
 /**
- * Runs a transaction, and runs it again when the database says that it had to be rolled back
- * (SQLSTATE 40001: what it had read was changed by others meanwhile). Safe for use by several
- * threads.
+ * Runs a transaction, and retries it after a serialization failure (SQLSTATE 40001), which means
+ * that another transaction changed the data it had read. Thread-safe.
  */
 final class Transactions {
   private static final String ROLLED_BACK = "40001";
 
-  /** More attempts than any failover needs, so reaching this limit points to another problem. */
+  /**
+   * The maximum number of attempts per transaction. No failover needs this many, so reaching the
+   * limit indicates a different problem.
+   */
   private static final int ATTEMPTS_MAX = 100;
 
   private final DataSource dataSource;

@@ -18,8 +18,8 @@ import org.flywaydb.core.api.migration.BaseJavaMigration;
 import org.flywaydb.core.api.migration.Context;
 
 /**
- * Loads the Chinook sample data from CSV files on the class path. A migration in Java, because SQL
- * cannot read them; Flyway gives it a transaction, so the data is there as a whole or not at all.
+ * Loads the Chinook sample data from CSV files on the class path. This migration is written in Java
+ * because SQL cannot read those files. Flyway runs it in a transaction, so the load is atomic.
  */
 @SuppressWarnings("checkstyle:TypeName") // Flyway reads version and description from the name.
 public final class V2__Load_chinook extends BaseJavaMigration {

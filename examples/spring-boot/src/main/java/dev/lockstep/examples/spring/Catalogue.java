@@ -6,7 +6,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Read-only queries. Followers serve them, and they see all that this instance wrote or read. */
+/**
+ * The shop's read-only queries. They run on follower nodes, but still see all data that this
+ * application instance has already written or read.
+ */
 @Service
 @Transactional(readOnly = true)
 class Catalogue {

@@ -1,2 +1,2 @@
-/** A REST service of a music shop on Spring Boot, of which several instances run. */
+/** A music shop's REST service, built on Spring Boot and run as several instances. */
 package dev.lockstep.examples.spring;

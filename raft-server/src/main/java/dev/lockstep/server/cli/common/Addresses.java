@@ -14,7 +14,7 @@ public final class Addresses {
   /**
    * Reads {@code HOST:PORT}.
    *
-   * @throws ParameterException if it is not of that form
+   * @throws ParameterException if the address is malformed
    */
   public static InetSocketAddress parse(CommandLine commandLine, String address) {
     if (address.chars().anyMatch(c -> OF_URLS.indexOf(c) >= 0)) {

@@ -41,7 +41,7 @@ public final class Range {
   /**
    * Validates a command's {@code --timeout-millis}.
    *
-   * @throws ParameterException if it is not positive
+   * @throws ParameterException if the value is not positive
    */
   public static void checkTimeout(CommandLine command, int millis) {
     try {

@@ -28,9 +28,9 @@ final class StatusTracker {
   }
 
   /**
-   * Waits until the status is as wanted.
+   * Waits until the status satisfies the predicate or the timeout expires.
    *
-   * @return the status at the end, wanted or not
+   * @return the latest status, which may not satisfy the predicate
    */
   synchronized LogStatus await(Predicate<LogStatus> wanted, long timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);

@@ -129,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
    * Reads the identity of a directory's owner.
    *
    * @return null if the directory has no owner yet
-   * @throws NodeStartException if it cannot be read, or is of a newer format
+   * @throws NodeStartException if the identity cannot be read or has a newer format
    */
   public static Identity identityIn(Path path) throws NodeStartException {
     try {

@@ -54,7 +54,7 @@ public class PollBackoff implements ReplicaListener {
   /**
    * Sleeps for the given time, ignoring activity.
    *
-   * @return false if the thread is to end
+   * @return false if the polling thread should exit
    */
   public final synchronized boolean pause(long millis) {
     return await(millis, false);

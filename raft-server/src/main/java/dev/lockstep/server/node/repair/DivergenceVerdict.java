@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * The result of comparing the members' digests at one checkpoint. The majority is taken to be
  * right.
  *
- * @param digests those of the majority; empty if there is none
+ * @param digests the digests reported by the majority; empty if there is no majority
  */
 record DivergenceVerdict(Kind kind, String reason, String digests) {
   enum Kind {

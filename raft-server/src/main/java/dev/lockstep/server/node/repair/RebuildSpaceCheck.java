@@ -35,7 +35,7 @@ final class RebuildSpaceCheck {
   /**
    * Checks for space before the download is written.
    *
-   * @throws DiskFullException if there is too little
+   * @throws DiskFullException if there is not enough disk space
    */
   void require(long bytes) throws IOException {
     FileStore receivedDisk = Files.getFileStore(received);

@@ -43,7 +43,7 @@ public final class QuorumLossRecovery {
   /**
    * Reads the state of a stopped node.
    *
-   * @throws NodeStartException if the directory is not that of a stopped node
+   * @throws NodeStartException if the directory does not belong to a stopped node
    */
   public static Survivor look(Path data) throws NodeStartException {
     NodeConfig config = stored(data);

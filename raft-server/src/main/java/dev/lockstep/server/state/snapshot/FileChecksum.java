@@ -35,7 +35,7 @@ public record FileChecksum(long bytes, String crc) {
   /**
    * Verifies a file against this length and checksum.
    *
-   * @throws StateException if either differs
+   * @throws StateException if the length or checksum does not match
    */
   public void check(Path file) throws IOException {
     FileChecksum found = of(file);

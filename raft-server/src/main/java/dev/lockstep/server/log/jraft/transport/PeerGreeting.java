@@ -41,7 +41,8 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
    * Decodes a greeting.
    *
    * @param in the complete content of the frame
-   * @throws PeerProtocolException if the frame is not a greeting, or has another protocol version
+   * @throws PeerProtocolException if the frame is not a greeting, or has a different protocol
+   *     version
    */
   static PeerGreeting decode(ByteBuf in) throws PeerProtocolException {
     if (in.readableBytes() < Integer.BYTES + 1 || in.readInt() != MAGIC) {
