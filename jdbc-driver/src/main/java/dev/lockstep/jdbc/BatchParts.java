@@ -43,9 +43,10 @@ final class BatchParts {
   }
 
   /**
-   * Splits the calls, preserving their order. A call with too many rows becomes several calls.
+   * Splits a batch's statements into requests, preserving their order. A statement with too many
+   * parameter rows is spread over several requests.
    *
-   * @throws SQLException 54000 if an entry is larger than a message by itself
+   * @throws SQLException 54000 if a single batch entry exceeds the maximum message size
    */
   static BatchParts of(List<StatementCall> calls, GeneratedKeys keys) throws SQLException {
     BatchParts cut = new BatchParts(keys);
@@ -63,8 +64,9 @@ final class BatchParts {
   }
 
   /**
-   * Ends a request after each entry that may be a definition. The standard SQL mode rewrites a text
-   * for the types of its columns, so the node must see later entries after the definition has run.
+   * Splits the batch further, so that a request ends after each entry that may be DDL. In the
+   * standard SQL mode the node rewrites SQL according to column types, so it must receive later
+   * entries only after the DDL has run.
    */
   BatchParts splitAfterDefinitions() {
     List<List<StatementCall>> unsplit = List.copyOf(parts);
@@ -123,8 +125,8 @@ final class BatchParts {
   }
 
   /**
-   * Returns whether the calls surely fit one request. Uses an upper bound that needs no encoding,
-   * because nearly all batches are small.
+   * Returns whether the statements certainly fit in one request. Estimates an upper bound of their
+   * size without encoding them, which suffices because nearly all batches are small.
    */
   private boolean isCertainlyOne(List<StatementCall> calls) {
     if (calls.size() > Limits.STATEMENTS_MAX) {

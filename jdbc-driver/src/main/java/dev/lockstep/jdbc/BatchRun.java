@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One execution of a batch, split into several requests if it is too large for one. Inside a
- * transaction the batch is still atomic; outside, only each request is guaranteed to be. Not
- * reusable.
+ * One execution of a JDBC batch, which is split into several requests if it is too large. Inside a
+ * transaction a split batch is still atomic. In autocommit mode only each single request is
+ * guaranteed to be atomic. Not reusable.
  */
 final class BatchRun {
   private static final String SAVEPOINT = "\"lockstep batch\"";
@@ -25,7 +25,7 @@ final class BatchRun {
   /** SQLSTATE of a write that was applied, and whose result is lost. */
   private static final String RESULT_LOST = "54L01";
 
-  /** Sends calls as one request. */
+  /** Sends a list of statements to the cluster as one request. */
   interface Sender {
     Execution send(List<StatementCall> calls) throws SQLException;
   }
@@ -106,7 +106,10 @@ final class BatchRun {
     return counted == counts.length ? "the batch is stored" : stored + ", the others are not";
   }
 
-  /** Names the failed entry for the error message. Empty if unknown, as for a split batch. */
+  /**
+   * Returns the part of the error message that names the failed batch entry. Returns an empty
+   * string if the entry is unknown, as when the batch was split.
+   */
   private String place(List<StatementCall> calls, SQLException failure) {
     if (!whole || !(failure.getCause() instanceof NodeFailure answer) || !answer.isOfAStatement()) {
       return "";
@@ -179,7 +182,7 @@ final class BatchRun {
         connection.control(TransactionControl.ROLLBACK);
       }
     } catch (SQLException e) {
-      // The connection is closed, and with it the transaction.
+      // A rollback fails only if the connection is closed, which also ends the transaction.
       failure.addSuppressed(e);
       throw failure;
     }
@@ -188,13 +191,15 @@ final class BatchRun {
   private void run(List<StatementCall> part, boolean transactional) throws SQLException {
     Execution execution;
     try {
-      // Pre-encode the rows in a transaction, which retains its requests for replay.
+      // A transaction keeps its requests for replay after a failover, so encode the parameter rows
+      // in advance.
       execution =
           sender.send(transactional ? part.stream().map(StatementCall::encoded).toList() : part);
     } catch (SQLException e) {
       boolean tooLarge = e.getCause() instanceof NodeFailure answer && answer.isEntryTooLarge();
       if (tooLarge && !transactional && BatchParts.isDivisible(part)) {
-        // Only this error guarantees that nothing was applied and that smaller writes may succeed.
+        // Retry in two halves. Only the "entry too large" error guarantees that nothing was applied
+        // and that smaller writes may succeed.
         whole = false;
         for (List<StatementCall> half : BatchParts.halves(part)) {
           run(half, false);
@@ -237,7 +242,8 @@ final class BatchRun {
   private void count(List<StatementCall> calls, List<StatementResult> results) {
     for (int i = 0; i < calls.size(); i++) {
       int rows = calls.get(i).parameterRows().size();
-      // A multi-statement text has several results, so results cannot be matched to calls then.
+      // An SQL string with several statements yields several results. Results then cannot be
+      // matched to batch entries, and the update counts are unknown.
       boolean known =
           results.size() == calls.size() && results.get(i).updateCounts().length == rows;
       for (int row = 0; row < rows; row++) {

@@ -45,7 +45,7 @@ final class Cell {
     return type;
   }
 
-  /** The value as it is stored. */
+  /** Returns the value as SQLite stores it, without conversion. */
   Object value() {
     return row.value(index);
   }
@@ -75,7 +75,7 @@ final class Cell {
     return column.label();
   }
 
-  /** The table of the column, or the empty text. */
+  /** Returns the name of the column's table, or an empty string if there is none. */
   String table() {
     return column.table();
   }

@@ -24,7 +24,8 @@ final class ColumnFacts {
   private String[] names;
 
   /**
-   * Caches the property {@code integerObjects}, which is needed for every integer; initially null.
+   * The cached value of the connection property {@code integerObjects}, which is checked for every
+   * integer read; null until first use.
    */
   private Boolean longs;
 
@@ -65,14 +66,20 @@ final class ColumnFacts {
     return names[index] == null ? column.label() : names[index];
   }
 
-  /** What {@code getColumnName} gives for a column. */
+  /**
+   * Returns the value of {@code getColumnName}: the column's alias or its name in the table,
+   * depending on the property {@code columnNames}.
+   */
   String name(int index) {
     boolean alias =
         connection == null || connection.settings().get(ConnectionProperty.COLUMN_NAMES);
     return alias ? columns.get(index).label() : nameInTable(index);
   }
 
-  /** Whether {@code getObject} gives dates and times as they are stored. */
+  /**
+   * Returns whether {@code getObject} returns dates and times as the stored values instead of
+   * converting them to date objects.
+   */
   boolean givesMomentsAsStored() {
     return isSet(ConnectionProperty.DATE_TIME_OBJECTS);
   }
@@ -91,8 +98,9 @@ final class ColumnFacts {
   }
 
   /**
-   * Returns whether the column comes from a table. Other columns keep their default Java classes,
-   * because JDBC prescribes the types of metadata results.
+   * Returns whether the column comes from a table. Connection properties change the Java class of
+   * numbers and booleans only for such columns, because JDBC prescribes the types in metadata
+   * results.
    */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();

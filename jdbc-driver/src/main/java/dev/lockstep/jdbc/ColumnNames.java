@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the real names of aliased result columns by parsing the query. SQLite reports a column's
- * table, but not the name behind an alias.
+ * Finds the real names of aliased result columns by parsing the query. For an aliased column,
+ * SQLite reports the table but not the original column name.
  */
 final class ColumnNames {
   /** The keywords that end a select list. WINDOW is omitted because it can be a column name. */
@@ -25,7 +25,8 @@ final class ColumnNames {
   static String[] of(String sql, int statement, int count) {
     String[] names = new String[count];
     List<List<SqlToken>> items = items(statement(SqlToken.of(sql), statement));
-    // A * expands to an unknown number of columns, so match the other items from both ends.
+    // A * expands to an unknown number of columns. Match the select items before the * to the first
+    // result columns, and the items after it to the last.
     int star = 0;
     while (star < items.size() && !isStar(items.get(star))) {
       star++;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The columns that the parameters of a statement are compared with, as far as its text tells:
+ * Scans a statement's SQL to find the column that each parameter is compared with. Recognizes
  * {@code a > ?}, {@code ? < t.a}, {@code a BETWEEN ? AND ?}, {@code a IN (?, ?)} and {@code (a, b)
- * > (?, ?)}. Parameters with numbers or names are not looked at.
+ * > (?, ?)}. Numbered and named parameters are not supported.
  */
 final class ComparedColumns {
   private final List<SqlToken> tokens;
@@ -37,7 +37,10 @@ final class ComparedColumns {
         && names.contains(SqlText.folded(table));
   }
 
-  /** Whether the statement can store a parameter. */
+  /**
+   * Returns whether the statement may write a parameter to a table, that is, contains INSERT,
+   * UPDATE or REPLACE.
+   */
   boolean mayStore() {
     return names.contains("insert") || names.contains("update") || names.contains("replace");
   }
@@ -134,7 +137,8 @@ final class ComparedColumns {
   }
 
   /**
-   * Returns the index before the operator that ends at {@code end}, or {@code end} if none does.
+   * Returns the index of the token before the comparison operator that ends at {@code end}. Returns
+   * {@code end} if no operator ends there.
    */
   private int beforeOperator(int end) {
     int index = is(end, "NOT") && is(end - 1, "IS") ? end - 1 : end;

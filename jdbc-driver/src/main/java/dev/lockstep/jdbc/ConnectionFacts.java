@@ -53,7 +53,8 @@ final class ConnectionFacts implements MetaDataSource {
 
   @Override
   public ResultSet resultOf(List<Column> columns, List<Object[]> rows) {
-    // Clients close a metadata result by closing its statement, so each result gets its own.
+    // Some tools close a metadata result set by closing its statement, so each result set gets a
+    // separate statement.
     LockstepStatement owner = new LockstepStatement(connection);
     return owner.resultSet(new RowSet(false, columns, RowBatch.of(rows), 0), null, 0, 0);
   }

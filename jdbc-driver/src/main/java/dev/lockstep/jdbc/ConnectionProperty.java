@@ -412,7 +412,7 @@ final class ConnectionProperty<T> {
     return description;
   }
 
-  /** The allowed texts, or null if they cannot be listed. */
+  /** Returns the allowed values of this property, or null if they cannot be enumerated. */
   String[] choices() {
     return syntax.choices() == null ? null : syntax.choices().toArray(new String[0]);
   }
@@ -559,7 +559,7 @@ final class ConnectionProperty<T> {
         null);
   }
 
-  /** The property of this name, or null. */
+  /** Returns the property with this name, or null. */
   static ConnectionProperty<?> named(String name) {
     return ALL.stream().filter(property -> property.name.equals(name)).findFirst().orElse(null);
   }
@@ -572,7 +572,10 @@ final class ConnectionProperty<T> {
         .orElseThrow();
   }
 
-  /** Returns whether a name looks like a misspelled property rather than a fragment of a value. */
+  /**
+   * Returns whether an unknown name is close enough to a known property name to be a typo. Other
+   * unknown names may be fragments of an unescaped value.
+   */
   static boolean resemblesOne(String name) {
     return distance(name, nearestName(name)) <= name.length() / 4;
   }

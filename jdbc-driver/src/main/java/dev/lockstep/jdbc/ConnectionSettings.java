@@ -98,7 +98,7 @@ final class ConnectionSettings {
     return value == null ? property.parse(property.defaultText()) : (T) value;
   }
 
-  /** The property as it was given, or its default. */
+  /** Returns the property's unparsed value, or its default if it was not set. */
   String text(ConnectionProperty<?> property) {
     return texts.getOrDefault(property.name(), property.defaultText());
   }
@@ -112,7 +112,7 @@ final class ConnectionSettings {
     return List.copyOf(warnings);
   }
 
-  /** How dates and times are stored. */
+  /** Returns the format in which this connection stores dates and times. */
   MomentFormat momentFormat() {
     return new MomentFormat(
         get(ConnectionProperty.TIME_ZONE),
@@ -121,7 +121,7 @@ final class ConnectionSettings {
         get(ConnectionProperty.DATE_TIME_OBJECTS));
   }
 
-  /** The URL, without the properties in it: they may hold a password. */
+  /** Returns the URL without its properties, which may include a password. */
   String url() {
     return url;
   }
@@ -217,7 +217,7 @@ final class ConnectionSettings {
   }
 
   private static String checkLength(String what, String name) throws SQLException {
-    // A character takes three bytes at most.
+    // The limit is in bytes, and a Java char takes at most three bytes in UTF-8.
     if (name.length() > Limits.NAME_BYTES_MAX / 3) {
       throw SqlState.INVALID_ARGUMENT.exception(
           "the name of the " + what + " has " + name.length() + " characters");

@@ -23,7 +23,10 @@ import java.util.Properties;
 final class ConnectionUrl {
   static final String PREFIX = "jdbc:lockstep:";
 
-  /** Optional after {@link #PREFIX}, because some tools detect SQLite by this text in the URL. */
+  /**
+   * An optional URL segment after {@link #PREFIX}. It exists because some tools detect SQLite by
+   * finding this text in the URL.
+   */
   private static final String ALIAS = "sqlite:";
 
   /** Follows {@link #PREFIX} in an embedded URL, before the directory or in-memory name. */

@@ -228,7 +228,7 @@ final class Conversions {
         : moments.remembered(Date.valueOf(local(cell, moments).toLocalDate()), cell);
   }
 
-  /** The date's midnight in the zone of the calendar. */
+  /** Converts the cell to a date at midnight in the calendar's time zone. */
   static Date toDate(Cell cell, MomentFormat moments, Calendar calendar) throws SQLException {
     if (cell.isNull() || calendar == null) {
       return toDate(cell, moments);
@@ -245,7 +245,7 @@ final class Conversions {
             time(local(cell, moments).toLocalTime(), ZoneId.systemDefault()), cell);
   }
 
-  /** The time of day in the zone of the calendar. */
+  /** Converts the cell to a time of day in the calendar's time zone. */
   static Time toTime(Cell cell, MomentFormat moments, Calendar calendar) throws SQLException {
     if (cell.isNull() || calendar == null) {
       return toTime(cell, moments);
@@ -393,7 +393,7 @@ final class Conversions {
         return new BigDecimal(stripped);
       }
     } catch (NumberFormatException e) {
-      // Reported below.
+      // Fall through to the conversion error below.
     }
     throw notConvertible(cell, "a number");
   }

@@ -11,10 +11,16 @@ import java.sql.SQLException;
 interface DependentValue {
   /** The context in which a statement uses a parameter. */
   interface Place {
-    /** Whether the statement can store a parameter; one that only reads or deletes cannot. */
+    /**
+     * Returns whether the statement may write a parameter to a table. False for queries and
+     * deletes.
+     */
     boolean mayStore();
 
-    /** Returns the parameter's inferred type. Nullability is known only if the value is stored. */
+    /**
+     * Returns the parameter's inferred type. Its nullability is known only if the statement writes
+     * the parameter to a column.
+     */
     ValueInfo info() throws SQLException;
 
     /** Whether the parameter is compared with this column of a table. */
@@ -22,7 +28,7 @@ interface DependentValue {
   }
 
   /**
-   * Returns the value to send for this context.
+   * Returns the value to send to the database, given how the statement uses the parameter.
    *
    * @throws SQLException 22003 if the target column cannot store the value exactly
    */

@@ -72,7 +72,7 @@ public final class Driver implements java.sql.Driver {
     return DriverVersion.MINOR;
   }
 
-  /** False: SQLite's SQL is not all of SQL-92. */
+  /** Returns false, because SQLite does not implement all of SQL-92. */
   @Override
   public boolean jdbcCompliant() {
     return false;

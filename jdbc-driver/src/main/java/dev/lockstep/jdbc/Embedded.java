@@ -10,7 +10,10 @@ import java.util.ServiceLoader;
 
 /** Locates the service provider that runs embedded nodes in this process. */
 final class Embedded {
-  /** Caches the secret of the last node opened. Most processes have only one node. */
+  /**
+   * Caches the secret of the most recently opened embedded node. One entry suffices, since most
+   * processes run only one node.
+   */
   private static volatile Known last;
 
   private record Known(String secret, ScramPassword password) {}

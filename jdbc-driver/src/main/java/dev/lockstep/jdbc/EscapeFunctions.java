@@ -28,7 +28,7 @@ final class EscapeFunctions {
 
   private static final Map<String, Function> FUNCTIONS = new LinkedHashMap<>();
 
-  /** The JDBC functions that are not supported, each with the reason. */
+  /** Maps each unsupported JDBC function to the reason why it is unsupported. */
   private static final Map<String, String> REFUSED =
       Map.of(
           "RAND", "SQLite's random() takes no seed",
@@ -36,10 +36,15 @@ final class EscapeFunctions {
 
   private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9])");
 
-  /** Matches literals and names, which are cheap and safe to repeat, unlike parameters. */
+  /**
+   * Matches arguments that are literals or names. A template can repeat such an argument cheaply
+   * and safely, whereas repeating a {@code ?} would add a parameter.
+   */
   private static final Pattern SIMPLE = Pattern.compile("[-+]?[\\w.]+|'[^']*'|\"[^\"]*\"");
 
-  /** A timestamp as the driver stores it: with its fraction only if there is one. */
+  /**
+   * The SQL template that formats a timestamp as the driver stores it, omitting a fraction of zero.
+   */
   private static final String TIMESTAMP = "replace(strftime('%Y-%m-%d %H:%M:%f', $1), '.000', '')";
 
   static {
@@ -159,7 +164,10 @@ final class EscapeFunctions {
 
   private EscapeFunctions() {}
 
-  /** Registers a function. Each further template is for a call with one more argument. */
+  /**
+   * Registers a function with one SQL template per argument count. Each template after the first is
+   * for a call with one more argument than the previous template.
+   */
   private static void add(Kind kind, String name, String... templates) {
     Map<Integer, String> byCount = new LinkedHashMap<>();
     int count =

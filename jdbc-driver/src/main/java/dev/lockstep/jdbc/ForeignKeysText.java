@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An SQL text that sets {@code PRAGMA foreign_keys}, alone or around other statements, as scripts
- * that rebuild a table do.
+ * An SQL script that sets {@code PRAGMA foreign_keys}, either alone or before and after other
+ * statements. Scripts that rebuild a table do the latter.
  *
  * @param before the values set before the other statements
  * @param statements the SQL between the pragmas; empty if there is none
@@ -42,7 +42,10 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
   }
 
-  /** Splits a text before each OFF that stands between other statements. */
+  /**
+   * Splits a script before each {@code PRAGMA foreign_keys = OFF} that has other statements both
+   * before and after it.
+   */
   static List<String> splitBeforeOff(String sql) {
     List<String> parts = new ArrayList<>();
     int begin = 0;
@@ -80,7 +83,10 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return false;
   }
 
-  /** Splits the tokens at semicolons. Splitting a trigger is harmless, as it contains no PRAGMA. */
+  /**
+   * Tokenizes a script and splits it into statements at semicolons. This also splits trigger
+   * bodies, which is harmless because they cannot contain a PRAGMA.
+   */
   private static List<List<SqlToken>> statementsOf(String sql) {
     List<List<SqlToken>> all = new ArrayList<>();
     List<SqlToken> statement = new ArrayList<>();

@@ -47,7 +47,10 @@ final class IgnoredSequence {
         && (find(column, "NEXTVAL", "(") >= 0 || find(column, "NEXT", "VALUE", "FOR") >= 0);
   }
 
-  /** Whether the column alone is the primary key, by its own constraint or by the table's. */
+  /**
+   * Returns whether the primary key consists of only this column, declared by either a column
+   * constraint or a table constraint.
+   */
   private static boolean isKey(List<SqlToken> column, DeclarationParts table) {
     for (List<SqlToken> part : table.parts()) {
       int key = find(part, "PRIMARY", "KEY", "(");
@@ -61,7 +64,7 @@ final class IgnoredSequence {
     return find(column, "PRIMARY", "KEY") >= 0;
   }
 
-  /** The index at which these words follow each other, or -1. */
+  /** Returns the index of the first occurrence of this sequence of words in the tokens, or -1. */
   private static int find(List<SqlToken> tokens, String... words) {
     for (int i = 0; i < tokens.size(); i++) {
       if (areAt(tokens, i, words)) {

@@ -25,7 +25,10 @@ final class KeptRows {
   private int count;
   private int lastNumber;
 
-  /** The index of the last fetched batch. Single-row batches of updated rows may follow it. */
+  /**
+   * The index in {@code batches} of the batch fetched last. This need not be the last element,
+   * because each updated row is appended as a batch of its own.
+   */
   private int lastBatch;
 
   /** The index of the current row's batch. */

@@ -62,7 +62,7 @@ final class KeyRequests {
     return new GeneratedKeys(true, names);
   }
 
-  /** The name after INTO; null if there is none. */
+  /** Returns the table name after the keyword INTO, or null if there is none. */
   private static String insertedTable(String sql) {
     List<SqlToken> tokens = sql == null ? List.of() : SqlToken.of(sql);
     for (int i = 0; i + 1 < tokens.size(); i++) {

@@ -34,7 +34,10 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   /** The name of a database's only schema. */
   static final String SCHEMA = "main";
 
-  /** How often a statement is sent while the definitions of other clients overtake it. */
+  /**
+   * The maximum number of attempts for a statement that keeps failing because other clients change
+   * the schema concurrently.
+   */
   private static final int ATTEMPTS_MAX = 1_000;
 
   private final ConnectionSettings settings;
@@ -87,7 +90,9 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     }
   }
 
-  /** Whether the database was in the standard SQL mode at the last request. */
+  /**
+   * Returns whether the database was in the standard SQL mode as of this connection's last request.
+   */
   boolean isStandardMode() {
     return client.welcome().standardMode();
   }
@@ -154,7 +159,9 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
         : executeNow(statement, request);
   }
 
-  /** Executes one SQL text, handling {@code PRAGMA foreign_keys} as a setting of the connection. */
+  /**
+   * Executes one SQL string, handling {@code PRAGMA foreign_keys} as a setting of the connection.
+   */
   private Execution executeText(LockstepStatement statement, Request request) throws SQLException {
     String sql = request.calls().get(0).sql();
     if (!ForeignKeysText.mayBe(sql)) {
@@ -219,7 +226,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
       throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }
     if (control == TransactionControl.COMMIT && !isTransactional()) {
-      // Only warn: scripts for other databases often end with COMMIT, and their work is committed.
+      // COMMIT without a transaction is only a warning. Scripts for other databases often end with
+      // COMMIT, and autocommit has already committed their work.
       warn(new SQLWarning("there is no transaction to commit", SqlState.NO_TRANSACTION.code()));
     } else {
       control(control);
@@ -515,7 +523,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     if (executor == null) {
       throw SqlState.INVALID_ARGUMENT.exception("the executor is null");
     }
-    // Does not block, so the executor is not needed.
+    // Aborting does not block, so the executor is not needed.
     client.abort();
   }
 
@@ -607,15 +615,16 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   }
 
   /**
-   * Also supports {@code timeZone} and {@code sqlMode}, since ORMs need to know how values are
-   * stored.
+   * Returns a client info property. Also accepts the names {@code timeZone} and {@code sqlMode},
+   * since ORMs need to know how values are stored.
    */
   @Override
   public String getClientInfo(String name) throws SQLException {
     checkOpen();
     if (ConnectionProperty.SQL_MODE.name().equals(name)) {
       if (!isStandardMode()) {
-        // Any request makes the connection learn of a switch.
+        // Send a dummy request, so that the connection notices if the database's SQL mode has
+        // changed.
         client.describe("", 0, readOnly);
       }
       return isStandardMode() ? "standard" : "sqlite";

@@ -129,8 +129,9 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   }
 
   /**
-   * @param value hosts, separated by commas, each with or without a port; null for the default,
-   *     localhost
+   * Sets the nodes to connect to.
+   *
+   * @param value comma-separated hosts, each with an optional port; null for the default, localhost
    */
   public void setServerName(String value) {
     serverNames = value == null ? DEFAULT_SERVER : value;
@@ -140,9 +141,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
     return portNumber;
   }
 
-  /**
-   * @param value the port of the servers that are named without one
-   */
+  /** Sets the port to use for server names that do not include a port. */
   public void setPortNumber(int value) {
     portNumber = value;
   }

@@ -20,7 +20,10 @@ final class LockstepParameterMetaData implements ParameterMetaData, Self {
   private final int count;
   private final Source source;
 
-  /** Creates metadata that consults {@code source} for everything but the parameter count. */
+  /**
+   * Creates parameter metadata. Everything except the parameter count is fetched from {@code
+   * source} on demand.
+   */
   LockstepParameterMetaData(int count, Source source) {
     this.count = count;
     this.source = source;

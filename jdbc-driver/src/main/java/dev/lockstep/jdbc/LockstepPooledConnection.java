@@ -84,7 +84,10 @@ final class LockstepPooledConnection implements PooledConnection {
     listeners.remove(listener);
   }
 
-  /** Does nothing. Preparing a statement is free, so statements are not pooled. */
+  /**
+   * Does nothing. Statements are not pooled, because preparing a statement needs no request to the
+   * cluster.
+   */
   @Override
   public void addStatementEventListener(StatementEventListener listener) {}
 

@@ -45,7 +45,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private final List<Object[]> batch = new ArrayList<>();
   private Described description;
 
-  /** Parsed lazily from the SQL when a {@link DependentValue} needs it. */
+  /**
+   * The columns that the parameters are compared with. Parsed from the SQL when a {@link
+   * DependentValue} first needs them.
+   */
   private ComparedColumns comparedColumns;
 
   /** Whether a parameter was ever set to a {@link DependentValue}. */
@@ -124,7 +127,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       try {
         sent.add(sent(row));
       } catch (SQLException e) {
-        // Only data errors concern one entry. Others, like a missing table, concern the statement.
+        // Name the batch entry only for invalid data. Other errors, such as a missing table, affect
+        // the whole statement.
         boolean ofEntry = e instanceof SQLDataException;
         BatchUpdateException failure =
             new BatchUpdateException(
@@ -269,7 +273,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     values[index - 1] = value;
   }
 
-  /** In the standard mode, a whole decimal must not become an integer: 1 / 2.0 is not 0. */
+  /**
+   * Sets a parameter that may be a decimal. In the standard SQL mode, a decimal without a fraction
+   * is sent as a REAL where possible, so that 1 / 2.0 does not become an integer division.
+   */
   private void set(int index, Object value, boolean isDecimal) throws SQLException {
     boolean standard = isDecimal && lockstepConnection().isStandardMode();
     set(
@@ -526,7 +533,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     set(index, Parameters.ofReader(value, Parameters.checkedLength(length)));
   }
 
-  // ---- a prepared statement runs its own text only
+  // ---- methods that take an SQL string, which a prepared statement rejects
 
   @Override
   public ResultSet executeQuery(String other) throws SQLException {

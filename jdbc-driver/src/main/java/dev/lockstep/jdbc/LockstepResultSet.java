@@ -227,8 +227,9 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   }
 
   /**
-   * Returns whether to read the column as a UUID. Applications expect that if the driver reports
-   * another database's product name.
+   * Returns whether {@code getObject} returns this column's values as UUID objects. Applications
+   * expect that for UUID columns when the driver is configured to report a product name other than
+   * SQLite.
    */
   private boolean isUuid(DeclaredType type) {
     return type.name().equalsIgnoreCase("UUID")
@@ -241,7 +242,10 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return fieldSize.cut(Conversions.toClass(cell(column), type, moments), cell.type());
   }
 
-  /** The map is not used: SQLite has no user-defined types. */
+  /**
+   * Same as {@link #getObject(int)}. The type map is ignored, because SQLite has no user-defined
+   * types.
+   */
   @Override
   public Object getObject(int column, Map<String, Class<?>> map) throws SQLException {
     return getObject(column);
@@ -469,7 +473,10 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return metaData;
   }
 
-  /** Returns null for the empty result of {@code getGeneratedKeys()}, which has no statement. */
+  /**
+   * Returns the statement that produced this result set. Returns null for an empty result of {@code
+   * getGeneratedKeys()}, which has no statement.
+   */
   @Override
   public Statement getStatement() throws SQLException {
     checkOpen();

@@ -76,7 +76,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
   @Override
   public int getColumnDisplaySize(int column) throws SQLException {
     int size = type(column).size();
-    // A sign and a point are shown besides the digits.
+    // A number needs two extra characters, for its sign and decimal point.
     return type(column).isNumber() && size < Integer.MAX_VALUE ? size + 2 : size;
   }
 

@@ -127,7 +127,10 @@ class LockstepStatement implements Statement, Self {
     return Math.max(0, results.updateCount());
   }
 
-  /** Executes the call, moves to its first result, and returns whether that is a result set. */
+  /**
+   * Executes a statement, moves to its first result, and returns whether that result is a result
+   * set.
+   */
   final boolean execute(StatementCall call, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
     checkOpen();
@@ -150,7 +153,7 @@ class LockstepStatement implements Statement, Self {
     return rows;
   }
 
-  /** Sends the calls as one request. */
+  /** Sends the statements to the cluster as one request and returns their results. */
   final Execution executeNow(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
     Request request =
@@ -188,7 +191,8 @@ class LockstepStatement implements Statement, Self {
         Parameters.checked(
             escapeProcessing ? Escapes.replacedIn(sql, connection.escapes()) : sql,
             "the statement's text");
-    // No character takes more than three bytes in UTF-8.
+    // A Java char takes at most three bytes in UTF-8, so short SQL need not be encoded to check its
+    // size.
     if (text.length() > Limits.SQL_BYTES_MAX / 3
         && text.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
       throw SqlState.TOO_LARGE.exception(
@@ -428,7 +432,10 @@ class LockstepStatement implements Statement, Self {
     escapeProcessing = enable;
   }
 
-  /** Also accepts names that contain a quote, which SQLite allows but JDBC's default rejects. */
+  /**
+   * Quotes an identifier. Unlike JDBC's default implementation, accepts names that contain a double
+   * quote, which SQLite allows.
+   */
   @Override
   public String enquoteIdentifier(String identifier, boolean alwaysQuote) throws SQLException {
     if (identifier.indexOf('"') < 0 || identifier.indexOf('\0') >= 0) {
@@ -449,7 +456,10 @@ class LockstepStatement implements Statement, Self {
     return fieldSize.bytesMax();
   }
 
-  /** Affects only result sets created after this call. */
+  /**
+   * Sets the maximum size in bytes of character and binary values, for result sets created after
+   * this call.
+   */
   @Override
   public void setMaxFieldSize(int max) throws SQLException {
     checkOpen();

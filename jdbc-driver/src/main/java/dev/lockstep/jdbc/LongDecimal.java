@@ -21,9 +21,9 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   private static final int DIGITS_OF_A_REAL = 15;
 
   /**
-   * The number of digits that survive when SQLite 3.54 converts a REAL for a text column, within
-   * the bounds on exponent and scale below. SQLite writes 17 digits, and the last ones are not
-   * always zeros. Determined empirically.
+   * The number of significant digits that are preserved when SQLite 3.54 stores a REAL in a text
+   * column, provided that exponent and scale are within the bounds below. SQLite prints 17 digits,
+   * and the last few may be rounding noise. Determined empirically.
    */
   private static final int DIGITS_OF_A_TEXT = 13;
 
@@ -31,7 +31,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   private static final int EXPONENT_MAX = 18;
   private static final int SCALE_ALWAYS_KEPT = 5;
 
-  /** Longer strings are never treated as numbers. */
+  /** The maximum length of a string that is treated as a possible number. */
   private static final int CHARACTERS_MAX = 10_000;
 
   private static final int SHOWN_MAX = 60;
@@ -81,7 +81,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     } catch (NumberFormatException e) {
       return text;
     }
-    // SQLite first parses an integer as a REAL if it is written with a point or an exponent.
+    // Determine whether SQLite preserves all digits. An integer written with a point or an exponent
+    // is parsed as a REAL first, and is therefore only safe up to 2^53.
     boolean kept =
         isLong(value)
             ? value.scale() == 0 || value.abs().compareTo(EXACT_INTEGER_MAX) <= 0
@@ -125,7 +126,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * Returns the value for an unknown column: a double if exact and not given as text, else text.
+   * Returns the value to send when the target column's type is unknown. That is a double if no
+   * digits are lost and {@code isText} is false, and otherwise a string.
    */
   Object anywhere() {
     double real = value.doubleValue();
@@ -133,13 +135,17 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * The value for a node in the standard mode, which reads 15 digits of a REAL, and all of a text.
+   * Returns the value to send in the standard SQL mode. A number with more than 15 digits is sent
+   * as a string, because the node uses only 15 digits of a REAL.
    */
   Object forStandardMode() {
     return ManyDigits.withoutZeros(value).precision() <= DIGITS_OF_A_REAL ? anywhere() : text;
   }
 
-  /** The same for a whole decimal: a REAL, unless that would lose digits. */
+  /**
+   * Returns the value to send in the standard SQL mode for a decimal without a fraction: a double
+   * if it has at most 15 digits, otherwise a long.
+   */
   static Object forStandardMode(long whole) {
     return BigDecimal.valueOf(whole).precision() <= DIGITS_OF_A_REAL
         ? (Object) (double) whole

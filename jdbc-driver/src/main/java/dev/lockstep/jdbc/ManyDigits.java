@@ -9,7 +9,10 @@ import java.math.RoundingMode;
  * BigDecimal} needs one division per trailing zero, and quadratic time to parse them.
  */
 final class ManyDigits {
-  /** The nearest REAL depends only on this many digits, and on whether the rest are all zeros. */
+  /**
+   * The number of leading digits kept when parsing. The nearest double depends only on these digits
+   * and on whether all remaining digits are zero.
+   */
   private static final int THAT_COUNT = 800;
 
   private static final int FEW = 50;
@@ -26,7 +29,7 @@ final class ManyDigits {
     int zerosMax = value.precision() - 1;
     for (int zeros = Integer.highestOneBit(zerosMax); zeros > 0; zeros >>= 1) {
       if (digits.getLowestSetBit() < zeros) {
-        // Not divisible by 10^n, since it is not even divisible by 2^n.
+        // A number that is not divisible by 2^n cannot be divisible by 10^n, so skip the division.
         continue;
       }
       BigInteger[] divided = digits.divideAndRemainder(BigInteger.TEN.pow(zeros));
@@ -84,7 +87,11 @@ final class ManyDigits {
     return new BigDecimal(text.charAt(0) == '-' ? unscaled.negate() : unscaled, (int) -exponent);
   }
 
-  /** Rounds down or to nearest, without computing the huge divisor of a value like 1e-999999999. */
+  /**
+   * Rounds like {@link BigDecimal#setScale}, but returns zero directly for a tiny value such as
+   * 1e-999999999, for which setScale would compute a huge divisor. The mode must round toward zero
+   * or to the nearest value.
+   */
   static BigDecimal round(BigDecimal value, int scale, RoundingMode mode) {
     boolean vanishes = (long) value.scale() - value.precision() > scale;
     return (vanishes ? BigDecimal.ZERO : value).setScale(scale, mode);

@@ -16,7 +16,7 @@ final class MemoryBlob implements Blob {
 
   private int length;
 
-  /** Takes ownership of the array, which the caller must not modify afterwards. */
+  /** Creates a blob backed by the array, which the caller must not modify afterwards. */
   MemoryBlob(byte[] bytes) {
     this.bytes = bytes;
     this.length = bytes.length;
@@ -110,7 +110,7 @@ final class MemoryBlob implements Blob {
     };
   }
 
-  /** Has no effect if the blob is not longer than {@code newLength}. */
+  /** Shortens the blob to {@code newLength} bytes, if it is longer. */
   @Override
   public void truncate(long newLength) throws SQLException {
     checkNotFreed();

@@ -130,7 +130,7 @@ final class MemoryClob implements NClob {
     }
   }
 
-  /** Has no effect if the text is not longer than {@code length}. */
+  /** Shortens the text to {@code length} characters, if it is longer. */
   @Override
   public void truncate(long length) throws SQLException {
     checked().setLength(Math.min(text.length(), notNegative(length)));

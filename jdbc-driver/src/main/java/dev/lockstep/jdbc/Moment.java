@@ -32,7 +32,10 @@ import java.util.regex.Pattern;
  * @param offset the offset from UTC, or null if the text has none
  */
 record Moment(LocalDateTime local, ZoneOffset offset) {
-  /** All quantifiers are possessive, to avoid backtracking on long runs of blanks. */
+  /**
+   * Matches a date, a time or both, with an optional UTC offset. All quantifiers are possessive, to
+   * avoid backtracking on long runs of blanks.
+   */
   private static final Pattern TEXT =
       Pattern.compile(
           "\\s*+(?:(\\d{4})-(\\d{2})-(\\d{2}))?+"
@@ -62,7 +65,10 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
 
   private static final int TIME_CHARACTERS = 8;
 
-  /** The bound on epoch milliseconds, with room for a Timestamp to round to whole seconds. */
+  /**
+   * The largest supported number of epoch milliseconds. It leaves a margin of one second, so that a
+   * Timestamp can round to whole seconds without overflow.
+   */
   private static final long MILLIS_MAX = Long.MAX_VALUE - MILLIS_OF_SECOND;
 
   /** Parses a date, a time or both. Returns null if the text is invalid. */
@@ -94,12 +100,18 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
         : matcher.group(1) == null || matcher.start(4) > matcher.end(3);
   }
 
-  /** Reads a number as epoch seconds or milliseconds, by magnitude. Null if out of range. */
+  /**
+   * Interprets a small number as epoch seconds and a large number as epoch milliseconds. Returns
+   * null if it is out of range.
+   */
   static Moment of(long number) {
     return number > -SECONDS_MAX && number < SECONDS_MAX ? ofSeconds(number) : ofMillis(number);
   }
 
-  /** Reads a number as a Julian day or epoch seconds, by magnitude. Null if out of range. */
+  /**
+   * Interprets a number as a Julian day if it is in SQLite's range of Julian days, and otherwise as
+   * epoch seconds. Returns null if it is out of range.
+   */
   static Moment of(double number) {
     if (number >= 0 && number <= JULIAN_DAY_MAX) {
       return ofJulianDay(number);
@@ -183,8 +195,9 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Converts a date to the day that it displays. {@link Date#toLocalDate} cannot handle BC years,
-   * or leap days that exist only in the Julian calendar.
+   * Returns the calendar day that the date's {@code toString()} shows. {@link Date#toLocalDate}
+   * alone is not enough: it cannot handle BC years, or leap days that exist only in the Julian
+   * calendar.
    */
   static LocalDate dateOf(Date date) throws SQLException {
     if (!isJulian(date)) {
@@ -295,7 +308,10 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
             nanos));
   }
 
-  /** Whether the date is one that the classes of java.sql count by the Julian calendar. */
+  /**
+   * Returns whether the date is before October 15, 1582, when the java.sql classes use the Julian
+   * calendar.
+   */
   static boolean isJulian(java.util.Date date) {
     return date.getTime() < GREGORIAN_MILLIS;
   }
@@ -331,20 +347,21 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
         return false;
       }
     }
-    // Java writes as many groups of three digits as are needed.
+    // Java prints fractional seconds in groups of three digits, and never ends with the group 000.
     return digits < 0 || digits > 0 && digits % 3 == 0 && !text.endsWith("000");
   }
 
   /**
-   * Formats a date for storage. Null outside the years 0 to 9999, whose text would sort wrongly.
+   * Formats a date for storage. Returns null for years outside 0 to 9999, because such dates would
+   * not sort correctly as text.
    */
   static String text(LocalDate date) {
     return date.getYear() < 0 || date.getYear() > 9999 ? null : date.toString();
   }
 
-  /** The text that is stored for a time of day. */
+  /** Formats a time of day for storage. */
   static String text(LocalTime time) {
-    // Java leaves out seconds that are zero, SQLite does not.
+    // LocalTime.toString() omits seconds that are zero, but SQLite's format always includes them.
     String text = time.toString();
     return text.length() == 5 ? text + ":00" : text;
   }

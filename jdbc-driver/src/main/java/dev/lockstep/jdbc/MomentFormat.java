@@ -49,7 +49,10 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return calendar == null ? this : in(calendar.getTimeZone().toZoneId());
   }
 
-  /** Whether it writes what the standard SQL mode stores: SQLite's texts, in UTC. */
+  /**
+   * Returns whether this format matches how the standard SQL mode stores dates: as SQLite date
+   * strings in UTC.
+   */
   boolean suitsStandardMode() {
     return isPlainText() && zone.normalized().equals(ZoneOffset.UTC);
   }
@@ -65,7 +68,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return form == DateTimeForm.TEXT_MILLIS && text.indexOf('.') < 0 ? text + ".000" : text;
   }
 
-  /** The value that is stored for a point in time. */
+  /** Converts an instant to the value to store in the database. */
   Object stored(Instant instant) throws SQLException {
     if (!isPlainText()) {
       return number(instant);
@@ -101,24 +104,27 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
         : withFraction(Moment.text(LocalDateTime.ofInstant(instant, ZoneOffset.UTC))) + "Z";
   }
 
-  /** The value that is stored for a date and time without a zone. */
+  /** Converts a date and time without a zone to the value to store in the database. */
   Object stored(LocalDateTime moment) throws SQLException {
     return isPlainText()
         ? withFraction(checked(Moment.text(moment), moment))
         : number(moment.atZone(zone).toInstant());
   }
 
-  /** The value that is stored for a date. */
+  /** Converts a date to the value to store in the database. */
   Object stored(LocalDate date) throws SQLException {
     return isPlainText() ? checked(Moment.text(date), date) : stored(date.atStartOfDay());
   }
 
-  /** The value that is stored for a time of day. */
+  /** Converts a time of day to the value to store in the database. */
   Object stored(LocalTime time) throws SQLException {
     return isPlainText() ? withFraction(Moment.text(time)) : stored(FIRST_DAY.atTime(time));
   }
 
-  /** The value that is stored for a time of day with an offset, which only the text form keeps. */
+  /**
+   * Converts a time of day with an offset to the value to store in the database. Only the text
+   * format preserves the offset.
+   */
   Object stored(OffsetTime time) throws SQLException {
     if (!isPlainText()) {
       return number(time.atDate(FIRST_DAY).toInstant());
@@ -163,7 +169,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
       case Values.INTEGER ->
           switch (form) {
             case TEXT, TEXT_MILLIS -> Moment.of(cell.integer());
-            // Noon is a whole Julian day, which a column type like TIMESTAMP stores as an INTEGER.
+            // At noon a Julian day has no fraction, and SQLite then stores it as an INTEGER in a
+            // column of a type like TIMESTAMP.
             case JULIAN_DAY -> Moment.ofJulianDay(cell.integer());
             case EPOCH_MILLIS -> Moment.ofMillis(cell.integer());
             case EPOCH_SECONDS -> Moment.ofSeconds(cell.integer());
@@ -178,8 +185,9 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   /**
-   * Returns the object that was read from the cell. If this format would write the object
-   * differently, records the stored value, so that the object still matches its row as a parameter.
+   * Returns {@code object}, a date read from the cell, after recording the cell's stored value if
+   * this format would write the date differently. If the application later binds the object as a
+   * parameter, the recorded value lets it match the original row.
    */
   <T extends java.util.Date> T remembered(T object, Cell cell) throws SQLException {
     boolean text = cell.storageClass() == Values.TEXT;

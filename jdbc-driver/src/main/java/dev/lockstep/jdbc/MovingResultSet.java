@@ -44,7 +44,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   /** Called whenever the cursor leaves the current row. */
   abstract void moved();
 
-  /** The row that the result is on. */
+  /** Returns the row that the getters currently read. */
   final RowReader currentRow() throws SQLException {
     if (instead != null) {
       return instead;

@@ -126,7 +126,7 @@ final class Parameters {
   }
 
   /**
-   * The value that is stored for an object.
+   * Converts a Java object to the value that is sent to the database.
    *
    * @param moments how dates and times are stored
    */
@@ -252,7 +252,7 @@ final class Parameters {
   private static BigDecimal decimal(String text, int jdbcType) throws SQLException {
     String stripped = text.strip();
     if (stripped.length() > DIGITS_MAX) {
-      // Parsing takes time quadratic in the number of digits.
+      // Reject very long input, because parsing takes time quadratic in the number of digits.
       throw SqlState.NUMBER_OUT_OF_RANGE.exception(
           "the parameter has more than "
               + DIGITS_MAX

@@ -106,7 +106,10 @@ final class PooledHandle implements InvocationHandler {
     return result instanceof DatabaseMetaData metaData ? lent(metaData) : result;
   }
 
-  /** Aborts the connection, unless this handle is closed and another handle may own it. */
+  /**
+   * Aborts the physical connection. Does nothing if this handle is closed, since the pool may have
+   * lent the connection to someone else.
+   */
   private void abort(Method method, Object[] arguments) throws Throwable {
     if (closed.get()) {
       return;

@@ -12,15 +12,15 @@ import java.util.List;
  */
 public interface RawConnection {
   /**
-   * What a statement would do.
+   * The result columns of a statement, and whether the statement writes.
    *
    * @param columns empty if the statement returns no rows
    */
   record Description(List<RawResult.Column> columns, boolean writes) {}
 
   /**
-   * The names of a statement's parameters with their prefixes, in the order of their numbers. A
-   * plain {@code ?} and an unused number have null.
+   * Returns the names of a statement's parameters, such as {@code :id}, ordered by parameter
+   * number. The element is null for a plain {@code ?} and for a number that no parameter uses.
    */
   List<String> parameterNames(String sql);
 
@@ -37,13 +37,22 @@ public interface RawConnection {
   /** Describes a single statement without executing it. */
   Description describe(String sql) throws SQLException;
 
-  /** Whether statements belong to a transaction. A lost transaction counts until its ROLLBACK. */
+  /**
+   * Returns whether the next statement would run in a transaction instead of in autocommit mode. If
+   * the cluster has rolled the transaction back, the result stays true until the caller ends the
+   * transaction too, for example with ROLLBACK.
+   */
   boolean isInTransaction();
 
-  /** Rolls the transaction back, and refuses statements until ROLLBACK. A COMMIT fails. */
+  /**
+   * Rolls back the current transaction and marks it as failed. Further statements are rejected
+   * until the caller executes ROLLBACK. An attempt to COMMIT fails.
+   */
   void abortTransaction(SQLException reason) throws SQLException;
 
-  /** False after {@code PRAGMA foreign_keys = OFF}. */
+  /**
+   * Returns whether foreign keys are enforced, which {@code PRAGMA foreign_keys = OFF} disables.
+   */
   boolean enforcesForeignKeys();
 
   /** Stops the running statement, if there is one. */

@@ -20,7 +20,7 @@ public final class RawResult implements AutoCloseable {
 
   private final StatementResult result;
 
-  /** Null if the statement returns no rows. */
+  /** The result's rows, or null if the statement returns no rows. */
   private final RowStream rows;
 
   RawResult(StatementResult result, RowStream rows) {
@@ -28,12 +28,15 @@ public final class RawResult implements AutoCloseable {
     this.rows = rows;
   }
 
-  /** Empty if the statement returns no rows. */
+  /** Returns the result's columns, or an empty list if the statement returns no rows. */
   public List<Column> columns() {
     return rows == null ? List.of() : rows.columns().stream().map(Column::of).toList();
   }
 
-  /** Whether the rows are generated keys, and not rows that the statement's text asks for. */
+  /**
+   * Returns whether the rows are generated keys instead of the output of a query or RETURNING
+   * clause.
+   */
   public boolean hasGeneratedKeys() {
     return rows != null && result.rows().generatedKeys();
   }
@@ -55,7 +58,7 @@ public final class RawResult implements AutoCloseable {
     return values;
   }
 
-  /** The size of the batch of rows that the driver holds now. */
+  /** Returns the size in bytes of the batch of rows that the driver currently buffers. */
   public int bufferedBytes() {
     return rows == null ? 0 : rows.batch().byteCount();
   }

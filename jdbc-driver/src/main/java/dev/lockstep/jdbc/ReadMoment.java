@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A date or time that was read from a column in a different format than the driver writes, such as
- * {@code 2026-01-31T10:00:00Z}. SQLite compares dates as text, so only the stored format finds the
- * row again, or the rows after it.
+ * {@code 2026-01-31T10:00:00Z}. SQLite compares dates as text, so when the application uses the
+ * date in a later WHERE clause, the driver must bind it in the stored format for the comparison to
+ * be correct.
  *
  * <p>Instances of {@code java.util.Date} and its subclasses are tracked by identity for as long as
  * the application holds them. Values of {@code java.time} have no identity and cannot be tracked.
@@ -53,10 +54,12 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the object's recorded origin if it is still valid, otherwise {@code written}.
+   * Returns the parameter value to bind for a date or time object. If {@link #remember} recorded
+   * the column that the object was read from, and the object still converts to the same value as
+   * then, returns that {@code ReadMoment}. Otherwise returns {@code written}.
    *
-   * @param written the value that the driver would write now; it differs from the recorded one if
-   *     the object was modified or the connection has other settings
+   * @param written the object converted to the driver's storage format; this value changes if the
+   *     object is modified or is bound on a connection with other settings
    */
   static Object of(Object object, Object written) {
     if (READ.isEmpty() || !(object instanceof Date date)) {
@@ -67,8 +70,9 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Uses the stored format only for comparisons with the source column. Elsewhere the driver's
-   * format is used, so that columns sort by time.
+   * Returns the date exactly as it was stored if the parameter is compared with the column that the
+   * date was read from. Otherwise returns the date in the driver's format, so that stored values
+   * sort chronologically.
    */
   @Override
   public Object at(Place place) {

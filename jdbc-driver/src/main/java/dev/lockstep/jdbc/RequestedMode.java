@@ -6,12 +6,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Carries out the property {@code sqlMode} for a new connection. */
+/**
+ * Applies the connection property {@code sqlMode} to a new connection, switching the database to
+ * the standard SQL mode if necessary.
+ */
 final class RequestedMode {
   private static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
 
   /**
-   * One query for both facts, because another connection may switch and create tables meanwhile.
+   * Queries whether the database is in the standard SQL mode and whether it has tables. A single
+   * query is needed, because another connection could switch the mode and create tables between two
+   * queries.
    */
   private static final String MODE_AND_TABLES =
       "SELECT max(name = 'sqlite_lockstep_mode'), max(name NOT GLOB 'sqlite_*') FROM sqlite_schema";
@@ -34,7 +39,7 @@ final class RequestedMode {
         statement.execute(SWITCH);
       }
     }
-    // Makes the connection learn the mode before the application binds a value.
+    // Refresh the connection's cached SQL mode before the application binds any parameter.
     connection.getClientInfo(ConnectionProperty.SQL_MODE.name());
   }
 

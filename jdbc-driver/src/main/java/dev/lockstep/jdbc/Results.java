@@ -47,7 +47,10 @@ final class Results {
     }
   }
 
-  /** Creates the results of a batch: only generated keys, as the counts were already returned. */
+  /**
+   * Creates the results of a batch. Only its generated keys are available, because {@code
+   * executeBatch} returns the update counts itself.
+   */
   Results(LockstepStatement statement, List<Execution> executions) {
     this.statement = statement;
     this.executions = executions;
@@ -158,7 +161,7 @@ final class Results {
   /** Closes all result sets and their cursors. */
   void close() throws SQLException {
     closeAll();
-    // Results that were never shown hold cursors, too.
+    // Also close the cursors of results that the application never moved to.
     for (int i = index + 1; i < visible.size(); i++) {
       RowSet rows = visible.get(i).rows();
       if (rows != null && rows.cursor() != 0) {

@@ -218,9 +218,9 @@ final class RowEditor {
   }
 
   /**
-   * Reads a row again, by its key.
+   * Reads a row's current values from the table, by its key.
    *
-   * @return null if it is gone
+   * @return the values, or null if the row no longer exists
    */
   RowBatch read(RowReader row) throws SQLException {
     Change change = new Change("SELECT " + selectList() + " FROM " + SqlText.quotedName(table));
@@ -240,7 +240,7 @@ final class RowEditor {
       TableColumn column = entry.getValue();
       Object value = row.value(entry.getKey());
       if (column.key() && value == null) {
-        // SQLite allows any number of rows with a NULL key.
+        // A NULL key does not identify a row: SQLite allows any number of rows with a NULL key.
         throw SqlState.NOT_SUPPORTED.exception(
             "the row cannot be identified: its key " + column.name() + " is NULL");
       }
@@ -277,7 +277,8 @@ final class RowEditor {
   }
 
   /**
-   * Runs the statement and merges its first row into a copy of {@code row}. Null if it has none.
+   * Runs the statement and returns a copy of {@code row} updated with the values of the first
+   * result row. Returns null if the statement returns no rows.
    */
   private RowBatch rowOf(Change change, RowReader row) throws SQLException {
     Object[] values = new Object[origins.length];

@@ -28,7 +28,7 @@ final class RowStream {
   private RowBatch ahead;
   private Cursor cursor;
 
-  /** A stream that {@code cancel()} does not end. */
+  /** Creates a stream that is not affected by {@code Statement.cancel()}. */
   RowStream(RowSet rows, Cursor cursor, ClusterClient client) {
     this(rows, cursor, client, () -> false);
   }

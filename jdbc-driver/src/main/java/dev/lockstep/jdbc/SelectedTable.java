@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The single table that a query selects from, found by parsing its SQL. Parsing is needed because
- * SQLite reports a result column's table, but not the name behind an alias.
+ * SQLite does not report the original name of an aliased column.
  *
  * @param name the table's name, or null
  * @param aliases the case-folded labels of result columns that are not plain column references
@@ -82,7 +82,10 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return false;
   }
 
-  /** Whether OVER, perhaps after a FILTER, follows the parentheses. */
+  /**
+   * Returns whether a call is a window function call: its argument list, which starts at {@code
+   * open}, is followed by an optional FILTER clause and OVER.
+   */
   private static boolean isWindow(List<SqlToken> list, int open) {
     int depth = 0;
     for (int i = open; i < list.size(); i++) {

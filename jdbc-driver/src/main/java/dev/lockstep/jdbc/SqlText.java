@@ -11,20 +11,24 @@ import java.util.Set;
  * Escapes} handles JDBC escapes.
  */
 final class SqlText {
-  /** Greatest number that SQLite takes in {@code ?NNN}. */
+  /** The largest parameter number that SQLite accepts in {@code ?NNN}. */
   private static final int PARAMETER_NUMBER_MAX = 32_766;
 
   private SqlText() {}
 
   /**
-   * Counts the parameters as SQLite does: {@code ?} takes the next number, {@code ?NNN} its own,
-   * and each of {@code :name}, {@code @name}, {@code $name} the next number where it comes first.
+   * Counts the parameters as SQLite does. A {@code ?} gets the next free number, and {@code ?NNN}
+   * the number NNN. A named parameter ({@code :name}, {@code @name} or {@code $name}) gets the next
+   * free number at its first occurrence.
    */
   static int countParameters(String sql) {
     return parameterNames(sql).size();
   }
 
-  /** The parameters' names in the order of their numbers; null for {@code ?} and for a gap. */
+  /**
+   * Returns the parameter names, ordered by parameter number. The element is null for a plain
+   * {@code ?} and for an unused number.
+   */
   static List<String> parameterNames(String sql) {
     List<String> names = new ArrayList<>();
     Set<String> seen = new HashSet<>();
@@ -47,7 +51,8 @@ final class SqlText {
         }
         i = end;
       } else if (sql.startsWith("::", i)) {
-        // A cast, whose type is no named parameter.
+        // Skip the cast operator, so that the type in x::type is not mistaken for a parameter
+        // :type.
         i += 2;
       } else if ((c == ':' || c == '@' || c == '$') && endOfName(sql, i + 1) > i + 1) {
         end = endOfName(sql, i + 1);
@@ -78,7 +83,8 @@ final class SqlText {
   }
 
   /**
-   * Returns the end of the literal, quoted name or comment at {@code start}, or else {@code start}.
+   * Returns the index after the string literal, quoted name or comment that begins at {@code
+   * start}. Returns {@code start} if none begins there.
    */
   static int endOfOpaque(String sql, int start) {
     char c = sql.charAt(start);

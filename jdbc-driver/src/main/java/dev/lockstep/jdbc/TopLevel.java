@@ -72,7 +72,8 @@ final class TopLevel {
     if (part.isEmpty()) {
       throw new IllegalArgumentException("has an empty argument");
     }
-    // End a line comment, so that it does not swallow the text that is appended.
+    // The argument may end in a -- comment. Add a newline, so that SQL appended later is not
+    // commented out.
     return part.contains("--") ? part + "\n" : part;
   }
 }

@@ -14,7 +14,10 @@ enum TransactionControl {
     return mayBe(sql) ? of(SqlToken.of(sql)) : null;
   }
 
-  /** Checks only the first keyword, as a cheap filter that runs on every statement. */
+  /**
+   * Returns whether the SQL starts with BEGIN, COMMIT, END or ROLLBACK. This cheap check avoids
+   * tokenizing every statement.
+   */
   private static boolean mayBe(String sql) {
     int start = 0;
     for (int next = 0; next < sql.length(); start = next) {
@@ -51,7 +54,10 @@ enum TransactionControl {
     return verb.is("ROLLBACK") && isEnd(tokens, 1) ? ROLLBACK : null;
   }
 
-  /** Whether nothing follows but TRANSACTION, perhaps with a name, and a semicolon. */
+  /**
+   * Returns whether the tokens from {@code start} on are at most an optional {@code TRANSACTION
+   * [name]} and semicolons.
+   */
   private static boolean isEnd(List<SqlToken> tokens, int start) {
     int end = start;
     if (is(tokens, end, "TRANSACTION")) {

@@ -43,7 +43,10 @@ final class UnnumberedColumn {
     return IgnoredSequence.warning(tokens);
   }
 
-  /** Checks only the first keyword, as a cheap filter that runs on every statement. */
+  /**
+   * Returns whether the SQL starts with CREATE or DROP. This cheap check avoids tokenizing every
+   * statement.
+   */
   private static boolean mayDefineTable(String sql) {
     int start = 0;
     while (start < sql.length() && SqlToken.afterBlank(sql, start) > start) {

@@ -219,7 +219,10 @@ abstract class UpdatableResultSet extends MovingResultSet {
     return isRemoved();
   }
 
-  /** Returns the JDBC type to use with a scale argument, which applies to numbers only. */
+  /**
+   * Returns the JDBC type to which {@code updateObject} with a scale converts the value: NUMERIC
+   * for numbers, and OTHER, which ignores the scale, for anything else.
+   */
   private static int numeric(Object value) {
     return value instanceof Number ? Types.NUMERIC : Types.OTHER;
   }

@@ -3,7 +3,10 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.RowsSeen;
 
-/** An autocommit request. All retries share one sequence number, so it is applied at most once. */
+/**
+ * A request in autocommit mode. All its retries carry the same sequence number, which lets the
+ * cluster detect duplicates and apply the request at most once.
+ */
 final class AutocommitExecute extends Write {
   private final ClientState state;
   private final Request request;

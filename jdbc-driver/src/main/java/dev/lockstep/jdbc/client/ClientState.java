@@ -4,17 +4,22 @@ import dev.lockstep.protocol.SessionId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A connection's session, transaction and read position. Guarded by the client's lock. */
+/**
+ * The mutable state of a connection: its session, its transaction, and the highest log index it has
+ * seen. Guarded by the lock of {@link ClusterClient}.
+ */
 final class ClientState {
   private static final int LARGE_RESULTS_MAX = 64;
 
-  /** The session, or none before the first write. */
+  /** The id of this connection's session, or {@code NONE} before the first write. */
   SessionId session = SessionId.NONE;
 
-  /** The greatest sequence number used so far. */
+  /**
+   * The highest request sequence number used so far. Nodes detect retried writes by this number.
+   */
   long lastSequence;
 
-  /** The number of the last transaction. */
+  /** The number most recently assigned to a transaction of this connection. */
   long lastTransaction;
 
   /** The transaction in progress, or null. */
@@ -25,7 +30,10 @@ final class ClientState {
 
   private final Cluster cluster;
 
-  /** The queries that had large results, mapped to whether their transaction wrote afterwards. */
+  /**
+   * Maps the SQL of each query that returned a large result to whether the same transaction later
+   * executed a write.
+   */
   private final Map<String, Boolean> largeResults = new HashMap<>();
 
   /** The highest log index seen in any response. */
@@ -41,7 +49,10 @@ final class ClientState {
     cluster.applied(index);
   }
 
-  /** Returns the lowest log index that a read with session or process consistency may see. */
+  /**
+   * Returns the log index that a node must have applied before it serves a read with session or
+   * process consistency.
+   */
   long readFloor(ReadConsistency consistency) {
     return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
   }
@@ -59,16 +70,18 @@ final class ClientState {
   }
 
   /**
-   * Returns whether the query had a large result before, with no write after it. A transaction that
-   * begins with such a query should start read-only.
+   * Returns whether this query returned a large result in an earlier transaction that did not go on
+   * to write. A transaction that begins with such a query should start read-only, so that the
+   * result can be streamed.
    */
   boolean expectsLargeResult(Request request) {
     return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);
   }
 
   /**
-   * Returns whether a write followed this query's large result before. Streaming the result would
-   * then probably mean running the query twice.
+   * Returns whether an earlier transaction got a large result from this query and then executed a
+   * write. Streaming such a result is probably wasteful, because a write after streaming makes the
+   * driver run the query again.
    */
   boolean expectsWriteAfter(Request request) {
     return !largeResults.isEmpty() && largeResults.getOrDefault(request.text(), false);

@@ -40,7 +40,10 @@ final class Cluster {
   /** Counts topology changes, so that waiting threads can detect them. */
   private long news;
 
-  /** The address at which each node was reached, since its advertised address may not work here. */
+  /**
+   * Maps each node id to the address at which this client reached the node. The address that a node
+   * advertises may be unreachable from this client.
+   */
   private final Map<String, NodeAddress> reachedAt = new HashMap<>();
 
   private final Map<NodeAddress, BackOff> backOffs = new HashMap<>();
@@ -77,8 +80,8 @@ final class Cluster {
   void observe(Topology observed) {
     lock.lock();
     try {
-      // Merge leader and members separately, since a follower may be up to date on only one of
-      // them.
+      // Merge the leader and the member list separately. A follower may know the current leader but
+      // have an outdated member list, or the reverse.
       boolean newerLeader =
           observed.term() > topology.term()
               || observed.term() == topology.term() && topology.leader().isEmpty();
@@ -125,7 +128,8 @@ final class Cluster {
         throw new IOException(
             address + " belongs to cluster " + welcome.clusterId() + ", not to " + clusterId);
       }
-      // Only after the check: the term of another cluster could make our leader look deposed.
+      // Accept the node's topology only after checking the cluster id. A higher Raft term from
+      // another cluster would make our own leader look outdated.
       observe(welcome.topology());
       backOffs.remove(address);
       reachedAt.put(welcome.nodeId(), address);
@@ -174,7 +178,10 @@ final class Cluster {
     }
   }
 
-  /** Returns whether a later term is known than the one that a node reported. */
+  /**
+   * Returns whether the topology that a node reported is outdated, because a later Raft term is
+   * already known.
+   */
   boolean isDeposed(Topology said) {
     lock.lock();
     try {
@@ -193,7 +200,10 @@ final class Cluster {
     return reached != null ? reached : new NodeAddress(member.host(), member.port());
   }
 
-  /** Returns the nodes to probe for the leader: those not in backoff, or all if every node is. */
+  /**
+   * Returns the nodes to contact when searching for the leader. Omits nodes that were recently
+   * unreachable, unless that would leave none.
+   */
   List<NodeAddress> candidates() {
     lock.lock();
     try {
@@ -207,7 +217,7 @@ final class Cluster {
     }
   }
 
-  /** Returns the followers that are not in backoff. */
+  /** Returns the followers' addresses, except for followers that were recently unreachable. */
   List<NodeAddress> followers() {
     lock.lock();
     try {

@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One application connection to the cluster, with its node links, session and transaction. Retries
- * requests at the current leader until they are answered or time out, and never lets a write be
- * applied twice.
+ * One application connection to the cluster, with its sockets to nodes, its session and its
+ * transaction. Retries requests at the current leader until they are answered or time out, and
+ * never lets a write be applied twice.
  *
  * <p>Requests from several threads are serialized. {@link #cancel}, {@link #abort} and {@link
  * #close} can end a request in progress.
@@ -45,10 +45,15 @@ public final class ClusterClient implements AutoCloseable {
   /** The session that may hold named locks; {@code NONE} until a lock has been requested. */
   private volatile SessionId lockSession = SessionId.NONE;
 
-  /** The exchange in progress, or null; written under the lock. */
+  /**
+   * The retry loop of the request in progress, or null. Written only while holding {@code lock}.
+   */
   private volatile Exchange current;
 
-  /** The read-only to read-write upgrade in progress, or null; written under the lock. */
+  /**
+   * The ongoing switch of the transaction from read-only to read-write, or null. Written only while
+   * holding {@code lock}.
+   */
   private volatile Upgrade upgrade;
 
   private ClusterClient(ClientOptions options) {
@@ -145,8 +150,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Executes a request in a transaction that became read-only to stream a large result. If the node
-   * rejects the request as a write, upgrades the transaction.
+   * Executes a request in a transaction that the driver made read-only to stream a large result. If
+   * the node rejects the request because it writes, makes the transaction read-write again and
+   * retries.
    */
   private Execution stepWhileStreaming(Transaction transaction, Request request)
       throws SQLException {
@@ -171,7 +177,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Executes one request without changing the transaction's mode. The caller holds the lock. */
+  /**
+   * Executes one request in the transaction, without switching the transaction between read-only
+   * and read-write. The caller must hold {@code lock}.
+   */
   Execution step(Transaction transaction, Request request, boolean follower) throws SQLException {
     Exchange.Answer answer =
         exchange(
@@ -247,7 +256,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Rolls back the current transaction. If its node is gone, that has already happened. */
+  /**
+   * Rolls back the current transaction. Sends nothing if the connection to the transaction's node
+   * was lost, because that loss already ends the transaction.
+   */
   public void rollback() throws SQLException {
     lock.lock();
     try {
@@ -261,15 +273,17 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Rolls back at the node that holds the transaction, if any. Under the lock. */
+  /**
+   * Rolls the transaction back on the node that runs it, if any. The caller must hold {@code lock}.
+   */
   void giveUp(Transaction transaction) throws SQLException {
     rollback(transaction, transaction.link());
   }
 
   /**
-   * Sends a rollback to the node that holds the transaction.
+   * Sends a rollback to the node that runs the transaction.
    *
-   * @param link the link to that node, or null if there is none
+   * @param link the connection to that node, or null if there is none
    */
   private void rollback(Transaction transaction, Link link) throws SQLException {
     if (link == null) {
@@ -278,7 +292,7 @@ public final class ClusterClient implements AutoCloseable {
     try {
       ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
       if (!(links.call(link, rollback, 0) instanceof Done)) {
-        // Closing the link ends the transaction regardless of the node's response.
+        // The node did not confirm the rollback. Closing the socket ends the transaction anyway.
         links.leave(link);
       }
     } catch (SilenceException e) {
@@ -299,10 +313,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Switches foreign keys off at once, or on for what begins next.
+   * Turns foreign key enforcement on or off. Turning it off takes effect immediately. Turning it on
+   * takes effect with the next transaction or autocommit statement.
    *
-   * @throws SQLException 25001 if they are to be off in a transaction that has relied on them;
-   *     0AL01 if the nodes do not offer it
+   * @throws SQLException 25001 if enforcement is turned off in a transaction whose earlier
+   *     statements depended on it; 0AL01 if the nodes cannot turn it off
    */
   public void setForeignKeys(boolean enforced) throws SQLException {
     lock.lock();
@@ -318,7 +333,8 @@ public final class ClusterClient implements AutoCloseable {
         ForeignKeysTrial.run(this, state);
       }
       exchange(new SwitchForeignKeysOff(), 0, false);
-      // Change the transaction only now, so that it is unaffected if the nodes refuse.
+      // Update the transaction only after the node has accepted the setting, so that a rejection
+      // leaves the transaction unchanged.
       if (leaves) {
         transaction.leaveForeignKeys();
       }
@@ -555,8 +571,9 @@ public final class ClusterClient implements AutoCloseable {
           return true;
         }
         if (answer instanceof Failure failure && failure.kind() == FailureKind.STATEMENT) {
-          // An operator has ended the connection. Do not fail over, which would continue the
-          // transaction: the next statement must report the error.
+          // An administrator has terminated this connection on the node, so report it as invalid.
+          // Reconnecting here would silently resume the open transaction, whereas the application's
+          // next statement must fail with the termination error.
           return false;
         }
         links.leave(link.get());
@@ -601,7 +618,7 @@ public final class ClusterClient implements AutoCloseable {
     return links.welcome();
   }
 
-  /** Time to wait for an answer, 0 for no limit. */
+  /** Returns how long to wait for a node's response, or 0 for no limit. */
   public int socketTimeoutMillis() {
     return links.socketTimeoutMillis();
   }
@@ -628,10 +645,12 @@ public final class ClusterClient implements AutoCloseable {
     return closed.get() || links.isAborted();
   }
 
-  /** Ends the connection at once; the node rolls back what is open. Idempotent. */
+  /**
+   * Closes the connection immediately. The node then rolls back any open transaction. Idempotent.
+   */
   public void abort() {
     closed.set(true);
-    // Not under the lock: the thread that holds it may wait on the very link that is closed here.
+    // Do not take the lock: its holder may be blocked reading from a socket that this call closes.
     links.abort();
     LockLeases.shared().drop(this);
     if (released.compareAndSet(false, true)) {
@@ -678,12 +697,13 @@ public final class ClusterClient implements AutoCloseable {
         link.call(new ClientMessage.CloseSession(state.session), 0, deadline);
       }
     } catch (IOException e) {
-      // The node rolls back by itself, and the session is forgotten after a day.
+      // The failure is harmless: the node rolls the transaction back by itself, and the session
+      // expires after a day.
       DriverLog.fine("closed without the node's answer", e);
     }
   }
 
-  // ---- under the lock
+  // ---- methods that require the caller to hold the lock
 
   private Exchange.Answer exchange(Operation operation, int timeoutMillis, boolean follower)
       throws SQLException {
@@ -693,7 +713,8 @@ public final class ClusterClient implements AutoCloseable {
       return current.run();
     } catch (SQLException e) {
       if (SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
-        // Close the connection, so that nothing builds on a write whose outcome is unknown.
+        // Close the connection, so that the application cannot run statements that depend on a
+        // write whose outcome is unknown.
         abort();
       }
       throw e;

@@ -13,11 +13,17 @@ import java.sql.SQLException;
  * be in flight, so the leader is asked for a final decision, as for any {@link Write}.
  */
 final class CommitTransaction extends Write {
-  /** The kind of message sent last. Irrelevant once a final decision has been requested. */
+  /**
+   * The kind of message that this commit sent last. No longer relevant once the driver has stopped
+   * retrying and asks the leader for the commit's final outcome.
+   */
   private enum Phase {
     RESUME,
     COMMIT,
-    /** A non-final {@code Outcome} request, whose answer may be "not applied yet". */
+    /**
+     * An {@code Outcome} request that asks whether the commit was applied. The answer may be "not
+     * yet".
+     */
     ASK
   }
 
@@ -25,7 +31,10 @@ final class CommitTransaction extends Write {
   private final Transaction transaction;
   private Phase phase = Phase.COMMIT;
 
-  /** Whether the leader has reported the most recent lost commit as not applied yet. */
+  /**
+   * Whether the leader has answered "not applied yet" for the last commit attempt whose response
+   * was lost.
+   */
   private boolean notAppliedSoFar;
 
   CommitTransaction(ClientState state, Transaction transaction) {
@@ -104,7 +113,8 @@ final class CommitTransaction extends Write {
   @Override
   void busy() {
     if (phase == Phase.COMMIT) {
-      // The node may have discarded the transaction when it could not propose the commit.
+      // A node that was too busy to append the commit to the log may have discarded the
+      // transaction. Make the next attempt replay the transaction first.
       transaction.leave();
     }
   }

@@ -5,12 +5,12 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Repeats an autocommit definition whose {@code IF [NOT] EXISTS} was decided by an outdated schema.
- * Where SQLite lacks the condition, as in {@code ADD COLUMN IF NOT EXISTS}, the leader decides it
- * before the log, and another client's definition may come in between. The failed request has had
- * no effect, and the next attempt is decided by the new schema.
+ * Retries an autocommit DDL statement whose {@code IF [NOT] EXISTS} was evaluated against an
+ * outdated schema. Where SQLite lacks the clause, as in {@code ADD COLUMN IF NOT EXISTS}, the
+ * leader evaluates it before appending the statement to the log, and another client may change the
+ * schema in between. The failed request has no effect, and the retry sees the new schema.
  *
- * <p>The driver does this because a repetition needs a new sequence number of the session.
+ * <p>The retry is the driver's job because it needs a new sequence number in the client's session.
  */
 final class ConditionalDefinitions {
   private static final Pattern CONDITION =

@@ -25,7 +25,10 @@ public final class Cursor {
   /** The transaction that opened this cursor, or null in autocommit mode. */
   private final Transaction transaction;
 
-  /** The fingerprint of the whole result, known only in a read-write transaction; else null. */
+  /**
+   * The fingerprint (hash) of the entire result. Null unless the query ran in a read-write
+   * transaction.
+   */
   private Fingerprint whole;
 
   private Link link;
@@ -39,10 +42,16 @@ public final class Cursor {
   /** Whether the cursor was closed on its node, although the application may still read it. */
   private boolean detached;
 
-  /** Rows that an {@link Upgrade} has already fetched and that come next, or null. */
+  /**
+   * The rows for the next fetch to return, or null. They were prefetched when an {@link Upgrade} to
+   * a read-write transaction ran the query again.
+   */
   private Rows pending;
 
-  /** The cursor that replaces this one after an {@link Upgrade}, or null. */
+  /**
+   * The cursor that replaced this cursor when an {@link Upgrade} to a read-write transaction ran
+   * the query again, or null.
+   */
   private Cursor successor;
 
   /**
@@ -103,7 +112,7 @@ public final class Cursor {
     return complete;
   }
 
-  /** Whether the application can still get rows that were not received. */
+  /** Returns whether more rows can be fetched: the result is not exhausted, closed or failed. */
   boolean isOpen() {
     return !complete && !closed && failure == null;
   }
@@ -113,7 +122,10 @@ public final class Cursor {
     return !detached && link.isOpen();
   }
 
-  /** Marks the cursor as closed on its node. The next fetch behaves as after a failover. */
+  /**
+   * Marks the cursor as closed on its node. The next fetch runs the query again, as after a
+   * failover.
+   */
   void detach() {
     detached = true;
   }
@@ -157,20 +169,26 @@ public final class Cursor {
   }
 
   /**
-   * Returns whether the result may include its transaction's own writes, and can therefore fail
-   * over only together with the transaction.
+   * Returns whether the query can be resumed on another node only inside its original transaction,
+   * because the rows may include that transaction's uncommitted writes.
    */
   boolean needsTransaction() {
     return whole != null;
   }
 
-  /** Records that the application closed the result, so a new leader need not keep its rows. */
+  /**
+   * Records that the application closed the result. If the transaction is replayed after a
+   * failover, the new leader then need not keep the remaining rows.
+   */
   void closed() {
     closed = true;
     pending = null;
   }
 
-  /** Returns the row count and fingerprint with which another node can continue the result. */
+  /**
+   * Returns the number of rows received and a fingerprint (hash) of the result. Another node needs
+   * both to resume the query after a failover.
+   */
   RowsSeen seen() {
     RowsSeen seen = received.seen();
     return whole == null ? seen : new RowsSeen(seen.count(), whole);

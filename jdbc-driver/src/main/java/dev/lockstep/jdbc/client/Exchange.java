@@ -26,15 +26,18 @@ final class Exchange {
   /** Whether a follower may serve the operation. */
   private boolean follower;
 
-  /** Whether a session is to be opened first. */
+  /** Whether a session must be opened before the operation is sent. */
   private boolean opens;
 
-  /** The setup message of this attempt, or null if the attempt sends the operation itself. */
+  /**
+   * The setup message (OpenSession or Configure) that the current attempt sends, or null if the
+   * attempt sends the operation itself.
+   */
   private ClientMessage preparation;
 
   private volatile boolean cancelled;
 
-  /** A response and the link that delivered it. */
+  /** A node's response, and the connection on which it arrived. */
   record Answer(ServerMessage message, Link link) {}
 
   Exchange(Links links, ClientState state, Operation operation, Retry retry, boolean follower) {
@@ -95,7 +98,8 @@ final class Exchange {
           : links.toLeader(deadline, this::isUnwanted);
     } catch (SQLException e) {
       if (operation.mayBeApplied()) {
-        // For example, the nodes no longer accept the user's login.
+        // Reconnecting failed, for example because the nodes now reject the user's login. The
+        // driver therefore cannot ask whether the write was applied.
         throw SqlState.OUTCOME_UNKNOWN.exception(
             "it is not known whether the write was applied: " + e.getMessage(), e);
       }
@@ -208,7 +212,8 @@ final class Exchange {
       operation.reached(link);
     }
     if (reason.isDiskFull()) {
-      // A disk may stay full for hours, so fail at once unless an earlier attempt may be applied.
+      // A disk may stay full for hours, so do not retry. This call throws at once, unless the
+      // driver must first find out whether an earlier attempt was applied.
       operation.giveUp(reason.toSqlException());
     }
     if (preparation == null) {
@@ -222,7 +227,10 @@ final class Exchange {
     }
   }
 
-  /** Returns whether a cancel may end the search. It may not while a write's outcome is unknown. */
+  /**
+   * Returns whether to stop searching for a node because the statement was cancelled. The search
+   * must continue while the outcome of a write is unknown.
+   */
   private boolean isUnwanted() {
     return cancelled && !operation.mayBeApplied();
   }

@@ -20,6 +20,8 @@ public final class Execution {
   private final Map<Long, Cursor> cursors = new LinkedHashMap<>(2);
 
   /**
+   * Collects the results and cursors from a node's response.
+   *
    * @param transaction the transaction that ran the request, or null in autocommit mode
    */
   Execution(Request request, Executed answer, Transaction transaction, Link link) {
@@ -40,7 +42,10 @@ public final class Execution {
     this.cursors.putAll(cursors);
   }
 
-  /** Returns a copy with the given numbers of zero update counts before and after the results. */
+  /**
+   * Returns a copy whose result list is padded with update counts of 0: {@code before} of them at
+   * the start and {@code after} at the end.
+   */
   public Execution between(int before, int after) {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));
     all.addAll(results);
@@ -53,12 +58,12 @@ public final class Execution {
     return new Execution(request, new Executed(0, false, List.of(NOTHING)), null, null);
   }
 
-  /** What the node warns of, or the empty text. */
+  /** Returns the node's warning message, or an empty string if there is none. */
   public String warning() {
     return warning;
   }
 
-  /** Joins the results of the parts of one text. */
+  /** Concatenates the results of an SQL script that was executed as several requests. */
   public static Execution concat(List<Execution> parts) {
     Execution all =
         new Execution(

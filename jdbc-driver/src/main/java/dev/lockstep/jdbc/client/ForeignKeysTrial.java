@@ -9,29 +9,36 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether a transaction that has written can go on without foreign keys.
+ * Checks whether foreign key enforcement can be turned off in a transaction that has already
+ * written.
  *
- * <p>SQLite switches foreign keys only between transactions, so all steps must run again without
- * them. That is right only if no action such as ON DELETE CASCADE has changed a row. The
- * transaction therefore reads values that an action would change, and a copy of the transaction
- * must read the same without foreign keys. The reads stay steps, so the commit checks them again.
- * Used under the client's lock.
+ * <p>SQLite changes this setting only between transactions, so all statements so far must be
+ * replayed without enforcement. The replay is correct only if no action such as ON DELETE CASCADE
+ * has changed a row. The transaction therefore queries values that such an action would affect, and
+ * a copy of the transaction without enforcement must get the same values. These queries remain part
+ * of the transaction, so the commit validates them again. Callers must hold the client's lock.
  */
 final class ForeignKeysTrial {
-  /** Also matches a DROP before a comment, which may hide the word TABLE. */
+  /**
+   * Matches DROP TABLE, and also DROP followed by an SQL comment, since TABLE may come after the
+   * comment.
+   */
   private static final Pattern DROP_TABLE = Pattern.compile("(?i)\\bDROP\\s*+(?:TABLE\\b|/\\*|--)");
 
   private static final Request CHANGES = query("SELECT total_changes()");
 
-  /** The actions of DROP TABLE are not counted as changes, but leave orphans if they do not run. */
+  /**
+   * Counts rows that violate a foreign key. This detects foreign key actions triggered by DROP
+   * TABLE: {@code total_changes()} does not count them, but skipping them leaves orphaned rows.
+   */
   private static final Request ORPHANS = query("SELECT count(*) FROM pragma_foreign_key_check");
 
   private ForeignKeysTrial() {}
 
   /**
-   * Returns if the transaction can leave its foreign keys.
+   * Checks that the current transaction can continue without foreign key enforcement.
    *
-   * @throws SQLException 25001 if it cannot; the transaction then goes on with foreign keys
+   * @throws SQLException 25001 if it cannot; enforcement then stays on
    */
   static void run(ClusterClient client, ClientState state) throws SQLException {
     Transaction transaction = state.transaction;

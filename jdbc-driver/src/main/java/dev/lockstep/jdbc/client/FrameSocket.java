@@ -29,7 +29,10 @@ final class FrameSocket implements Closeable {
   /** A write buffer that has grown beyond this size is discarded after use. */
   private static final int KEPT_WRITER_BYTES_MAX = 1 << 20;
 
-  /** The chunk size for writes. Socket buffers accept this much even if the node reads nothing. */
+  /**
+   * The chunk size for writes. A write of this size fits in the socket buffers, so it does not
+   * block even if the node has stopped reading.
+   */
   private static final int PART_BYTES = 64 << 10;
 
   /** The timeout for writing one chunk. */
@@ -47,7 +50,9 @@ final class FrameSocket implements Closeable {
   private int limit;
   private WireWriter writer = new WireWriter();
 
-  /** Content of the frame in progress, or null while its length is not known. */
+  /**
+   * The buffer for the frame being received, or null until the frame's length prefix has arrived.
+   */
   private byte[] content;
 
   private int contentBytes;
@@ -95,9 +100,9 @@ final class FrameSocket implements Closeable {
   }
 
   /**
-   * Sends a frame.
+   * Sends a message as one frame.
    *
-   * @param version of the protocol that the node speaks
+   * @param version the protocol version that the node uses
    * @throws ProtocolException if the message is too large; nothing was sent
    */
   void send(int requestId, Message message, int version) throws IOException {

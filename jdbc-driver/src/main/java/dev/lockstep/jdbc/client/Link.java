@@ -40,7 +40,7 @@ final class Link implements Closeable {
   private int lastRequestId;
   private volatile boolean open = true;
 
-  /** Whether the node runs the statements of this connection with foreign keys. */
+  /** Whether the node enforces foreign keys for statements sent over this connection. */
   private boolean foreignKeys = true;
 
   /**

@@ -10,22 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The node links of one connection: one to the leader, and one for reads that other nodes may
- * serve. Both are opened on demand and reopened when lost. Any thread may call {@link #abort},
- * {@link #cancel} and the getters; the other methods require the client's lock.
+ * The socket connections ("links") that serve one JDBC connection: one to the leader, and one for
+ * reads that other nodes may serve. Both are opened on demand and reopened when lost. Any thread
+ * may call {@link #abort}, {@link #cancel} and the getters; the other methods require the client's
+ * lock.
  */
 final class Links {
   private final ClientOptions options;
   private final Cluster cluster;
   private final NodeFinder finder;
 
-  /** The link to the leader; may be null or closed. */
+  /** The connection to the leader; may be null or closed. */
   private volatile Link leader;
 
-  /** The link for reads; may be null or closed. */
+  /** The connection to the node that serves reads; may be null or closed. */
   private volatile Link reader;
 
-  /** The link with a request in flight, or null. */
+  /** The node connection on which a request is awaiting its response, or null. */
   private volatile Link busy;
 
   private volatile boolean aborted;
@@ -60,7 +61,7 @@ final class Links {
     return aborted;
   }
 
-  /** Opens the first link of the connection. */
+  /** Connects to the first node, within the login timeout. */
   void establish() throws SQLException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.loginTimeoutMillis());
     Optional<Link> link =
@@ -77,14 +78,14 @@ final class Links {
     }
   }
 
-  /** The open link to the leader, or null. */
+  /** Returns the connection to the leader if it is open, otherwise null. */
   Link leaderIfOpen() {
     Link link = leader;
     return link != null && link.isOpen() ? link : null;
   }
 
   /**
-   * Returns a link to the leader, or empty if none was found before the deadline.
+   * Returns a connection to the leader, or empty if no leader was found before the deadline.
    *
    * @param unwanted polled during the search, which stops early if it returns true
    */
@@ -102,7 +103,7 @@ final class Links {
     return opened;
   }
 
-  /** Like {@link #toLeader}, but returns a link to any node that may serve a read. */
+  /** Like {@link #toLeader}, but returns a connection to any node that may serve a read. */
   Optional<Link> toReader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
     Link open = reader;
@@ -130,13 +131,13 @@ final class Links {
     }
   }
 
-  /** Closes the link to a node that is not the leader or cannot serve the database. */
+  /** Closes the connection to a node that is not the leader or cannot serve the database. */
   void leave(Link link) {
     cluster.notLeading(link.address());
     link.close();
   }
 
-  /** Closes a link after an I/O or protocol error. */
+  /** Closes the connection to a node after an I/O or protocol error. */
   void lost(Link link) {
     if (!aborted) {
       cluster.notLeading(link.address());
@@ -144,7 +145,10 @@ final class Links {
     link.close();
   }
 
-  /** Cancels the request in flight, if any, over a separate link to its node. */
+  /**
+   * Cancels the running request, if any, by sending Cancel over a second connection to the same
+   * node.
+   */
   void cancel() throws SQLException {
     Link working = busy;
     if (working == null) {
@@ -161,7 +165,7 @@ final class Links {
     }
   }
 
-  /** Closes all links permanently. Idempotent. */
+  /** Closes all node connections permanently. Idempotent. */
   void abort() {
     aborted = true;
     close(leader);
@@ -171,7 +175,7 @@ final class Links {
   private Link kept(Link link) {
     welcome = link.welcome();
     if (aborted) {
-      // Opened while another thread aborted the connection.
+      // Another thread called abort() while this socket was being opened.
       link.close();
     }
     return link;

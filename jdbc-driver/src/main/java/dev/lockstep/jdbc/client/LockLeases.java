@@ -32,8 +32,10 @@ final class LockLeases {
   private boolean running;
 
   /**
-   * @param renewal renews the sessions of these connections; must not throw, and must not take
-   *     longer than a lease
+   * Creates an instance that renews sessions every {@code periodMillis}.
+   *
+   * @param renewal renews the sessions of the given connections; must not throw, and must finish
+   *     within the lease time
    */
   LockLeases(long periodMillis, Consumer<List<ClusterClient>> renewal) {
     this.periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMillis);
@@ -110,7 +112,7 @@ final class LockLeases {
       running = !present.isEmpty();
       return present;
     } catch (InterruptedException e) {
-      // Not expected, since no other code has a reference to this thread.
+      // An interrupt is not expected, since no other code has a reference to this thread.
       running = false;
       return List.of();
     } finally {

@@ -1,9 +1,9 @@
 package dev.lockstep.jdbc.client;
 
 /**
- * Where a node listens for clients.
+ * The address at which a node accepts client connections.
  *
- * @param host a name or an IP address, an IPv6 one without brackets
+ * @param host a host name or an IP address; an IPv6 address has no brackets
  */
 public record NodeAddress(String host, int port) {
   public static final int DEFAULT_PORT = 7400;

@@ -51,8 +51,8 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Returns whether an {@code Outcome} request itself failed, so that this error says nothing about
-   * the write. A command in the log never produces these errors.
+   * Returns whether this error means that the driver's inquiry about a write (an {@code Outcome}
+   * request) failed, and not the write itself. Applying a write never produces these errors.
    */
   boolean isOfTheQuestion() {
     String state = failure.sqlState();
@@ -71,7 +71,10 @@ public final class NodeFailure extends Exception {
         && failure.vendorCode() == Limits.ENTRY_TOO_LARGE;
   }
 
-  /** Returns whether the statements might succeed without a transaction, or in smaller ones. */
+  /**
+   * Returns whether the error is a transaction rollback or an exceeded size limit. The same
+   * statements might then succeed in autocommit mode or in smaller transactions.
+   */
   public boolean isOfATransaction() {
     return isTransactionLost() || failure.sqlState().equals(SqlState.TOO_LARGE.code());
   }
@@ -97,12 +100,12 @@ public final class NodeFailure extends Exception {
         && !state.equals(FOREIGN_KEY);
   }
 
-  /** The failing statement of the request, counted from 0. */
+  /** Returns the zero-based index of the failed statement in the request. */
   public int statement() {
     return failure.statement();
   }
 
-  /** The failing row of parameters, counted from 0. */
+  /** Returns the zero-based index of the parameter row that failed. */
   public int row() {
     return failure.row();
   }

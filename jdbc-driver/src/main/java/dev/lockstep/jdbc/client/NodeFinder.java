@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /**
- * Opens links to the leader, or to a node that may serve a read. Of all connections to a cluster
- * one looks for the leader at a time. Used by one thread at a time.
+ * Connects to the leader, or to a node that may serve a read. Only one of a cluster's JDBC
+ * connections searches for the leader at a time, while the others wait. Not thread-safe.
  */
 final class NodeFinder {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
@@ -36,7 +36,7 @@ final class NodeFinder {
   private final ClientOptions options;
   private final Hello hello;
 
-  /** The latest refusal by a node that has too many connections, or null. */
+  /** The most recent "too many connections" error from a node, or null. */
   private volatile HandshakeRefusedException full;
 
   NodeFinder(Cluster cluster, ClientOptions options) {
@@ -52,7 +52,7 @@ final class NodeFinder {
   }
 
   /**
-   * Opens a link to the leader.
+   * Finds the leader and connects to it.
    *
    * @param deadline the {@link System#nanoTime} at which the search ends
    * @param patient whether to keep searching while no node is reachable
@@ -77,7 +77,7 @@ final class NodeFinder {
     }
   }
 
-  /** Opens a link to a follower, or empty if none can be reached. */
+  /** Connects to a follower. Returns empty if no follower is reachable. */
   Optional<Link> openFollower(long deadline) throws SQLException {
     List<NodeAddress> followers = cluster.followers();
     if (options.spread()) {
@@ -96,7 +96,7 @@ final class NodeFinder {
   }
 
   /**
-   * Opens a link to any node.
+   * Connects to whichever node responds first.
    *
    * @param patient whether to return empty instead of throwing if no node is reachable
    * @return the link, or empty if no node was reached in time
@@ -117,7 +117,9 @@ final class NodeFinder {
     return link;
   }
 
-  /** Returns the exception to throw when the login timeout expires without a link. */
+  /**
+   * Returns the exception to throw when the login timeout expires before a suitable node is found.
+   */
   SQLException noneFound() {
     return full != null
         ? exception(full)
@@ -125,7 +127,7 @@ final class NodeFinder {
             "no leader was found in " + options.loginTimeoutMillis() + " ms");
   }
 
-  /** Opens a link to the given node. */
+  /** Connects to the given node. */
   Link open(NodeAddress address, long deadline) throws IOException {
     long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     int timeoutMillis = (int) Math.max(1, Math.min(options.connectTimeoutMillis(), left));
@@ -239,8 +241,9 @@ final class NodeFinder {
   }
 
   /**
-   * Returns whether the failures may be transient: some nodes are joining or stopping, and others
-   * did not respond, so the leader may just have been slow.
+   * Returns whether the failures to connect may be temporary. That is the case if some nodes said
+   * they are joining or stopping and others did not respond, since one of the latter may be a slow
+   * leader.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;

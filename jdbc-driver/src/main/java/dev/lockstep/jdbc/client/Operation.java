@@ -10,13 +10,16 @@ import java.sql.SQLException;
  * Used by one thread.
  */
 abstract class Operation {
-  /** Returns the link that the operation should use, or null if any suitable node will do. */
+  /**
+   * Returns the connection to the node that must run this operation, or null if any suitable node
+   * will do.
+   */
   Link link() {
     return null;
   }
 
   /**
-   * Returns the next message to send over this link.
+   * Returns the next message to send over the given node connection.
    *
    * @param timeoutMillis the remaining statement timeout, or 0 for none
    * @throws SQLException if the operation cannot continue
@@ -24,7 +27,9 @@ abstract class Operation {
   abstract ClientMessage message(Link link, int timeoutMillis) throws SQLException;
 
   /**
-   * Returns whether the next message needs foreign keys enforced; by default, the link's setting.
+   * Returns whether the node must enforce foreign keys when it executes this operation's next
+   * message. The default implementation keeps whatever is currently configured on {@code link}, the
+   * socket connection to that node.
    */
   boolean foreignKeys(Link link) {
     return link.foreignKeys();
@@ -83,7 +88,10 @@ abstract class Operation {
     return false;
   }
 
-  /** Returns whether retries have stopped and the operation only asks for its final outcome. */
+  /**
+   * Returns whether the driver has stopped retrying this operation and now only asks the leader
+   * whether an earlier attempt was applied.
+   */
   boolean isAsking() {
     return false;
   }

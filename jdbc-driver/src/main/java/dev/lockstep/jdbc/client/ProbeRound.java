@@ -14,9 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * Connects to several nodes in parallel and keeps the first suitable link, so that an unresponsive
- * node causes no delay. The other links are closed as they open. Each probe runs on a short-lived
- * thread.
+ * Connects to several nodes in parallel and keeps the first suitable connection, so that an
+ * unresponsive node causes no delay. The other connections are closed as they open. Each attempt
+ * runs on a short-lived thread.
  */
 final class ProbeRound {
   private static final ThreadPoolExecutor THREADS =
@@ -53,7 +53,10 @@ final class ProbeRound {
     this.suits = suits;
   }
 
-  /** Probes all addresses and returns the first suitable link that opens before the deadline. */
+  /**
+   * Connects to all addresses in parallel, and returns the first suitable connection that opens
+   * before the deadline.
+   */
   Optional<Link> run(List<NodeAddress> addresses, long deadline) throws InterruptedException {
     lock.lock();
     try {
@@ -92,7 +95,7 @@ final class ProbeRound {
     } catch (IOException e) {
       failure = e;
     } catch (RuntimeException e) {
-      // For example, a host name that the resolver rejects.
+      // Treat an unchecked exception, such as for an invalid host name, as a failure to connect.
       failure = new IOException(address + ": " + e, e);
     }
     List<Link> unused = new ArrayList<>();

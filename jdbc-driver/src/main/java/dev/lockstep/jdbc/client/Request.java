@@ -48,7 +48,10 @@ public record Request(
     return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false);
   }
 
-  /** Builds the message that runs this request in a transaction, beginning it if it is empty. */
+  /**
+   * Builds the message that runs this request in a transaction. For the transaction's first
+   * request, the message also begins the transaction.
+   */
   Execute step(
       ClientState state,
       Transaction transaction,
@@ -109,7 +112,8 @@ public record Request(
   }
 
   /**
-   * Returns whether the SQL is surely a single query. Any inner semicolon may start a statement.
+   * Returns whether the SQL is certainly a single query. Returns false if a semicolon occurs before
+   * the end, since a second statement might follow.
    */
   private static boolean isSelect(String sql) {
     String text = withoutLeadingComments(sql).toUpperCase(Locale.ROOT);
@@ -177,13 +181,19 @@ public record Request(
     return onlyReads() && calls.stream().noneMatch(call -> needsWriter(call.sql()));
   }
 
-  /** Matches {@link #NEEDS_WRITER}, after a substring check that usually avoids the slow regex. */
+  /**
+   * Returns whether the SQL locks rows or uses a sequence. A substring check comes first, which
+   * usually avoids the slow regex {@link #NEEDS_WRITER}.
+   */
   private static boolean needsWriter(String sql) {
     String text = sql.toUpperCase(Locale.ROOT);
     return (text.contains("FOR") || text.contains("VAL")) && NEEDS_WRITER.matcher(sql).find();
   }
 
-  /** Returns the SQL of the first call, which identifies repetitions of this request. */
+  /**
+   * Returns the SQL of the first statement, used as a key to recognize the same query when it runs
+   * again.
+   */
   String text() {
     return calls.get(0).sql();
   }

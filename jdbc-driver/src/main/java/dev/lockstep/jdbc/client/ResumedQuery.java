@@ -3,14 +3,19 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.RowsSeen;
 
-/** A query that is executed again for the rest of its rows. */
+/**
+ * Runs a query again after its cursor was lost, to fetch the rows that have not been received yet.
+ */
 final class ResumedQuery extends Operation {
   private final ClientState state;
   private final Request request;
   private final ClientOptions options;
   private final RowsSeen seen;
 
-  /** A fresh sequence number. Reusing the last one would return the result of the last write. */
+  /**
+   * A new sequence number for this query. If the previous number were reused, the node would treat
+   * the query as a retry of the last write and return that write's result.
+   */
   private final long sequence;
 
   ResumedQuery(ClientState state, Request request, ClientOptions options, RowsSeen seen) {

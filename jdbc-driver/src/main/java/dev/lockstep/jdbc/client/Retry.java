@@ -13,7 +13,10 @@ final class Retry {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** The extra time after the statement timeout in which the node can report that timeout. */
+  /**
+   * How long the driver keeps waiting after the statement timeout, so that the node can report the
+   * timeout itself.
+   */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Operation operation;
@@ -22,7 +25,10 @@ final class Retry {
   private final long begun = System.nanoTime();
   private long failoverDeadline;
 
-  /** The deadline for learning the outcome of an abandoned write; 0 until it is abandoned. */
+  /**
+   * The deadline for finding out whether a write was applied, once the driver has stopped retrying
+   * the write; 0 before then.
+   */
   private long questionDeadline;
 
   private long pause = PAUSE_NANOS_MIN;
@@ -69,12 +75,18 @@ final class Retry {
     return timeoutMillis > 0 && System.nanoTime() - statementDeadline() >= 0;
   }
 
-  /** Returns whether the deadline for learning an abandoned write's outcome has passed. */
+  /**
+   * Returns whether time has run out for finding out whether a write that is no longer retried was
+   * applied.
+   */
   boolean isQuestionOver() {
     return operation.isAsking() && System.nanoTime() - questionDeadline() >= 0;
   }
 
-  /** Returns the deadline for learning a write's outcome, which gets a fresh failover timeout. */
+  /**
+   * Returns the deadline for finding out whether a write was applied. The first call sets the
+   * deadline to one full failover timeout from now.
+   */
   private long questionDeadline() {
     if (questionDeadline == 0) {
       questionDeadline = System.nanoTime() + failoverNanos;

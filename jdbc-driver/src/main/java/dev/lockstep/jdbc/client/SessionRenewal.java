@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Renews sessions at the leader over a separate link, because the connections' own links may be
- * busy. Failed renewals are retried in the next period.
+ * Renews sessions at the leader. Opens a separate socket, because the sockets of the sessions' JDBC
+ * connections may be busy. Failed renewals are retried in the next period.
  */
 final class SessionRenewal {
   /** The timeout per cluster, so that one slow cluster does not delay renewals at the others. */
@@ -56,7 +56,10 @@ final class SessionRenewal {
     }
   }
 
-  /** Renews sessions over this link, removing each client from {@code left} once it is handled. */
+  /**
+   * Renews the clients' sessions over the given node connection, removing each handled client from
+   * {@code left}.
+   */
   private static void renewOn(Link link, List<ClusterClient> left, long deadline)
       throws IOException {
     while (!left.isEmpty()) {

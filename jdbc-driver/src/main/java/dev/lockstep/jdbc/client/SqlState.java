@@ -21,7 +21,7 @@ import java.sql.SQLTransientException;
 public enum SqlState {
   /** The requested type of result set was replaced by one that is supported. */
   WARNING_DOWNGRADED("01000"),
-  /** A node warns that a statement may not mean what it says. */
+  /** A warning from a node that a statement may not behave as its author intended. */
   WARNING("01000"),
   /** A setting or clause has no meaning in Lockstep and was ignored. */
   WARNING_IGNORED("01S00"),
@@ -44,11 +44,11 @@ public enum SqlState {
   INVALID_ARGUMENT("22023"),
   /** A stream ended before its declared length. */
   LENGTH_MISMATCH("22026"),
-  /** The result is not on a row. */
+  /** The result set's cursor is not positioned on a row. */
   NO_CURRENT_ROW("24000"),
   /** The call is not allowed in the current transaction state. */
   WRONG_TRANSACTION_STATE("25001"),
-  /** A write where only reads are allowed. */
+  /** A write was attempted in a read-only connection or transaction. */
   READ_ONLY("25006"),
   /** There is no transaction: the connection is in autocommit mode. */
   NO_TRANSACTION("25P01"),
@@ -63,7 +63,7 @@ public enum SqlState {
   UNKNOWN_FUNCTION("42883"),
   /** The statement or batch is larger than a message may be. */
   TOO_LARGE("54000"),
-  /** The statement or result is closed, and its connection is not. */
+  /** The statement or result set is closed, although its connection is still open. */
   OBJECT_CLOSED("55000"),
   /** The database is in an SQL mode that does not suit the connection's properties. */
   WRONG_SQL_MODE("55000"),

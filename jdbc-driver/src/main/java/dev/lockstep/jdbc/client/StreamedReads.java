@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Records what a transaction has read since it became read-only to stream a large result, so that
- * an {@link Upgrade} can validate these reads. Their receipts are not valid in a read-write
- * transaction. Guarded by the client's lock.
+ * Records what a transaction has read since the driver made it read-only to stream a large result.
+ * If the transaction later writes, {@link Upgrade} repeats these reads and compares the results.
+ * The node's own result fingerprints cannot be used for that, because they are not valid in a
+ * read-write transaction. Guarded by the client's lock.
  */
 final class StreamedReads {
   /**
@@ -55,16 +56,19 @@ final class StreamedReads {
   private final String text;
   private final List<Read> steps = new ArrayList<>();
 
-  /** Failed requests that did not become steps, but whose errors depend on the schema or data. */
+  /**
+   * Failed requests that are not recorded in the transaction's replay script. They still count as
+   * reads, because their errors depend on the schema or data.
+   */
   private final List<Read> refusals = new ArrayList<>();
 
   private boolean kept = true;
 
   /**
-   * Starts recording.
+   * Starts recording reads.
    *
-   * @param before the steps taken while the transaction was read-write
-   * @param text the query whose large result made the transaction read-only
+   * @param before the requests executed while the transaction was read-write
+   * @param text the SQL of the query whose large result made the transaction read-only
    */
   StreamedReads(TransactionScript before, String text) {
     this.before = before;
@@ -79,7 +83,10 @@ final class StreamedReads {
     return text;
   }
 
-  /** Returns whether all reads were recorded. Recording stops at a transaction's step limit. */
+  /**
+   * Returns whether all reads were recorded. Recording stops at the maximum number of requests per
+   * transaction.
+   */
   boolean isKept() {
     return kept;
   }
@@ -130,7 +137,8 @@ final class StreamedReads {
   }
 
   /**
-   * Returns all reads to validate. Steps come first, because their random values depend on their
+   * Returns all reads that must be repeated before the transaction can write. Executed requests
+   * come before rejected requests, because the random values that a request sees depend on its
    * position in the transaction.
    */
   List<Read> all() {

@@ -2,7 +2,10 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
 
-/** Turns foreign keys off on the link to the leader, and fails if that is not supported. */
+/**
+ * Turns off foreign key enforcement on the connection to the leader. Fails if the leader does not
+ * support that.
+ */
 final class SwitchForeignKeysOff extends Operation {
   @Override
   boolean foreignKeys(Link link) {

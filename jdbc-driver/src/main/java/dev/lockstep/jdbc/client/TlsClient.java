@@ -27,7 +27,10 @@ public final class TlsClient {
 
   private final SslMode mode;
 
-  /** Created lazily if certificates are not verified, since few clusters need such a context. */
+  /**
+   * The TLS context. If certificates are not verified, it is created on first use, since few
+   * clusters need such a context.
+   */
   private volatile SSLContext context;
 
   private TlsClient(SslMode mode, SSLContext context) {

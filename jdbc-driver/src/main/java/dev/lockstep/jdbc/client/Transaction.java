@@ -23,30 +23,41 @@ final class Transaction {
   private final TransactionScript script;
   private boolean foreignKeys;
 
-  /** Whether all steps so far are known to have only read. */
+  /** Whether all requests of this transaction so far are known to have written nothing. */
   private boolean onlyRead = true;
 
   /**
-   * Whether large results are allowed and the steps could be replayed as a read-only transaction.
+   * Whether this transaction may switch to read-only to stream a large result. Requires that large
+   * results are allowed and that all requests so far can be replayed read-only.
    */
   private boolean mayStream;
 
   /** The reads since this transaction became read-only to stream a result; null if it has not. */
   private StreamedReads streamed;
 
-  /** Whether this transaction replaces one that became read-only, inheriting its clock and seed. */
+  /**
+   * Whether this is the read-write replacement of a transaction that was made read-only for
+   * streaming. The replacement inherits the original's timestamp and random seed.
+   */
   private boolean successor;
 
-  /** The link to the node that holds this transaction, or null. May be closed. */
+  /** The connection to the node that runs this transaction, or null. May be closed. */
   private Link link;
 
-  /** The error that rolled this transaction back, or null. The application must still end it. */
+  /**
+   * The error that caused this transaction to be rolled back, or null. After such an error the
+   * application must still call rollback or commit.
+   */
   private SQLException end;
 
-  /** The number under which this transaction was last begun or resumed on a node. */
+  /**
+   * The id by which the current node knows this transaction. It changes whenever the transaction is
+   * begun or resumed on a node.
+   */
   private long number;
 
-  // The transaction's clock value, from the steps' receipts; 0 before the first receipt.
+  // The time that the transaction's SQL sees as "now", as reported by the node; 0 before the first
+  // response.
   private long clockMillis;
   private long seed;
 
@@ -81,14 +92,17 @@ final class Transaction {
     return onlyRead;
   }
 
-  /** Whether the text of one of its steps contains a match. */
+  /** Returns whether the pattern occurs in any SQL that this transaction has executed. */
   boolean hasExecuted(Pattern pattern) {
     return script.steps().stream()
         .flatMap(step -> step.calls().stream())
         .anyMatch(call -> pattern.matcher(call.sql()).find());
   }
 
-  /** A transaction with the same steps that runs without foreign keys. It lives nowhere yet. */
+  /**
+   * Returns a copy of this transaction, with the same recorded requests, that does not enforce
+   * foreign keys. The copy has not been started on any node yet.
+   */
   Transaction copyWithoutForeignKeys() {
     Transaction copy = new Transaction(state, options, script.copy());
     copy.foreignKeys = false;
@@ -98,8 +112,8 @@ final class Transaction {
   }
 
   /**
-   * Continues without foreign keys. SQLite can change the setting only between transactions, so the
-   * steps will be replayed in a new transaction.
+   * Turns off foreign key enforcement for this transaction. SQLite can change the setting only
+   * between transactions, so the requests so far will be replayed in a new transaction on the node.
    */
   void leaveForeignKeys() {
     foreignKeys = false;
@@ -110,7 +124,10 @@ final class Transaction {
     return mayStream && script.isKept() && request.isPlainQuery();
   }
 
-  /** Returns whether the node should reject a large result instead of spooling it to a file. */
+  /**
+   * Returns whether a large result of this request should be streamed. If so, the node rejects the
+   * result instead of spooling it to a file, and the driver repeats the query read-only.
+   */
   boolean prefersStreaming(Request request) {
     return canStream(request) && !state.expectsWriteAfter(request);
   }
@@ -140,8 +157,8 @@ final class Transaction {
   }
 
   /**
-   * Returns a read-write copy of this transaction as it was before it became read-only. No node
-   * holds the copy yet.
+   * Returns a read-write copy of this transaction as it was before it became read-only. The copy
+   * has not been started on any node yet.
    */
   Transaction successor() {
     Transaction next = new Transaction(state, options, streamed.before().copy());
@@ -156,18 +173,26 @@ final class Transaction {
     return successor;
   }
 
-  /** Returns whether a new node with this protocol version needs a Resume before the next step. */
+  /**
+   * Returns whether a node that takes over this transaction must be sent a Resume message, which
+   * replays the transaction, before the next request.
+   *
+   * @param version that node's protocol version
+   */
   boolean needsResume(int version) {
     return !script.isEmpty()
         || (successor && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
   }
 
-  /** Returns whether this request instance is the transaction's last step. */
+  /** Returns whether this request instance is the last request that the transaction executed. */
   boolean endsWith(Request request) {
     return script.endsWith(request);
   }
 
-  /** Returns whether no step has run yet, so that the transaction can simply be restarted. */
+  /**
+   * Returns whether the transaction has executed no request yet, so that it can simply be
+   * restarted.
+   */
   boolean isEmpty() {
     return script.isEmpty();
   }
@@ -176,12 +201,14 @@ final class Transaction {
     return script.isKept();
   }
 
-  /** Returns whether the node behind this link holds the transaction. */
+  /** Returns whether this transaction is running on the given node connection. */
   boolean livesAt(Link other) {
     return link == other;
   }
 
-  /** Returns the open link to the node that holds this transaction, or null if there is none. */
+  /**
+   * Returns the open connection to the node that runs this transaction, or null if there is none.
+   */
   Link link() {
     return link != null && link.isOpen() ? link : null;
   }
@@ -196,12 +223,12 @@ final class Transaction {
     return number;
   }
 
-  /** Records that the node behind this link now holds the transaction. */
+  /** Records that this transaction is now running on the given node connection. */
   void livesAtNow(Link answering) {
     link = answering;
   }
 
-  /** Detaches the transaction from its node, which will roll back whatever it still holds. */
+  /** Forgets which node runs this transaction. That node will roll back any work it still has. */
   void leave() {
     link = null;
   }
@@ -213,8 +240,9 @@ final class Transaction {
   }
 
   /**
-   * Marks the transaction as rolled back by a retryable conflict. With {@code requireRollback} it
-   * stays failed, which libraries such as Quartz rely on: they catch the error and keep writing.
+   * Marks the transaction as rolled back by a retryable conflict. With {@code requireRollback},
+   * later statements fail until the application rolls back. Libraries such as Quartz need that,
+   * because they catch the error and keep writing.
    */
   void lostTo(SQLException conflict) {
     endedBy(conflict);
@@ -242,7 +270,10 @@ final class Transaction {
     }
   }
 
-  /** Records a completed step. */
+  /**
+   * Records an executed request and the node's response, so that the request can be replayed after
+   * a failover.
+   */
   void took(Request request, Stepped step, List<Cursor> cursors) {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
@@ -256,8 +287,9 @@ final class Transaction {
   }
 
   /**
-   * Returns whether a read-only replay can verify the step's receipt. That excludes spooled rows
-   * and errors, except "result too large", whose step is dropped from the script.
+   * Returns whether a request's result could be verified if the request were replayed in a
+   * read-only transaction. Results spooled to a file and errors cannot be verified. The error
+   * "result too large" is accepted, because its request is not replayed.
    */
   private static boolean isComparable(Stepped step) {
     if (step.failure() != null) {

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records a transaction's requests and their receipts for replay on another node. A script that
- * exceeds its size limit is discarded, and the transaction can then no longer fail over. Guarded by
- * the client's lock.
+ * Records a transaction's requests, with the fingerprints of their results, for replay on another
+ * node. A script that exceeds its size limit is discarded, and the transaction can then no longer
+ * fail over. Guarded by the client's lock.
  */
 final class TransactionScript {
   private final int bytesMax;
@@ -19,7 +19,10 @@ final class TransactionScript {
   private int bytes;
   private boolean kept = true;
 
-  /** A recorded step, with the cursors of its results. */
+  /**
+   * An executed request, the node's receipt that lets a replay verify the results, and the cursors
+   * of those results.
+   */
   private record Kept(Request request, Receipt receipt, List<Cursor> cursors) {
     ScriptStep step() {
       return new ScriptStep(
@@ -47,7 +50,7 @@ final class TransactionScript {
       bytes += WireWriter.sizeOf(step.step()::encode, Limits.FRAME_BYTES_MAX);
       kept = bytes <= bytesMax;
     } catch (ProtocolException e) {
-      // The step is too large for any message.
+      // The request is too large to be replayed in any message.
       kept = false;
     }
     if (kept) {
@@ -66,25 +69,31 @@ final class TransactionScript {
     return copy;
   }
 
-  /** Returns whether the last step is this request, by identity since equal requests may repeat. */
+  /**
+   * Returns whether the given request was recorded last. Compares by identity, because a
+   * transaction may contain equal requests.
+   */
   @SuppressWarnings("ReferenceEquality")
   boolean endsWith(Request request) {
     return !steps.isEmpty() && steps.get(steps.size() - 1).request() == request;
   }
 
-  /** Removes the last step if it is this request instance. */
+  /** Removes the last recorded request if it is the given instance. */
   void forget(Request request) {
     if (endsWith(request)) {
       steps.remove(steps.size() - 1);
     }
   }
 
-  /** Whether no step was taken. */
+  /** Returns whether the transaction has executed no request yet. */
   boolean isEmpty() {
     return kept && steps.isEmpty();
   }
 
-  /** Returns whether all steps are still recorded, so that replay is possible. */
+  /**
+   * Returns whether all of the transaction's requests are still recorded, so that replay is
+   * possible.
+   */
   boolean isKept() {
     return kept;
   }

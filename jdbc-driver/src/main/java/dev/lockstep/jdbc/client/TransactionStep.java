@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * One request inside a transaction. If the transaction's node is lost, first resumes the
- * transaction on another node, or simply begins it there if no step has run yet.
+ * Executes one request inside a transaction. If the transaction's node is lost, first replays the
+ * transaction on another node, or simply begins it there if this is its first request.
  */
 final class TransactionStep extends Operation {
   private final ClientState state;
@@ -17,7 +17,9 @@ final class TransactionStep extends Operation {
   private final Request request;
   private final ClientOptions options;
 
-  /** The rows already received, if this request only continues the result of an earlier step. */
+  /**
+   * The rows already received, if this request only fetches the rest of an earlier query's result.
+   */
   private final RowsSeen seen;
 
   private boolean resuming;
@@ -94,7 +96,7 @@ final class TransactionStep extends Operation {
         transaction.endedBy(error);
       }
     } else if (!resuming) {
-      // The node has refused the statement and holds the transaction.
+      // The node rejected only this statement. The transaction is still open on that node.
       transaction.livesAtNow(link);
     }
     throw error;
@@ -103,15 +105,16 @@ final class TransactionStep extends Operation {
   @Override
   void reached(Link link) {
     if (!resuming) {
-      // The node may have begun the transaction. A rollback must end it there, and the next attempt
-      // must keep its number, and with that its place among the waiters for a row.
+      // The node may have begun the transaction although it answered BUSY. Remember the node, so
+      // that a rollback is sent there, and so that a retry keeps the transaction number and thus
+      // its place in the queue for a row lock.
       transaction.livesAtNow(link);
     }
   }
 
   @Override
   void sessionUnknown(Exception reason) {
-    // Force a replay of the steps under the new session.
+    // Force the transaction's requests to be replayed under the new session.
     transaction.leave();
   }
 }

@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles the first write of a transaction that became read-only to stream a large result. A
- * read-write transaction replaces it and repeats its reads as ordinary steps. They must return what
- * the application has already seen, and the commit then validates them. Used once, under the
- * client's lock.
+ * Handles the first write of a transaction that the driver made read-only to stream a large result.
+ * Starts a replacement read-write transaction and repeats the earlier queries there. The queries
+ * must return the rows that the application has already seen, and the commit validates them again.
+ * Used once, under the client's lock.
  */
 final class Upgrade {
   private final ClusterClient client;
@@ -26,7 +26,10 @@ final class Upgrade {
   private final Request write;
   private final long beganNanos = System.nanoTime();
 
-  /** Actions that redirect open results to the new transaction, run once all reads have matched. */
+  /**
+   * Actions that redirect open result sets to the new transaction. They run once all repeated
+   * queries have returned the same rows as before.
+   */
   private final List<Runnable> moves = new ArrayList<>();
 
   private volatile boolean cancelled;
@@ -45,8 +48,9 @@ final class Upgrade {
   }
 
   /**
-   * Replaces the transaction and executes the write in the new one. After an error that does not
-   * end the transaction, the read-only transaction continues as after a failover.
+   * Replaces the read-only transaction with a read-write transaction and executes the write there.
+   * If the replacement fails with an error that does not end the transaction, the read-only
+   * transaction is resumed as after a failover.
    *
    * @throws SQLException 40001 if the data read has changed; 25006 if the nodes or the connection
    *     do not allow large results in a read-write transaction
@@ -72,7 +76,9 @@ final class Upgrade {
     }
     moves.forEach(Runnable::run);
     if (reads.cursors().stream().anyMatch(cursor -> cursor.isOpen() || cursor.isComplete())) {
-      // Do not stream this query next time. If results were closed early, streaming stays cheaper.
+      // Remember not to stream this query next time, since the write made it run twice. This is
+      // skipped if the application closed all results early, because streaming is then still
+      // cheaper.
       state.hadLargeResult(reads.text(), true);
     }
     return client.step(
@@ -88,7 +94,8 @@ final class Upgrade {
 
   private void abandon(Exception reason) {
     if (writing.isEnded()) {
-      // Let a retry of the transaction be read-write from the start.
+      // Remember that a write follows this query, so that the transaction stays read-write if the
+      // application retries it.
       state.hadLargeResult(reading.streamed().text(), true);
       return;
     }
@@ -121,8 +128,8 @@ final class Upgrade {
   }
 
   /**
-   * Builds the request that repeats a read. A result that was closed early may be endless, so only
-   * the rows received are requested.
+   * Builds the request that repeats a query. If the application closed the result early, asks only
+   * for as many rows as were received, because the full result may be infinite.
    */
   private Request again(Read read) throws SQLException {
     Request request = read.request();
@@ -155,7 +162,8 @@ final class Upgrade {
               + " cannot write any more; commit or roll back first",
           now);
     }
-    // An error in a row that was not fetched yet is not a conflict, and would recur on every retry.
+    // If the result is still open, the error may come from a row that the application has not
+    // fetched yet. Do not report that as a conflict, since every retry would fail the same way.
     boolean open = read.results().stream().anyMatch(shown -> shown != null && shown.isOpen());
     if (open || !StreamedReads.isOfTheDatabase(now)) {
       throw now;

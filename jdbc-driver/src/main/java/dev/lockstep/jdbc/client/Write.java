@@ -5,18 +5,22 @@ import dev.lockstep.protocol.ClientMessage.Outcome;
 import java.sql.SQLException;
 
 /**
- * An operation that may change the database, and whose outcome only the log decides.
+ * An operation that may change the database. Whether it takes effect is decided only by the
+ * replicated log.
  *
- * <p>An error is final as long as no attempt can have reached a node. Afterwards an error proves
- * nothing, so the driver asks the leader for a final decision. It reports the error only if the
- * write was not applied and never will be.
+ * <p>An error is reported at once if no attempt can have reached a node. Otherwise the write may
+ * have been applied despite the error, so the driver asks the leader for the final outcome. The
+ * error is then reported only if the write was not applied and never will be.
  */
 abstract class Write extends Operation {
   private final ClientState state;
   private final long sequence;
   private boolean mayBeApplied;
 
-  /** The error to report if the write was not applied; null until a decision is requested. */
+  /**
+   * The error to report if the write turns out not to have been applied. Null until the driver
+   * stops retrying and asks the leader for the final outcome.
+   */
   private SQLException refusal;
 
   Write(ClientState state) {
@@ -73,7 +77,8 @@ abstract class Write extends Operation {
   final void failed(Link link, NodeFailure reason) throws SQLException {
     if (refusal == null) {
       if (reason.isCancelled() && isAttempted()) {
-        // Cancels and timeouts race with the log, so the write may be applied despite this error.
+        // A cancellation or timeout may come after the write was appended to the log, so the write
+        // may be applied despite this error.
         mayHaveArrived();
       }
       refused(reason);
@@ -84,12 +89,13 @@ abstract class Write extends Operation {
     } else if (!reason.isCancelled()) {
       throw unknown(reason.getMessage(), reason);
     }
-    // Only the Outcome request was cancelled, so it is sent again.
+    // Otherwise only the inquiry about the write's outcome was cancelled. Returning makes the
+    // caller ask again.
   }
 
   /** Records that an attempt was sent and may still take effect. */
   final void mayHaveArrived() {
-    // Without a session nothing is ever written.
+    // Nodes reject writes without a session, so an attempt sent without one cannot take effect.
     mayBeApplied |= !state.session.isNone();
   }
 

@@ -27,8 +27,8 @@ final class Catalog {
           + ".sqlite_schema t WHERE t.type = 'table' AND t.name LIKE ? ESCAPE '\\'";
 
   /**
-   * An SQL condition for whether a column is the rowid. A key with an index is not, even if its
-   * type is INTEGER, as with {@code INTEGER PRIMARY KEY DESC}.
+   * An SQL condition that tests whether a column is an alias of the rowid. A primary key that has
+   * its own index, such as {@code INTEGER PRIMARY KEY DESC}, is not such an alias despite its type.
    */
   private static final String IS_ROWID =
       "t.type = 'table' AND t.wr = 0 AND x.pk = 1 AND upper(x.type) = 'INTEGER'"
@@ -54,7 +54,10 @@ final class Catalog {
     }
   }
 
-  /** A column; {@code keyPosition} is 0 or its place in the primary key, counted from 1. */
+  /**
+   * A column of a table. {@code keyPosition} is its one-based position in the primary key, or 0 if
+   * it is not part of the key.
+   */
   record TableColumn(
       String table,
       String name,
@@ -192,7 +195,7 @@ final class Catalog {
   }
 
   /**
-   * The columns of primary keys, by table and place in the key.
+   * Returns the primary key columns, ordered by table and position in the key.
    *
    * @param table a name and not a pattern, though {@code %} and null stand for all tables
    */
@@ -237,7 +240,8 @@ final class Catalog {
             + " f.id, f.seq, f.on_update, f.on_delete,"
             + " (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = t.name),"
             + " (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = p.name),"
-            // Whether the columns are just those of the parent's primary key.
+            // The next expression tests whether the foreign key references exactly the parent
+            // table's primary key.
             + " p.name IS NOT NULL AND (f.\"to\" IS NULL OR NOT EXISTS (SELECT 1 FROM"
             + " pragma_table_info(p.name, 'main') k"
             + " WHERE (k.pk > 0) <> (lower(k.name) IN (SELECT lower(o.\"to\") FROM"
@@ -271,7 +275,8 @@ final class Catalog {
   }
 
   /**
-   * The columns of indexes, by uniqueness, index and place in it.
+   * Returns the columns of a table's indexes: unique indexes first, then ordered by index name and
+   * column position.
    *
    * @param table as for {@link #primaryKeys}
    */

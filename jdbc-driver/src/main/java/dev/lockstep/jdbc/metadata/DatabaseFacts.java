@@ -395,7 +395,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
     return true;
   }
 
-  // Limits; 0 is none or unknown.
+  // Limits. A value of 0 means unlimited or unknown.
 
   @Override
   public final int getMaxBinaryLiteralLength() {
@@ -656,7 +656,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
     return RowIdLifetime.ROWID_UNSUPPORTED;
   }
 
-  // Answers that depend on an argument.
+  // Capabilities that depend on an argument.
 
   @Override
   public final boolean supportsConvert(int fromType, int toType) {

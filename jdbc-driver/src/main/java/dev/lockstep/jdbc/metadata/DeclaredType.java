@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param scale digits after the point, 0 where unknown
  */
 public record DeclaredType(int jdbcType, String name, int precision, int scale) {
-  /** SQLite's word for a column that takes all values. */
+  /** SQLite's type name for a column that accepts values of every type. */
   private static final String ANY = "ANY";
 
   private static final String ANY_CLASS = "java.lang.Object";
@@ -95,7 +95,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   private static DeclaredType read(String declaration) {
     Matcher matcher = DECLARATION.matcher(declaration.strip());
     if (declaration.isBlank() || !matcher.matches()) {
-      // No affinity: anything may be stored.
+      // A column without a declared type can store values of any type.
       return new DeclaredType(Types.VARCHAR, ANY, 0, 0);
     }
     String name = matcher.group(1).strip().replaceAll("\\s+", " ");
@@ -112,7 +112,8 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
       case TEXT -> Types.VARCHAR;
       case NONE -> Types.BLOB;
       case REAL -> Types.DOUBLE;
-      // JSON, UUID and the like have NUMERIC affinity, which keeps texts as they are.
+      // Report types like JSON and UUID as VARCHAR. SQLite gives them NUMERIC affinity, which
+      // leaves non-numeric text unchanged.
       case NUMERIC ->
           upper.startsWith("NUM") || upper.startsWith("DEC") ? Types.NUMERIC : Types.VARCHAR;
     };
@@ -122,7 +123,10 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     return digits == null || digits.length() > 9 ? 0 : Integer.parseInt(digits);
   }
 
-  /** The type of a column that is the table's rowid: 64 bits whatever is declared. */
+  /**
+   * Returns this type for a column that is the table's rowid: always BIGINT, since rowids have 64
+   * bits.
+   */
   public DeclaredType asRowid() {
     return new DeclaredType(Types.BIGINT, name, 0, 0);
   }
@@ -201,8 +205,9 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   }
 
   /**
-   * Returns the common class of the values that {@code getObject} returns for an expression of this
-   * type. They are returned as stored, integers as {@link Integer} or {@link Long} by size.
+   * Returns the name of the class that {@code getObject} returns for an expression of this type.
+   * Values of expressions are not converted, so an integer is an {@link Integer} or a {@link Long}
+   * depending on its size. Where several classes are possible, names their common superclass.
    */
   public String storedClassName() {
     return switch (jdbcType) {

@@ -42,7 +42,7 @@ record IndexDeclaration(List<String> terms, String condition) {
             : null);
   }
 
-  /** The expression at a position counted from 1, or null. */
+  /** Returns the indexed column or expression at a one-based position, or null if there is none. */
   String term(int position) {
     return position <= terms.size() ? terms.get(position - 1) : null;
   }

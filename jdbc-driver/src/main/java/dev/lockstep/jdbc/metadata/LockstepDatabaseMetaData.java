@@ -212,7 +212,10 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
     return type.isNumber() ? (Long) (long) type.scale() : null;
   }
 
-  /** CHAR_OCTET_LENGTH, for texts: a character takes up to four bytes in UTF-8. */
+  /**
+   * Returns CHAR_OCTET_LENGTH, the maximum size of a text value at four UTF-8 bytes per character,
+   * or null for non-text types.
+   */
   private static Long octets(DeclaredType type) {
     return type.isText() ? (Long) Math.min(4L * type.size(), Integer.MAX_VALUE) : null;
   }

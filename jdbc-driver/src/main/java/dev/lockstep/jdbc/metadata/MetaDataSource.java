@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The information that {@link LockstepDatabaseMetaData} needs from its connection. */
 public interface MetaDataSource {
-  /** The connection itself; the catalog is read by ordinary queries on it. */
+  /** Returns the connection on which the schema is queried. */
   Connection connection();
 
   String url();
@@ -17,7 +17,7 @@ public interface MetaDataSource {
   String user();
 
   /**
-   * What {@code getDatabaseProductName} answers: {@code SQLite}, unless a property overrides it.
+   * Returns the database product name: {@code SQLite}, unless a connection property overrides it.
    */
   String productName();
 

@@ -8,7 +8,9 @@ import java.util.List;
 final class ResultShape {
   private ResultShape() {}
 
-  /** Columns from a list such as {@code "TABLE_CAT TEXT, KEY_SEQ SMALLINT"}. */
+  /**
+   * Parses a list of column names and types, such as {@code "TABLE_CAT TEXT, KEY_SEQ SMALLINT"}.
+   */
   static List<Column> of(String columns) {
     List<Column> shape = new ArrayList<>();
     for (String column : columns.split(",", -1)) {

@@ -38,7 +38,7 @@ public record SqlToken(String text, Kind kind, int start, int end) {
 
   /** Skips one white space character or comment. Returns {@code start} if there is none. */
   public static int afterBlank(String sql, int start) {
-    // SQLite takes a byte order mark for white space.
+    // SQLite treats a byte order mark as white space.
     if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\ufeff') {
       return start + 1;
     }

@@ -19,7 +19,10 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
   private static final Set<String> CONSTRAINTS =
       Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
-  /** The keywords of other column constraints, which use up a preceding constraint name. */
+  /**
+   * The keywords that begin constraints other than primary and foreign keys. A {@code CONSTRAINT
+   * name} before such a keyword does not name a later key.
+   */
   private static final Set<String> OTHERS =
       Set.of("UNIQUE", "CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");
 
@@ -41,15 +44,16 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
     return new TableDeclaration(reader.primaryKey, List.copyOf(reader.foreignKeys));
   }
 
-  /** Returns the primary key's declared name, or a stable name derived from the table's. */
+  /** Returns the primary key's declared name, or {@code PK_} plus the table name if it has none. */
   String primaryKeyOf(String table) {
     return primaryKey == null ? "PK_" + table : primaryKey;
   }
 
   /**
-   * Returns the foreign key with SQLite's id, generating a name if it has none.
+   * Returns the foreign key with the given id, generating a name if the key has none.
    *
-   * @param id counts backwards, from 0 for the last key of the statement
+   * @param id SQLite's id for the key: 0 for the last key in the CREATE TABLE statement, counting
+   *     backwards
    */
   ForeignKey foreignKey(String table, int id) {
     int index = foreignKeys.size() - 1 - id;

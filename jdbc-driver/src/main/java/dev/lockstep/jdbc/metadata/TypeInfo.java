@@ -40,7 +40,10 @@ record TypeInfo(String name, String parameters, String prefix) {
           new TypeInfo("CLOB", null, "'"),
           new TypeInfo("TIMESTAMP WITH TIME ZONE", null, "'"));
 
-  /** Returns the rows of {@code getTypeInfo}, ordered by JDBC type and then by closeness. */
+  /**
+   * Returns the rows of {@code getTypeInfo}, ordered by JDBC type and then by how closely each type
+   * matches its JDBC type.
+   */
   static List<Object[]> rows() {
     return ALL.stream()
         .map(TypeInfo::row)

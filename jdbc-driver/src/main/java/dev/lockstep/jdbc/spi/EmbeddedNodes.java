@@ -29,7 +29,7 @@ public interface EmbeddedNodes {
       this(host, port, database, "");
     }
 
-    /** Omits the secret. */
+    /** Returns {@code host:port/database}, deliberately omitting the secret. */
     @Override
     public String toString() {
       return host + ":" + port + "/" + database;
