@@ -23,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hibernate.annotations.FractionalSeconds;
 
 /** What the tests of Hibernate map. */
 final class HibernateEntities {
@@ -146,6 +147,9 @@ final class HibernateEntities {
     @Id long id;
     LocalDateTime at;
     LocalDate day;
+
+    // Hibernate 7 would declare TIME(0), which rounds to whole seconds in the standard mode.
+    @FractionalSeconds(6)
     LocalTime time;
 
     protected Appointment() {}
