@@ -39,7 +39,7 @@ final class SingleNodeIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    await().atMost(PATIENCE).until(() -> TestNodes.leadsInNewestFormat(node));
   }
 
   @AfterAll
