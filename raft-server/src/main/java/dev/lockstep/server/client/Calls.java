@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
@@ -89,6 +90,10 @@ final class Calls {
           MessageType.CHANGE_MEMBER,
           MessageType.RESET_CLOCK);
 
+  /** The requests with which a client can begin to use a database. */
+  private static final Set<MessageType> FIRST_USES =
+      EnumSet.of(MessageType.OPEN_SESSION, MessageType.EXECUTE, MessageType.CONFIGURE);
+
   private final SharedParts shared;
   private final ServedDatabase database;
   private final Writes writes;
@@ -169,6 +174,15 @@ final class Calls {
             : null;
     // A write that needs a trial run on the leader goes to a worker, just like uncached SQL.
     return known != null && known.writes() && !writes.isPlain(known) ? null : known;
+  }
+
+  /** Whether {@link #raiseInitialFormat} must be called before the request. Does not block. */
+  boolean needsInitialFormat(ClientMessage message) {
+    return database.initialFormat().isPending() && FIRST_USES.contains(message.type()) && database.leads();
+  }
+
+  void raiseInitialFormat() {
+    Blocking.run(database.initialFormat()::raise);
   }
 
   /**

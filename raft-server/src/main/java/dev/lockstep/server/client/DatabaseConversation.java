@@ -135,6 +135,11 @@ final class DatabaseConversation implements Conversation {
       request.answer(refusal);
       return;
     }
+    if (calls.needsInitialFormat(request.message())) {
+      limit(request);
+      whenQuiet(() -> onWorker(request, () -> callOnNewDatabase(request)));
+      return;
+    }
     Plan known = calls.knownPlan(request.message());
     if (known != null && !known.writes()) {
       // Restore the default abort handling: a read has no effects, so an abort can answer it at
@@ -149,7 +154,7 @@ final class DatabaseConversation implements Conversation {
         call(request, known);
       }
       case DIRECT -> whenQuiet(() -> call(request, known));
-      case BLOCKING -> whenQuiet(() -> callOnWorker(request, known));
+      case BLOCKING -> whenQuiet(() -> onWorker(request, () -> call(request, known)));
     }
   }
 
@@ -162,9 +167,17 @@ final class DatabaseConversation implements Conversation {
     }
   }
 
-  private void callOnWorker(Request request, Plan known) {
-    if (!shared.workers().execute(() -> call(request, known))) {
+  private void onWorker(Request request, Runnable task) {
+    if (!shared.workers().execute(task)) {
       request.answer(Failures.busy("too many requests wait for a thread of this node"));
+    }
+  }
+
+  private void callOnNewDatabase(Request request) {
+    try {
+      calls.raiseInitialFormat();
+    } finally {
+      call(request, null);
     }
   }
 

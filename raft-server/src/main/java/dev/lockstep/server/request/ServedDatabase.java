@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 public final class ServedDatabase {
   private final ServiceOptions options;
   private final Membership membership;
+  private final InitialFormat initialFormat;
   private final ReplicatedLog log;
   private final Replica replica;
   private final TransactionRegistry transactions;
@@ -32,7 +33,7 @@ public final class ServedDatabase {
 
   public ServedDatabase(
       ServiceOptions options,
-      Membership membership,
+      Membership membership, InitialFormat initialFormat,
       ReplicatedLog log,
       Replica replica,
       TransactionRegistry transactions,
@@ -40,6 +41,7 @@ public final class ServedDatabase {
       ScheduledThreadPoolExecutor timer) {
     this.options = options;
     this.membership = membership;
+this.initialFormat = initialFormat;
     this.log = log;
     this.replica = replica;
     this.transactions = transactions;
@@ -63,6 +65,9 @@ public final class ServedDatabase {
   public Membership membership() {
     return membership;
   }
+
+  public InitialFormat initialFormat() {
+return initialFormat;}
 
   public ReplicatedLog log() {
     return log;

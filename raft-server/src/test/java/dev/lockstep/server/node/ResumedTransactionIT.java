@@ -52,7 +52,7 @@ final class ResumedTransactionIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(directory));
-    await().atMost(PATIENCE).until(() -> TestNodes.leadsInNewestFormat(node));
+    await().atMost(PATIENCE).until(() -> node.status().leads());
   }
 
   @AfterAll

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,7 +40,7 @@ final class SingleNodeIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> TestNodes.leadsInNewestFormat(node));
+    await().atMost(PATIENCE).until(() -> node.status().leads());
   }
 
   @AfterAll
@@ -85,6 +86,19 @@ final class SingleNodeIT {
     assertThat(answer).isInstanceOf(Failure.class);
     assertThat(((Failure) answer).sqlState()).as(answer.toString()).isEqualTo(sqlState);
     return (Failure) answer;
+  }
+
+  @Test
+  void newDatabaseServesItsFirstClientInTheNewestFormat(@TempDir Path empty) throws Exception {
+    try (LockstepNode fresh = LockstepNode.start(TestNodes.single(empty))) {
+      await().atMost(PATIENCE).until(() -> fresh.status().leads());
+      try (ProtocolClient first = ProtocolClient.connect(fresh.clientPort(), TestNodes.DATABASE)) {
+        first.openSession();
+      }
+
+      Map<String, String> status = fresh.status().values();
+      assertThat(status).containsEntry("format.agreed", status.get("format"));
+    }
   }
 
   @Test

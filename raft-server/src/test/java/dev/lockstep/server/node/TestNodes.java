@@ -37,15 +37,4 @@ public final class TestNodes {
                     .withDatabase(DATABASE))
         .toList();
   }
-
-  /**
-   * Whether the node leads and uses the newest format. A new cluster raises its format after about
-   * two seconds. That changes the key of {@code random()}, so an open transaction that has seen a
-   * random value fails with 40001.
-   */
-  public static boolean leadsInNewestFormat(LockstepNode node) {
-    NodeStatus status = node.status();
-    return status.leads()
-        && status.values().get("format").equals(status.values().get("format.agreed"));
-  }
 }

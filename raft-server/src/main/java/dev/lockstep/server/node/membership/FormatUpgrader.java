@@ -1,5 +1,7 @@
 package dev.lockstep.server.node.membership;
 
+import java.util.concurrent.TimeUnit;
+import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.MemberChangeException;
@@ -12,28 +14,35 @@ import org.slf4j.LoggerFactory;
 
 /**
  * On the leader, raises the cluster's format once all members can read a newer one. Each check is
- * independent, so any leader can continue. Only {@link #waitsFor} is thread-safe.
+ * independent, so any leader can continue. Thread-safe.
  */
-public final class FormatUpgrader {
+public final class FormatUpgrader implements InitialFormat {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
+
+  /** How often the first client's request polls members that do not respond. */
+  private static final int INITIAL_POLLS_MAX = 5;
+
+  private static final long RETRY_MILLIS = 100;
+  private static final long INITIAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final NodeConfig config;
   private final String clusterId;
   private final Replica replica;
-  private final MembershipProposer ledger;
+  private final MembershipProposer proposer;
   private final PeerStatuses statuses;
   private volatile List<String> waitsFor = List.of();
+  private volatile boolean initialRaiseTried;
 
   public FormatUpgrader(
       NodeConfig config,
       String clusterId,
       Replica replica,
-      MembershipProposer ledger,
+      MembershipProposer proposer,
       PeerStatuses statuses) {
     this.config = config;
     this.clusterId = clusterId;
     this.replica = replica;
-    this.ledger = ledger;
+    this.proposer = proposer;
     this.statuses = statuses;
   }
 
@@ -42,11 +51,40 @@ public final class FormatUpgrader {
     return String.join(", ", waitsFor);
   }
 
+  @Override
+  public boolean isPending() {
+    // The database's clock stays at 0 until a client's first command is applied.
+    return !initialRaiseTried && replica.lastClockMillis() == 0 && replica.format() < config.formatMax();
+  }
+
+  @Override
+  public synchronized void raise() {
+    long deadline = System.nanoTime() + INITIAL_TIMEOUT_NANOS;
+    int polls = 0;
+    try {
+      while (isPending() && polls < INITIAL_POLLS_MAX && System.nanoTime() - deadline < 0) {
+        // The first leader may not have committed the member list yet.
+        if (!replica.members().members().isEmpty()) {
+          polls++;
+          check();
+        }
+        if (isPending()) {
+          wait(RETRY_MILLIS);
+        }
+      }
+    } catch (MemberChangeException e) {
+      LOG.debug("the format is left to the periodic check", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    initialRaiseTried = true;
+  }
+
   /**
    * If this node supports a newer format than the cluster uses, polls the members and upgrades to
    * the newest format that they all support.
    */
-  void look() throws MemberChangeException {
+  synchronized void check() throws MemberChangeException {
     int agreed = replica.format();
     int newest = config.formatMax();
     if (newest <= agreed) {
@@ -63,7 +101,7 @@ public final class FormatUpgrader {
       }
     }
     if (plan.format() > agreed) {
-      ledger.raise(plan.format(), list.version());
+      proposer.raise(plan.format(), list.version());
     }
   }
 

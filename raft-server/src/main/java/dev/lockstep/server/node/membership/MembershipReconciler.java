@@ -259,7 +259,7 @@ public final class MembershipReconciler implements AutoCloseable {
     } else if (System.nanoTime() - questionsNanos > QUESTIONS_NANOS) {
       questionsNanos = System.nanoTime();
       Optional<String> strangers = learnIncarnations(agreed);
-      formats.look();
+      formats.check();
       if (strangers.isPresent()) {
         throw new IOException(strangers.get());
       }

@@ -74,6 +74,7 @@ public final class Database {
   private ReplicatedLog log;
   private DivergenceDetector divergence;
   private MembershipProposer proposer;
+  private FormatUpgrader formats;
   private MembershipReconciler reconciler;
   private NodeDescription description;
   private DatabaseService service;
@@ -164,7 +165,7 @@ public final class Database {
         replication.push(
             new DivergenceDetector(config, members, log, replica, transactions::count, search));
     proposer = new MembershipProposer(config.database(), log, replica);
-    FormatUpgrader formats =
+    formats =
         new FormatUpgrader(config, members.identity().clusterId(), replica, proposer, statuses);
     reconciler =
         replication.push(
@@ -183,7 +184,7 @@ public final class Database {
     }
     MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses);
     ServedDatabase served =
-        new ServedDatabase(options, changes, log, replica, transactions, analyzer, pools.timer());
+        new ServedDatabase(options, changes, formats, log, replica, transactions, analyzer, pools.timer());
     service =
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));

@@ -43,6 +43,20 @@ final class SameRowsIT {
             "--transaction-turn-millis",
             "600000");
     cluster.awaitLeader(PATIENCE);
+    loadClasses();
+  }
+
+  /** Loading classes can cost so much processor time that a first transaction counts as long. */
+  private void loadClasses() throws SQLException {
+    try (Connection connection = connect(true);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE warm (id INTEGER PRIMARY KEY, v TEXT UNIQUE)");
+      statement.execute("INSERT INTO warm VALUES (1, 'a')");
+      connection.setAutoCommit(false);
+      statement.executeUpdate("UPDATE warm SET v = 'b' WHERE id = 1");
+      assertThat(text(statement, "SELECT v FROM warm")).isEqualTo("b");
+      connection.commit();
+    }
   }
 
   @AfterEach
