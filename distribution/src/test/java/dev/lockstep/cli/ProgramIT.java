@@ -108,7 +108,8 @@ final class ProgramIT {
         Installation.run(Path.of("/"), Map.of(), relative.toString(), "--version");
 
     assertThat(run.err()).isEmpty();
-    assertThat(run.out()).matches("lockstep \\d+\\.\\d+\\.\\d+\\R");
+    assertThat(run.out())
+        .matches("lockstep \\d+\\.\\d+\\.\\d+\\Rdata format \\d+\\RSQLite 3\\.\\d+\\.\\d+\\R");
     assertThat(run.exitCode()).isZero();
   }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.server.cli;
 
+import static dev.lockstep.server.command.Command.FORMAT_VERSION;
+
 import dev.lockstep.server.cli.admin.BackupCommand;
 import dev.lockstep.server.cli.admin.DiagnosticsCommand;
 import dev.lockstep.server.cli.admin.DowngradeCommand;
@@ -19,6 +21,7 @@ import dev.lockstep.server.cli.start.SettingsCommand;
 import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.cli.start.WebCommand;
 import dev.lockstep.server.disk.NativeLibraries;
+import dev.lockstep.sql.connection.SqliteVersion;
 import dev.lockstep.sql.text.NearestNames;
 import java.nio.file.Path;
 import java.util.List;
@@ -217,12 +220,16 @@ public final class Main {
         .orElse("");
   }
 
-  /** The version in the jar's manifest. */
+  /** The versions of the program, of the newest data format that it reads, and of SQLite. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
       String version = Main.class.getPackage().getImplementationVersion();
-      return new String[] {"lockstep " + (version == null ? "(development)" : version)};
+      return new String[] {
+        "lockstep " + (version == null ? "(development)" : version),
+        "data format " + FORMAT_VERSION,
+        "SQLite " + SqliteVersion.bundled()
+      };
     }
   }
 }

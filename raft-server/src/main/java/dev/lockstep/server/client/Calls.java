@@ -1,6 +1,5 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.server.log.Blocking;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
@@ -23,6 +22,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.server.command.FixContent;
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Cursors;
 import dev.lockstep.server.query.Freshness;
@@ -178,7 +178,9 @@ final class Calls {
 
   /** Whether {@link #raiseInitialFormat} must be called before the request. Does not block. */
   boolean needsInitialFormat(ClientMessage message) {
-    return database.initialFormat().isPending() && FIRST_USES.contains(message.type()) && database.leads();
+    return database.initialFormat().isPending()
+        && FIRST_USES.contains(message.type())
+        && database.leads();
   }
 
   void raiseInitialFormat() {

@@ -33,7 +33,8 @@ public final class ServedDatabase {
 
   public ServedDatabase(
       ServiceOptions options,
-      Membership membership, InitialFormat initialFormat,
+      Membership membership,
+      InitialFormat initialFormat,
       ReplicatedLog log,
       Replica replica,
       TransactionRegistry transactions,
@@ -41,7 +42,7 @@ public final class ServedDatabase {
       ScheduledThreadPoolExecutor timer) {
     this.options = options;
     this.membership = membership;
-this.initialFormat = initialFormat;
+    this.initialFormat = initialFormat;
     this.log = log;
     this.replica = replica;
     this.transactions = transactions;
@@ -67,7 +68,8 @@ this.initialFormat = initialFormat;
   }
 
   public InitialFormat initialFormat() {
-return initialFormat;}
+    return initialFormat;
+  }
 
   public ReplicatedLog log() {
     return log;

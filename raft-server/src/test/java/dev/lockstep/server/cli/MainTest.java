@@ -2,6 +2,7 @@ package dev.lockstep.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.connection.SqliteVersion;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,11 +121,13 @@ final class MainTest {
   }
 
   @Test
-  void versionIsPrinted() {
+  void versionIsPrinted() throws Exception {
     CommandRun run = CommandRun.of("--version");
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).startsWith("lockstep ");
+    assertThat(run.out().lines())
+        .contains("data format 3", "SQLite " + SqliteVersion.requireSafe());
   }
 
   private static Arguments wrong(String named, String... args) {

@@ -3,6 +3,7 @@ package dev.lockstep.sql.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * Checks the version of SQLite on the class path, which the application's build may have chosen
@@ -41,6 +42,12 @@ public final class SqliteVersion {
       }
       return version;
     }
+  }
+
+  /** Returns the version that sqlite-jdbc's jar contains, without loading the native library. */
+  public static String bundled() {
+    // The jar's version is SQLite's, followed by a fourth number.
+    return SQLiteJDBCLoader.getVersion().replaceFirst("\\.\\d+$", "");
   }
 
   private static int[] numbers(String version) {

@@ -1,14 +1,14 @@
 package dev.lockstep.server.node.membership;
 
-import java.util.concurrent.TimeUnit;
-import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +54,9 @@ public final class FormatUpgrader implements InitialFormat {
   @Override
   public boolean isPending() {
     // The database's clock stays at 0 until a client's first command is applied.
-    return !initialRaiseTried && replica.lastClockMillis() == 0 && replica.format() < config.formatMax();
+    return !initialRaiseTried
+        && replica.lastClockMillis() == 0
+        && replica.format() < config.formatMax();
   }
 
   @Override

@@ -184,7 +184,8 @@ public final class Database {
     }
     MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses);
     ServedDatabase served =
-        new ServedDatabase(options, changes, formats, log, replica, transactions, analyzer, pools.timer());
+        new ServedDatabase(
+            options, changes, formats, log, replica, transactions, analyzer, pools.timer());
     service =
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));
