@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 
 /**
  * A 128-bit hash of data that a client has received: either the result of one request in a
@@ -10,6 +11,15 @@ import java.nio.ByteBuffer;
 public record Fingerprint(long high, long low) {
   public static final int BYTES = 16;
   public static final Fingerprint ZERO = new Fingerprint(0, 0);
+
+  /** Parses the result of {@link #toString}. Returns null for any other text, and for null. */
+  public static Fingerprint parse(String text) {
+    return text != null
+            && text.length() == 2 * BYTES
+            && text.chars().allMatch(HexFormat::isHexDigit)
+        ? ofFirstBytes(HexFormat.of().parseHex(text))
+        : null;
+  }
 
   static Fingerprint ofFirstBytes(byte[] hash) {
     ByteBuffer bytes = ByteBuffer.wrap(hash);

@@ -19,6 +19,13 @@ public final class RowsDigest {
     }
   }
 
+  /** Returns the digest of a result that consists of one batch. */
+  public static Fingerprint of(RowBatch rows) {
+    RowsDigest whole = new RowsDigest();
+    whole.add(rows);
+    return whole.seen().digest();
+  }
+
   public void add(RowBatch batch) {
     WireReader in = batch.reader();
     digest.update(in.buffer(), in.position(), in.remaining());

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Described;
@@ -393,6 +394,18 @@ public final class ClusterClient implements AutoCloseable {
         return described;
       }
       throw unexpected(answer);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Runs a query of a few rows linearizably, whatever the connection's read consistency is. */
+  public RowBatch queryLeader(String sql) throws SQLException {
+    lock.lock();
+    try {
+      checkOpen();
+      Exchange.Answer answer = exchange(Inquiry.ofLinearizableQuery(sql), 0, false);
+      return executed(answer).results().get(0).rows().batch();
     } finally {
       lock.unlock();
     }

@@ -37,6 +37,8 @@ public enum SqlState {
   OUTCOME_UNKNOWN("08007"),
   PROTOCOL_VIOLATION("08P01"),
   NOT_SUPPORTED("0AL01"),
+  /** A feed lacks the value, because the value is too large. */
+  VALUE_OMITTED("22001"),
   NUMBER_OUT_OF_RANGE("22003"),
   INVALID_DATE("22007"),
   /** The value cannot be converted to the wanted type. */
@@ -68,6 +70,8 @@ public enum SqlState {
   /** The database is in an SQL mode that does not suit the connection's properties. */
   WRONG_SQL_MODE("55000"),
   CANCELED("57014"),
+  /** A feed cannot continue from a position. PostgreSQL uses this code for "snapshot too old". */
+  CHANGES_MISSED("72000"),
   /** A statement returned rows where none are allowed, or none where they are expected. */
   WRONG_KIND_OF_RESULT("HY000");
 

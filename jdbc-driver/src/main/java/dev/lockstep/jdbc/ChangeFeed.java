@@ -1,0 +1,236 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.RowBatch;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the changes of a feed in commit order, without gaps or duplicates, across failovers. A
+ * consumer that stores a change's position atomically with its effect handles each change exactly
+ * once.
+ *
+ * <pre>{@code
+ * ChangeFeed feed = ChangeFeed.open(connection, "order_feed", storedPosition);
+ * for (Change change : feed.poll(Duration.ofSeconds(30))) {
+ *   handle(change);
+ * }
+ * }</pre>
+ *
+ * <p>The connection is busy while {@link #poll} waits. Used by one thread at a time, but {@link
+ * #close} by any.
+ */
+public final class ChangeFeed implements AutoCloseable {
+  private static final int PAGE_SIZE_DEFAULT = 1_000;
+
+  /** A page ends early when its rows have this much JSON. */
+  private static final long PAGE_CHARACTERS_MAX = 8 << 20;
+
+  private final String name;
+  private final LongPoll poll;
+  private final MomentFormat moments;
+  private int pageSize = PAGE_SIZE_DEFAULT;
+  private long position;
+  private boolean hasMore;
+
+  private ChangeFeed(String name, LongPoll poll, MomentFormat moments, long position) {
+    this.name = name;
+    this.poll = poll;
+    this.moments = moments;
+    this.position = position;
+  }
+
+  /** Returns the position from which to read all changes that the feed still has. */
+  public static long startPosition(Connection connection, String feed) throws SQLException {
+    return firstPosition(connection, feed, "ASC");
+  }
+
+  /**
+   * Returns the position from which to read only future changes. To begin with a copy of the
+   * tables, read them and this position in one read-only transaction.
+   */
+  public static long endPosition(Connection connection, String feed) throws SQLException {
+    return firstPosition(connection, feed, "DESC");
+  }
+
+  private static long firstPosition(Connection connection, String feed, String order)
+      throws SQLException {
+    String sql = "SELECT position FROM " + quoted(feed) + " ORDER BY position " + order;
+    try (PreparedStatement statement = connection.prepareStatement(sql + " LIMIT 1");
+        ResultSet row = statement.executeQuery()) {
+      if (!row.next()) {
+        throw SqlState.INVALID_ARGUMENT.exception(feed + " is not a feed");
+      }
+      return row.getLong(1);
+    }
+  }
+
+  private static String quoted(String feed) throws SQLException {
+    if (feed == null) {
+      throw SqlState.INVALID_ARGUMENT.exception("the feed's name is null");
+    }
+    return SqlText.quotedName(feed);
+  }
+
+  /**
+   * Opens a feed to read the changes after a position.
+   *
+   * @param connection a connection in autocommit mode, which may come from a pool
+   * @param feed the feed's name, without quotes
+   * @param position the position of the last handled change, {@link #startPosition} or {@link
+   *     #endPosition}
+   * @throws ChangesMissedException if the position is before the feed's start or beyond its end
+   */
+  public static ChangeFeed open(Connection connection, String feed, long position)
+      throws SQLException {
+    LockstepConnection unwrapped = connection.unwrap(LockstepConnection.class);
+    LongPoll poll =
+        new LongPoll(
+            connection,
+            "SELECT position, tx, time, table_name, op, old_row, new_row FROM "
+                + quoted(feed)
+                + " WHERE position > ? ORDER BY position LIMIT ? WAIT ? MILLISECONDS");
+    try {
+      long start = startPosition(connection, feed);
+      if (position < start) {
+        throw missed(feed, position, start);
+      }
+      if (position > endPosition(connection, feed)) {
+        checkLeaderHas(unwrapped, feed, position);
+      }
+      return new ChangeFeed(feed, poll, unwrapped.moments(), position);
+    } catch (SQLException | RuntimeException e) {
+      poll.close();
+      throw e;
+    }
+  }
+
+  /** Distinguishes a position that does not exist from one that a follower has not reached yet. */
+  private static void checkLeaderHas(LockstepConnection connection, String feed, long position)
+      throws SQLException {
+    String sql = "SELECT 1 FROM " + quoted(feed) + " WHERE position >= " + position + " LIMIT 1";
+    RowBatch found = connection.client().queryLeader(sql);
+    if (found.rowCount() == 0) {
+      throw new ChangesMissedException(
+          "position "
+              + position
+              + " is beyond the end of the feed "
+              + feed
+              + ": it belongs to another feed or database; copy the tables again");
+    }
+  }
+
+  private static ChangesMissedException missed(String feed, long position, long start) {
+    return new ChangesMissedException(
+        "the feed "
+            + feed
+            + " starts at position "
+            + start
+            + ", after "
+            + position
+            + ": changes have expired, the database was restored, or the feed was created again;"
+            + " copy the tables again");
+  }
+
+  /**
+   * Returns the next page of changes as soon as there is one, or an empty list after the wait. A
+   * page may end inside a transaction. After an exception the position is unchanged.
+   *
+   * @throws ChangesMissedException if the feed no longer has the next change
+   */
+  public List<Change> poll(Duration wait) throws SQLException {
+    List<Change> page = poll.run(wait, this::readPage);
+    if (page == null) {
+      return List.of();
+    }
+    position = page.get(page.size() - 1).position();
+    return page;
+  }
+
+  /** Returns the changes after the position, or null if there are none. */
+  private List<Change> readPage(long waitMillis) throws SQLException {
+    PreparedStatement statement = poll.statement();
+    statement.setLong(1, position);
+    // The row after the page shows whether the page's last change ends its transaction.
+    statement.setLong(2, pageSize + 1L);
+    statement.setLong(3, waitMillis);
+    List<Change> page = new ArrayList<>();
+    try (ResultSet rows = statement.executeQuery()) {
+      long characters = 0;
+      hasMore = rows.next();
+      while (hasMore && page.size() < pageSize && characters < PAGE_CHARACTERS_MAX) {
+        Change change = readAndAdvance(rows);
+        characters += length(change.oldRow()) + length(change.newRow());
+        page.add(change);
+      }
+    }
+    return page.isEmpty() ? null : page;
+  }
+
+  private Change readAndAdvance(ResultSet rows) throws SQLException {
+    long at = rows.getLong(1);
+    Change.Operation operation = operation(rows.getString(5), at);
+    long transaction = rows.getLong(2);
+    // The node writes this time in UTC, whatever format the connection uses for its own values.
+    Instant time = Moment.of(rows.getString(3)).instant(ZoneOffset.UTC);
+    String table = rows.getString(4);
+    ChangedRow oldRow = row(rows.getString(6));
+    ChangedRow newRow = row(rows.getString(7));
+    hasMore = rows.next();
+    boolean ends = !hasMore || rows.getLong(2) != transaction;
+    return new Change(at, transaction, time, table, operation, oldRow, newRow, ends);
+  }
+
+  private Change.Operation operation(String op, long at) throws SQLException {
+    return switch (op) {
+      case "insert" -> Change.Operation.INSERT;
+      case "update" -> Change.Operation.UPDATE;
+      case "delete" -> Change.Operation.DELETE;
+      case "truncate" -> Change.Operation.TRUNCATE;
+      case "schema" -> Change.Operation.SCHEMA;
+      case "start" -> throw missed(name, position, at);
+      default ->
+          throw SqlState.NOT_SUPPORTED.exception(
+              "the feed " + name + " has the unknown operation " + op + ": use a newer driver");
+    };
+  }
+
+  private ChangedRow row(String json) {
+    return json == null ? null : new ChangedRow(json, moments);
+  }
+
+  private static long length(ChangedRow row) {
+    return row == null ? 0 : row.json().length();
+  }
+
+  /** Returns whether the last {@link #poll} left changes in the feed because its page was full. */
+  public boolean hasMore() {
+    return hasMore;
+  }
+
+  /** Returns the position of the last change returned, or the one given to {@link #open}. */
+  public long position() {
+    return position;
+  }
+
+  /** Sets the maximum number of changes that {@link #poll} returns. The default is 1,000. */
+  public void setPageSize(int changes) throws SQLException {
+    if (changes < 1) {
+      throw SqlState.INVALID_ARGUMENT.exception("a page cannot have " + changes + " changes");
+    }
+    pageSize = changes;
+  }
+
+  /** Closes the feed, but not its connection. A running {@link #poll} fails with 57014. */
+  @Override
+  public void close() throws SQLException {
+    poll.close();
+  }
+}

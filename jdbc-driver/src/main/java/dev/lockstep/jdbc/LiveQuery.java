@@ -1,0 +1,143 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.StatementResult;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/**
+ * A query that delivers its whole result, of up to 1 MiB, whenever the result has changed. A live
+ * query may skip intermediate results; a {@link ChangeFeed} skips nothing.
+ *
+ * <pre>{@code
+ * LiveQuery open = LiveQuery.open(connection, "SELECT count(*) FROM job WHERE state = ?", "new");
+ * ResultSet rows = open.next(Duration.ofSeconds(30)); // null if unchanged
+ * }</pre>
+ *
+ * <p>The connection is busy while {@link #next} waits. Used by one thread at a time, but {@link
+ * #close} by any.
+ */
+public final class LiveQuery implements AutoCloseable {
+  private final LongPoll poll;
+  private final int parameterCount;
+  private String fingerprint;
+
+  private LiveQuery(LongPoll poll, int parameterCount) {
+    this.poll = poll;
+    this.parameterCount = parameterCount;
+  }
+
+  /**
+   * Prepares a live query. The first call of {@link #next} reports errors in the SQL.
+   *
+   * @param connection a connection in autocommit mode, which may come from a pool
+   * @param sql one query, without a WAIT clause
+   * @param parameters one for each parameter, as for {@link PreparedStatement#setObject(int,
+   *     Object)}
+   */
+  public static LiveQuery open(Connection connection, String sql, Object... parameters)
+      throws SQLException {
+    if (sql == null) {
+      throw SqlState.INVALID_ARGUMENT.exception("the query's text is null");
+    }
+    int count = SqlText.countParameters(sql);
+    if (count != parameters.length) {
+      throw SqlState.PARAMETER_MISSING.exception(
+          "the query has " + count + " parameters, but " + parameters.length + " were given");
+    }
+    LongPoll poll =
+        new LongPoll(connection, withoutTail(sql) + " WAIT ? MILLISECONDS FOR CHANGE FROM ?");
+    try {
+      for (int i = 0; i < count; i++) {
+        poll.statement().setObject(i + 1, parameters[i]);
+      }
+      return new LiveQuery(poll, count);
+    } catch (SQLException | RuntimeException e) {
+      poll.close();
+      throw e;
+    }
+  }
+
+  /** Removes the semicolons and comments at the end of a query. */
+  private static String withoutTail(String sql) {
+    int end = 0;
+    for (int i = 0; i < sql.length(); ) {
+      char c = sql.charAt(i);
+      boolean comment = sql.startsWith("--", i) || sql.startsWith("/*", i);
+      i = Math.max(i + 1, SqlText.endOfOpaque(sql, i));
+      if (!comment && c != ';' && c > ' ') {
+        end = i;
+      }
+    }
+    return sql.substring(0, end);
+  }
+
+  /**
+   * Waits until the result differs from the last one. The first call does not wait.
+   *
+   * @return the result, which the next call closes; null if it is unchanged after the wait
+   * @throws SQLException 54000 if the result exceeds 1 MiB
+   */
+  public ResultSet next(Duration wait) throws SQLException {
+    return poll.run(wait, this::changedResult);
+  }
+
+  /** Like {@link #next}, but returns the values as SQLite stores them. */
+  public RawResult nextRaw(Duration wait) throws SQLException {
+    ResultSet result = next(wait);
+    if (result == null) {
+      return null;
+    }
+    RowStream rows = result.unwrap(LockstepResultSet.class).rows;
+    return new RawResult(
+        StatementResult.ofRows(
+            new StatementResult.RowSet(false, rows.columns(), rows.firstBatch(), 0)),
+        rows);
+  }
+
+  private ResultSet changedResult(long waitMillis) throws SQLException {
+    PreparedStatement statement = poll.statement();
+    statement.setLong(parameterCount + 1, waitMillis);
+    statement.setString(parameterCount + 2, fingerprint);
+    ResultSet result = statement.executeQuery();
+    // A node sends the result of WAIT FOR CHANGE as one batch.
+    String found =
+        RowsDigest.of(result.unwrap(LockstepResultSet.class).rows.firstBatch()).toString();
+    if (found.equals(fingerprint)) {
+      result.close();
+      return null;
+    }
+    fingerprint = found;
+    return result;
+  }
+
+  /** Returns 32 hexadecimal digits that identify the last result, or null before the first. */
+  public String fingerprint() {
+    return fingerprint;
+  }
+
+  /**
+   * Continues an earlier live query, on any node: {@link #next} waits for a result that differs
+   * from the one with this {@link #fingerprint()}.
+   *
+   * @throws SQLException 22023 if the text is not a fingerprint
+   */
+  public void resumeFrom(String lastFingerprint) throws SQLException {
+    Fingerprint parsed = Fingerprint.parse(lastFingerprint);
+    if (parsed == null) {
+      throw SqlState.INVALID_ARGUMENT.exception("a fingerprint has 32 hexadecimal digits");
+    }
+    fingerprint = parsed.toString();
+  }
+
+  /** Closes the query, but not its connection. A running {@link #next} fails with 57014. */
+  @Override
+  public void close() throws SQLException {
+    poll.close();
+  }
+}

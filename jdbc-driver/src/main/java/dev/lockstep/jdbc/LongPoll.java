@@ -1,0 +1,119 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.DriverLog;
+import dev.lockstep.jdbc.client.SqlState;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+
+/**
+ * Repeats a query with a WAIT clause until it finds something or the caller's time is over. Used by
+ * one thread at a time, but {@link #close} by any.
+ */
+final class LongPoll {
+  /** The longest single WAIT. A failover starts that WAIT again, which prolongs the poll. */
+  private static final long WAIT_MILLIS_MAX = 30_000;
+
+  private static final long CANCEL_AGAIN_MILLIS = 100;
+
+  private final Connection connection;
+  private final PreparedStatement statement;
+  private volatile boolean closed;
+
+  /** Whether a thread is in {@link #run}. Guarded by {@code this}. */
+  private boolean running;
+
+  /** One execution of the query. */
+  interface Attempt<T> {
+    /** Returns what the query has found, or null to keep waiting. */
+    T run(long waitMillis) throws SQLException;
+  }
+
+  /** Prepares the query on the application's connection, so that a pool sees and closes it. */
+  LongPoll(Connection connection, String sql) throws SQLException {
+    if (connection.unwrap(LockstepConnection.class).isTransactional()) {
+      throw SqlState.WRONG_TRANSACTION_STATE.exception(
+          "a transaction cannot wait for changes: use a connection in autocommit mode");
+    }
+    this.connection = connection;
+    this.statement = connection.prepareStatement(sql);
+  }
+
+  PreparedStatement statement() {
+    return statement;
+  }
+
+  /** Makes at least one attempt. Returns null if no attempt has found anything in time. */
+  <T> T run(Duration wait, Attempt<T> attempt) throws SQLException {
+    if (wait == null || wait.isNegative()) {
+      throw SqlState.INVALID_ARGUMENT.exception("cannot wait for " + wait);
+    }
+    long startNanos = System.nanoTime();
+    long totalMillis = TimeUnit.MILLISECONDS.convert(wait);
+    begin();
+    try {
+      long leftMillis = totalMillis;
+      while (!closed && !Thread.currentThread().isInterrupted()) {
+        T found = attempt.run(Math.min(leftMillis, waitMillisMax()));
+        leftMillis = totalMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        if (found != null || leftMillis <= 0) {
+          return found;
+        }
+      }
+      throw SqlState.CANCELED.exception("the wait for changes was cancelled");
+    } finally {
+      end();
+    }
+  }
+
+  /** Keeps a WAIT well below the network timeout, which would close the connection. */
+  private long waitMillisMax() throws SQLException {
+    int timeoutMillis = connection.getNetworkTimeout();
+    return timeoutMillis == 0 ? WAIT_MILLIS_MAX : Math.min(WAIT_MILLIS_MAX, timeoutMillis / 2);
+  }
+
+  private synchronized void begin() throws SQLException {
+    if (closed) {
+      throw SqlState.OBJECT_CLOSED.exception("the feed or live query is closed");
+    }
+    running = true;
+  }
+
+  private synchronized void end() {
+    running = false;
+    notifyAll();
+  }
+
+  /**
+   * Ends a running poll and closes the statement. The monitor keeps the polling thread in {@link
+   * #run} while a cancel is under way, so that the cancel cannot hit the next statement.
+   */
+  synchronized void close() throws SQLException {
+    closed = true;
+    boolean interrupted = Thread.interrupted();
+    // A cancel has no effect if it reaches the node before the query, so repeat it.
+    while (running) {
+      cancel();
+      try {
+        wait(CANCEL_AGAIN_MILLIS);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    statement.close();
+  }
+
+  private void cancel() {
+    try {
+      statement.cancel();
+    } catch (SQLException e) {
+      DriverLog.LOGGER.log(Level.FINE, "a waiting query was not cancelled", e);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.SqlState;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Parses the JSON object in which a feed stores a row. SQLite writes the object without whitespace.
+ * Its values are null, numbers, strings, {@code {"hex":…}} for a BLOB, and {@code {"omitted":…}}.
+ */
+final class RowJson {
+  /** Stands for a value that is too large for a feed. */
+  static final Object OMITTED = new Object();
+
+  private final String json;
+  private int position;
+
+  private RowJson(String json) {
+    this.json = json;
+  }
+
+  /** Returns the values by column name, in the order of the text. */
+  static Map<String, Object> parse(String json) throws SQLException {
+    RowJson parser = new RowJson(json);
+    try {
+      return parser.row();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw SqlState.INVALID_CAST.exception(
+          "the JSON is not a row of a feed, near character " + parser.position, e);
+    }
+  }
+
+  private Map<String, Object> row() {
+    Map<String, Object> values = new LinkedHashMap<>();
+    expect("{");
+    while (!accept("}")) {
+      if (!values.isEmpty()) {
+        expect(",");
+      }
+      String column = string();
+      expect(":");
+      values.put(column, value());
+    }
+    if (position < json.length()) {
+      throw new IllegalArgumentException("text follows the object");
+    }
+    return values;
+  }
+
+  private Object value() {
+    if (accept("{\"hex\":")) {
+      byte[] blob = HexFormat.of().parseHex(string());
+      expect("}");
+      return blob;
+    }
+    if (accept("{\"omitted\":")) {
+      number();
+      expect("}");
+      return OMITTED;
+    }
+    if (accept("null")) {
+      return null;
+    }
+    return json.charAt(position) == '"' ? string() : number();
+  }
+
+  /** Reads a number. SQLite writes every REAL with a point or an exponent, and no INTEGER. */
+  private Object number() {
+    int start = position;
+    boolean real = false;
+    for (char c = json.charAt(position); c != ',' && c != '}'; c = json.charAt(++position)) {
+      real |= c == '.' || c == 'e' || c == 'E';
+    }
+    if (real) {
+      return Double.parseDouble(json.substring(start, position));
+    }
+    return Long.parseLong(json, start, position, 10);
+  }
+
+  private String string() {
+    expect("\"");
+    StringBuilder text = new StringBuilder();
+    for (char c = json.charAt(position++); c != '"'; c = json.charAt(position++)) {
+      text.append(c == '\\' ? escaped() : c);
+    }
+    return text.toString();
+  }
+
+  private char escaped() {
+    char c = json.charAt(position++);
+    return switch (c) {
+      case '"', '\\', '/' -> c;
+      case 'b' -> '\b';
+      case 'f' -> '\f';
+      case 'n' -> '\n';
+      case 'r' -> '\r';
+      case 't' -> '\t';
+      case 'u' -> {
+        position += 4;
+        yield (char) HexFormat.fromHexDigits(json, position - 4, position);
+      }
+      default -> throw new IllegalArgumentException("unknown escape " + c);
+    };
+  }
+
+  private boolean accept(String text) {
+    boolean found = json.startsWith(text, position);
+    if (found) {
+      position += text.length();
+    }
+    return found;
+  }
+
+  private void expect(String text) {
+    if (!accept(text)) {
+      throw new IllegalArgumentException("expected " + text);
+    }
+  }
+}
