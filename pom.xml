@@ -820,7 +820,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- What Maven Central wants beside the jars; CONTRIBUTING.md. -->
+    <!-- What Maven Central wants beside the jars; docs/RELEASING.md. -->
     <profile>
       <id>release</id>
       <build>

@@ -16,6 +16,7 @@ final class ManualTest {
   private static final int LINE_MAX = 100;
   private static final int SENTENCE_WORDS_MAX = 40;
   private static final int PAGE_WORDS_MAX = 3_500;
+  private static final int MANUAL_WORDS_MAX = 40_000;
 
   /** How figures came about belongs to commits. */
   private static final List<String> DIARY = List.of("was tried", "that day", "a later run");
@@ -29,6 +30,16 @@ final class ManualTest {
     assertThat(pages()).hasSizeGreaterThan(20);
     assertThat(pages()).flatExtracting(ManualPage::links).hasSizeGreaterThan(100);
     assertThat(pages()).flatExtracting(ManualPage::commands).hasSizeGreaterThan(50);
+  }
+
+  @Test
+  void wholeManualIsShort() {
+    long words =
+        pages().stream()
+            .filter(page -> !page.name().startsWith("examples/"))
+            .mapToLong(ManualPage::words)
+            .sum();
+    assertThat(words).isLessThan(MANUAL_WORDS_MAX);
   }
 
   @ParameterizedTest
@@ -62,7 +73,9 @@ final class ManualTest {
         assertThat(found.getCommandSpec().optionsMap()).as(command).containsKey(option);
       }
     }
-    assertThat(found.getParent()).as("a command in '%s'", command).isNotNull();
+    if (!command.startsWith("--")) {
+      assertThat(found.getParent()).as("a command in '%s'", command).isNotNull();
+    }
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ final class DocumentationTest {
           "docs/BENCHMARKS.md",
           "docs/FRAMEWORKS.md",
           "docs/INSTALL.md",
+          "docs/RELEASING.md",
           "examples/README.md",
           "examples/shop/README.md",
           "examples/plain-jdbc/README.md",
@@ -58,7 +59,7 @@ final class DocumentationTest {
             .group(1)
             .replace("\\\n", " ")
             .lines()
-            .map(String::strip)
+            .map(line -> line.replaceFirst(" # .*", "").strip())
             .filter(line -> !line.isEmpty())
             .forEach(commands::add);
       }
@@ -84,7 +85,7 @@ final class DocumentationTest {
 
   @Test
   void theTwoCommandsOfTheQuickStartAreThere() throws IOException {
-    assertThat(commands()).contains("examples/run-shop.sh", "./mvnw verify");
+    assertThat(commands()).contains("./lockstep dev --nodes 3 --sample", "./mvnw verify");
   }
 
   /** A reader pastes them: the versions are those that the project is tested with. */
@@ -92,7 +93,7 @@ final class DocumentationTest {
   void mavenCoordinatesAreThoseOfTheProject() throws IOException {
     Map<String, String> managed = versions(Files.readString(ROOT.resolve("pom.xml")));
     managed.putAll(versions(Files.readString(ROOT.resolve("bom/pom.xml"))));
-    for (String document : List.of("README.md", "docs/EMBEDDED.md")) {
+    for (String document : List.of("docs/FRAMEWORKS.md", "docs/EMBEDDED.md")) {
       Matcher artifacts = ARTIFACT.matcher(Files.readString(ROOT.resolve(document)));
       assertThat(artifacts.find()).as(document).isTrue();
       do {
@@ -116,6 +117,7 @@ final class DocumentationTest {
     assertThat(bom.find()).isTrue();
     for (String document :
         List.of(
+            "README.md",
             "docs/INSTALL.md",
             "docs/FRAMEWORKS.md",
             "docs/tools/dbeaver/drivers.xml",

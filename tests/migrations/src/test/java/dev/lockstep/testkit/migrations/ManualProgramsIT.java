@@ -22,19 +22,42 @@ import org.junit.jupiter.api.io.TempDir;
 final class ManualProgramsIT {
   @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
-  private static final String URL_OF_THE_README = "jdbc:lockstep://127.0.0.1:7400/shop";
+  private static final String DOCUMENTED_URL = "jdbc:lockstep://127.0.0.1:7400/shop";
 
   @TempDir private Path directory;
 
   @Test
   void firstProgramMigratesAndCounts() throws Exception {
-    String program = block("../../README.md", "java");
-    assertThat(program).contains(URL_OF_THE_README);
-    compile("Shop", program.replace(URL_OF_THE_README, LOCKSTEP.jdbcUrl()));
+    String program = block("../../docs/FRAMEWORKS.md", "java");
+    assertThat(program).contains(DOCUMENTED_URL);
+    compile("Shop", program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl()));
     Path migrations = Files.createDirectories(directory.resolve("db/migration"));
-    Files.writeString(migrations.resolve("V1__product.sql"), block("../../README.md", "sql"));
+    Files.writeString(
+        migrations.resolve("V1__product.sql"), block("../../docs/FRAMEWORKS.md", "sql"));
 
     assertThat(run("Shop")).contains("1 products");
+  }
+
+  @Test
+  void linesOfTheReadmeStoreAProduct() throws Exception {
+    String lines = block("../../README.md", "java");
+    assertThat(lines).contains(DOCUMENTED_URL);
+    compile(
+        "Readme",
+        """
+        import java.sql.*;
+        public class Readme { public static void main(String[] args) throws Exception { %s } }
+        """
+            .formatted(lines.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl())));
+
+    run("Readme");
+
+    try (var connection = LOCKSTEP.dataSource().getConnection();
+        var statement = connection.createStatement();
+        var rows = statement.executeQuery("SELECT price FROM product WHERE id = 1")) {
+      assertThat(rows.next()).isTrue();
+      assertThat(rows.getBigDecimal(1)).isEqualTo("4199.90");
+    }
   }
 
   @Test
