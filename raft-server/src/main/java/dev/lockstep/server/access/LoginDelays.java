@@ -10,15 +10,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes guessing slow: each wrong password makes the next attempt for this user from this address
- * wait longer, and attempts made at the same time wait one after another. Others are not held up.
- * Safe for use by several threads.
+ * Slows down password guessing. Each wrong password increases the delay for the next attempt with
+ * the same user and address, and concurrent attempts queue. Other users and addresses are not
+ * delayed. Thread-safe.
  */
 public final class LoginDelays {
-  /** Attempts that would wait longer are refused. */
+  /**
+   * The maximum delay of a login attempt. An attempt that would have to wait longer is rejected.
+   */
   public static final long WAIT_MILLIS_MAX = 3_000;
 
-  /** The message of such a refusal. */
+  /** The error message for a login that is rejected because of too many wrong passwords. */
   public static final String TOO_MANY_FAILURES = "too many wrong passwords: try again later";
 
   private static final long FIRST_MILLIS = 50;
@@ -39,10 +41,13 @@ public final class LoginDelays {
     }
   }
 
-  /** Keyed by a hash of address and user, because an attacker controls the length of the names. */
+  /**
+   * The recent login failures, keyed by a hash of address and user. Hashing bounds the key size,
+   * since an attacker controls the length of the names.
+   */
   private final Map<Long, Failures> known = new HashMap<>();
 
-  /** So that nobody finds two names with the same hash. */
+  /** A random salt for the key hash, which prevents attackers from finding colliding names. */
   private final byte[] salt = new byte[16];
 
   public LoginDelays() {
@@ -81,7 +86,10 @@ public final class LoginDelays {
     return TimeUnit.NANOSECONDS.toMillis(wait + 999_999);
   }
 
-  /** Wrong passwords since the last login that succeeded. */
+  /**
+   * Returns the number of wrong passwords for this user and address since the last successful
+   * login.
+   */
   public synchronized int failures(String address, String user) {
     Failures failures = known.get(key(address, user));
     return failures == null ? 0 : failures.failures();

@@ -79,8 +79,9 @@ final class ReplicaHealth {
   }
 
   private boolean withdraw(String reason, boolean suspend) {
-    // Abort transactions before entries start to be dropped. The log counts those as applied, so a
-    // transaction waiting for fresh data would otherwise read a stale state.
+    // Abort open transactions before this replica starts to discard log entries. The log counts
+    // discarded entries as applied, so a transaction waiting for them would go on to read stale
+    // data.
     endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {

@@ -159,7 +159,10 @@ public final class WriterAccess {
     onFault.accept(new ReplicaFault(WriterLock.HANGS));
   }
 
-  /** Rolls back a user's work, unless another thread has the writer. For any thread. */
+  /**
+   * Rolls back the open SQLite transaction if {@code someUser} began it and the write connection's
+   * lock is free. Thread-safe.
+   */
   public void abandon(Object someUser) {
     if (user != someUser || lock.isHeldByCurrentThread() || !lock.tryLock()) {
       return;

@@ -4,8 +4,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reserves the writer between the requests of a long transaction, for as long as its last replay
- * took. Replays then take at most half of its time, however often others write. Thread-safe.
+ * Reserves the write connection between the requests of a long transaction, so that other writes do
+ * not force the transaction to replay its statements. The lease lasts at most as long as the last
+ * replay took. The aim is to spend at most half of the time on replays, however often others write.
+ * Thread-safe.
  */
 public final class WriterLease {
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);

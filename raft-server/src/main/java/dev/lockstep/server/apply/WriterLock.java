@@ -8,16 +8,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The lock on the write connection, shared by the apply thread and transaction steps. The two
- * alternate, and a step that blocks others for too long is interrupted. Steps may overtake each
- * other, so that the writer is not idle while the next thread wakes up. Thread-safe.
+ * The lock on the write connection, shared by the apply thread and the requests of open
+ * transactions. The apply thread and those requests take turns, and a request that blocks others
+ * for too long is interrupted. Requests may overtake each other, so that the connection is not idle
+ * while a waiting thread wakes up. Thread-safe.
  */
 public final class WriterLock {
   private static final long TICK_MILLIS = 10;
 
   /**
-   * The CPU time after an interrupt at which work counts as hung; far more than a function takes on
-   * one large value. CPU time excludes slow disks and process pauses.
+   * A statement counts as hung if it uses this much CPU time after an interrupt. That is far more
+   * than an SQL function needs for one large value. CPU time is used so that slow disks and process
+   * pauses do not count.
    */
   private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -30,7 +32,10 @@ public final class WriterLock {
   private final AtomicInteger applying = new AtomicInteger();
   private final Object monitor = new Object();
 
-  /** The latest lease, or null. Guarded by {@link #lock}. */
+  /**
+   * The latest reservation of the write connection by a long transaction, or null. Guarded by
+   * {@link #lock}.
+   */
   private WriterLease reservation;
 
   /**
@@ -165,7 +170,8 @@ public final class WriterLock {
   }
 
   /**
-   * Acquires the lock for a transaction step, after waiting for another transaction's lease.
+   * Acquires the lock for a transaction's request. If another transaction has reserved the write
+   * connection, waits for that lease to end.
    *
    * @param own the transaction's own latest lease, or null
    */
@@ -179,7 +185,10 @@ public final class WriterLock {
     }
   }
 
-  /** Sets a lease that takes effect when the caller unlocks. */
+  /**
+   * Reserves the write connection with the given lease, which takes effect when the caller releases
+   * the lock.
+   */
   public void reserve(WriterLease made) {
     reservation = made;
   }

@@ -135,7 +135,7 @@ public sealed interface CommandResult {
     }
   }
 
-  /** Why a command took no effect. Codes never change and are never used again. */
+  /** The reason why a command failed. The numeric codes are never changed or reused. */
   enum Cause {
     /** An SQL statement failed with an ordinary error. */
     STATEMENT(0, FailureKind.STATEMENT),

@@ -3,7 +3,10 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
-/** Makes every replica pin its content at this log index for a while, for a full comparison. */
+/**
+ * Makes every replica keep a snapshot of its database at this log index for a while, so that the
+ * replicas can be compared in full.
+ */
 public record FixContent(String database) implements Command {
   @Override
   public CommandType type() {

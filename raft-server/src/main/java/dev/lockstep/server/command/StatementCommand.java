@@ -51,7 +51,10 @@ public record StatementCommand(
   public enum Kind {
     /** A query, which has no update count. */
     QUERY(0),
-    /** INSERT, REPLACE, UPDATE, DELETE: its update count is what SQLite counts. */
+    /**
+     * An INSERT, REPLACE, UPDATE or DELETE. The update count is the number of changed rows that
+     * SQLite reports.
+     */
     CHANGE(1),
     /** CREATE, ALTER, DROP, ANALYZE, REINDEX, a PRAGMA that writes: its update count is 0. */
     DEFINITION(2),

@@ -23,11 +23,11 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /**
- * Reads a pinned database in a canonical order: the schema, then the tables by name, each in key
- * order. Storage classes matter: 1, 1.0 and '1' differ. Derived data is skipped: indexes, virtual
- * tables and the inverted indexes of FTS.
+ * Reads a database snapshot in a canonical order, for comparing replicas: the schema, then the
+ * tables by name, each in key order. Storage classes matter: 1, 1.0 and '1' differ. Derived data is
+ * skipped: indexes, virtual tables and the inverted indexes of FTS.
  *
- * <p>For one thread at a time, except {@link #interrupt}.
+ * <p>Not thread-safe, except for {@link #interrupt}.
  */
 final class ContentReader implements AutoCloseable {
   /** The pseudo table name for the schema, which sorts before all nonempty table names. */

@@ -256,7 +256,8 @@ public final class ContentSnapshots implements AutoCloseable {
       if (SqlErrors.isDamage(e)) {
         damaged.accept("the database file is damaged: " + e.getMessage());
       } else if (!isClosed()) {
-        // Closing interrupts the digest, which is no fault.
+        // Log the error only while still open: close() interrupts the hashing, which causes a
+        // harmless error.
         LOG.warn("the content at index {} is not compared", next.state().index(), e);
       }
     } catch (ProtocolException e) {

@@ -1,2 +1,2 @@
-/** The content of a database at one entry of the log, for comparison with the other nodes. */
+/** Hashes a database's content at a given log index, to compare it with the other replicas. */
 package dev.lockstep.server.compare;

@@ -69,7 +69,7 @@ final class FullTextSettings {
         rows.next();
       }
     } catch (SQLException e) {
-      // The statement itself will report a broken table.
+      // Ignore an SQL error from a broken table, because the client's own statement will report it.
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }

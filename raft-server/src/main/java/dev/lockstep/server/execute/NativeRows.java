@@ -8,8 +8,8 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /**
- * The rows of a running statement, for which its connection is locked once instead of twice for
- * each row. Valid only inside {@link #with}.
+ * Reads the rows of a running statement through SQLite's native API. The connection is locked once
+ * for all rows, instead of twice per row. An instance is valid only during {@link #with}.
  */
 public final class NativeRows {
   private final DB database;

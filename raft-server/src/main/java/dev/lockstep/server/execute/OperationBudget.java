@@ -100,11 +100,13 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns the limit for a command that runs in a batch on cached statements. There the count may
-   * be too high, or up to a tenth too low. A command above this limit is rerun alone.
+   * Returns the operation limit for a command that runs in a batch on cached statements, where the
+   * count may be too high or up to a tenth too low. A command that exceeds this limit is rerun
+   * alone for an exact count.
    *
-   * <p>A commit may count up to a tenth of its budget less where unchanged reads are skipped. With
-   * a limit of half the budget, all replicas still reach the same result.
+   * <p>On a replica that skips unchanged reads, a commit's count may be lower by up to a tenth of
+   * its budget. Limiting a commit to half of its budget ensures that all replicas still reach the
+   * same result.
    */
   public static long unchecked(Command command) {
     long budget = of(command);

@@ -87,7 +87,8 @@ public final class RowSpool implements RowSink, AutoCloseable {
   }
 
   /**
-   * Requires as much free space as the file already takes, so that a query cannot fill the disk.
+   * Accounts for {@code more} bytes. Throws if the free disk space is less than about the file's
+   * size, so that a query cannot fill the disk.
    */
   private void takeRoom(int more) throws IOException {
     bytes += more;

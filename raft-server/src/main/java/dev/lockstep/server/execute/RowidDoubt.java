@@ -4,8 +4,8 @@ import java.sql.SQLException;
 
 /**
  * Signals that a failed statement may have used the maximum rowid (see {@code GreatestRowid}),
- * which would make its error nondeterministic. It must be rolled back and rerun with watch
- * triggers.
+ * which would make its error nondeterministic. The statement must be rolled back, and rerun with
+ * temporary triggers that detect that rowid.
  */
 public final class RowidDoubt extends Exception {
   private static final long serialVersionUID = 1L;

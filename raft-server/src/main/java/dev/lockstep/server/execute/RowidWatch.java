@@ -9,8 +9,8 @@ import dev.lockstep.sql.program.RowidRisk;
 import java.sql.SQLException;
 
 /**
- * Ensures that a statement neither leaves a row with the maximum rowid nor depends on a temporary
- * one.
+ * Rejects a statement that stores a row with the maximum possible rowid, even temporarily. After
+ * that rowid, SQLite no longer assigns rowids in order.
  *
  * <p>Usually {@code last_insert_rowid()} and SQLite's counters suffice. Otherwise the tables are
  * checked after each execution. Triggers catch rows that exist only during an execution; for a
@@ -61,7 +61,8 @@ final class RowidWatch {
   }
 
   /**
-   * Installs watch triggers if needed. Call before the first execution; {@link #end} must follow.
+   * Installs temporary triggers that detect the maximum rowid, if needed. Call before the
+   * statement's first execution, and call {@link #end} afterwards.
    */
   void begin() throws SQLException {
     risk = rowids.of(sql);
@@ -88,7 +89,8 @@ final class RowidWatch {
   /** Checks a successful execution, given the number of rows that it changed directly. */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
-    // A trigger could have given a row any rowid.
+    // Treat the execution as a plain append only if no trigger changed rows, since a trigger can
+    // set any rowid.
     boolean plain = appends && changes <= 1 && total - totalBefore == changes;
     farFromIt &= plain;
     if (farFromIt) {
@@ -124,7 +126,7 @@ final class RowidWatch {
   }
 
   /**
-   * Checks a failed execution.
+   * Checks whether a failed execution involved the maximum rowid.
    *
    * @return the exception to report
    */
@@ -148,7 +150,9 @@ final class RowidWatch {
     return failure;
   }
 
-  /** Checks an execution that was refused after it had taken effect. */
+  /**
+   * Checks whether a statement that was rejected after changing rows has stored the maximum rowid.
+   */
   void refused() throws SQLException, StatementRefused {
     if (risk != null && connection.totalChanges() != totalBefore) {
       look();

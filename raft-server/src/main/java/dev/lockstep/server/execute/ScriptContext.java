@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * The context shared by the statements of a command or transaction: clock, random seed, statement
- * count and session values. The leader's first run and certification see the same values.
+ * count and session values. The leader's first run and the replay on each replica see the same
+ * values.
  */
 public final class ScriptContext {
   private final long clockMillis;

@@ -93,7 +93,8 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether the profile has been used repeatedly, which suggests a program rather than a person.
+     * Whether several transactions have begun with this profile's SQL, which suggests an
+     * application rather than an interactive user.
      */
     public boolean isRecurring() {
       return recurring;

@@ -9,11 +9,11 @@ import java.util.List;
 /**
  * Estimates how many transactions of one kind can be open at once before deadlocks abort one in a
  * thousand. Two transactions deadlock if both read and then change the same two rows, in opposite
- * orders. If two of them have s rows in common on average, that has a probability of about s²/4.
- * The forecast measures s on finished transactions, so it needs no loss to learn from.
+ * orders. If two transactions share s rows on average, the probability is about s²/4. This class
+ * measures s on finished transactions, so it can set a limit before any deadlock occurs.
  *
- * <p>Only rows of a table of which a transaction changes several count: programs visit different
- * tables in a fixed order. For one thread at a time.
+ * <p>A table counts only if a transaction changes several of its rows, because applications visit
+ * different tables in a fixed order. Not thread-safe.
  */
 final class DeadlockForecast {
   /** The result of {@link #limit} if deadlocks are too rare to limit anything. */
@@ -26,7 +26,10 @@ final class DeadlockForecast {
   private static final int LIMIT_MAX = 64;
   private static final double LOSSES_MAX = 0.001;
 
-  /** The minimum sample size: the pairs among four transactions. */
+  /**
+   * The minimum number of compared transaction pairs for an estimate. Four transactions make six
+   * pairs.
+   */
   private static final int PAIRS_MIN = 6;
 
   /**

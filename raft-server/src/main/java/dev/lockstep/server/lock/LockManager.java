@@ -16,13 +16,12 @@ import java.util.function.Predicate;
 /**
  * Grants locks on key ranges. Waiting requests are served in arrival order.
  *
- * <p>Locks are advice: certification in the log decides whether a commit is right. So a lock that
- * is not {@linkplain LockMode#isPinned pinned} is revoked when its owner has been idle for too
- * long, or to resolve a deadlock.
+ * <p>Locks are advisory: correctness comes from validating each commit when its log entry is
+ * applied. A lock that is not {@linkplain LockMode#isPinned pinned} can therefore be revoked when
+ * its owner has been idle for too long, or to resolve a deadlock.
  *
- * <p>Each waiting request has one edge in the wait-for graph. It is examined again when the owner
- * at the other end gives up a lock or leaves the queue. Safe for use by several threads; never
- * blocks.
+ * <p>Each waiting request has one edge in the wait-for graph, and is rechecked when its blocker
+ * releases a lock or leaves the queue. Thread-safe; never blocks.
  */
 public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -53,7 +52,10 @@ public final class LockManager {
   private final LockTable table = new LockTable();
   private final List<LockRequest> queue = new ArrayList<>();
 
-  /** Owners whose waiters are to be examined again. */
+  /**
+   * The owners that have released a lock or left the queue. The requests that wait for them must be
+   * rechecked.
+   */
   private final Queue<LockOwner> changed = new ArrayDeque<>();
 
   private volatile int waiting;
@@ -88,7 +90,8 @@ public final class LockManager {
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request) == null) {
-      // A retry needs other locks before it asks for the row again. Keep its place in the queue.
+      // The owner is retrying a statement that waited for a row lock, and needs other locks first.
+      // Grant them without giving up its queue position for the row.
       missing.forEach(lock -> table.add(owner, lock));
       return null;
     }

@@ -38,7 +38,9 @@ final class FrameAssembler {
   private byte[] content = NONE;
   private int contentRead;
 
-  /** Bytes of {@link #memory} that the frame in progress, or the one just completed, holds. */
+  /**
+   * The bytes reserved from {@link #memory} for the frame that is being read or was just completed.
+   */
   private long heldBytes;
 
   /** Whether the rest of the frame in progress is thrown away, for want of memory. */

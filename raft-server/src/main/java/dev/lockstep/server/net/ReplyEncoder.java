@@ -10,7 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
 
-/** Turns answers into bytes; one for each event loop. */
+/** Encodes server messages as frames. Each event loop has its own instance. */
 final class ReplyEncoder {
   /** The size above which the encoding buffer is discarded instead of being reused. */
   private static final int KEPT_BYTES_MAX = 1 << 20;

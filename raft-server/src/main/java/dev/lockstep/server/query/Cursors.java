@@ -92,7 +92,10 @@ public final class Cursors {
     return cursorsMax - open.size();
   }
 
-  /** Ends the use of a taken cursor; closes it if it is exhausted or the connection is gone. */
+  /**
+   * Releases a cursor after exclusive use. Closes the cursor if {@code keep} is false or the
+   * connection has closed.
+   */
   void giveBack(long id, boolean keep) {
     OpenRows unwanted = null;
     synchronized (this) {

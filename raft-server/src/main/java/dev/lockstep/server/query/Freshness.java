@@ -30,7 +30,9 @@ public final class Freshness {
   /** The replica counts as stalled if it commits no log entry for this long while a read waits. */
   private static final long STALL_MILLIS = 4;
 
-  /** The maximum backoff between a read's attempts to overtake unapplied writes. */
+  /**
+   * The longest interval between checks whether a waiting read can run before the unapplied writes.
+   */
   private static final long BACKOFF_MILLIS_MAX = 32;
 
   private final ServedDatabase database;

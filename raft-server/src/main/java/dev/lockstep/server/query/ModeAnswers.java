@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds to an answer what only the analysis knows: warnings, and the types that the standard mode
- * gives to computed columns. Neither is part of the replicated result.
+ * Adds information from the SQL analysis to a response: warnings, and the types that the standard
+ * SQL mode assigns to computed columns. Neither is part of the replicated result.
  */
 public final class ModeAnswers {
   private static final int WARNING_CHARACTERS_MAX = 1_000;

@@ -222,7 +222,8 @@ public final class QueryCursor implements OpenRows {
    * @return whether the reader was reserved; if so, the caller must call {@link #readAhead}
    */
   boolean reserveAfter(RowBatch batch) {
-    // Require a sole cursor: read-ahead is cancelled by an interrupt, which would hit the others.
+    // Prefetch only if this is the reader's sole cursor: prefetching is cancelled by an interrupt,
+    // which would also abort other cursors.
     if (ahead != null && ahead.isReading() || !isWorthReadingOn(batch) || !lease.hasOneCursor()) {
       return false;
     }

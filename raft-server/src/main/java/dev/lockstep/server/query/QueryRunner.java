@@ -93,7 +93,10 @@ public final class QueryRunner {
     return results.executed(state.index());
   }
 
-  /** Attaches the system tables. The reader is not reused, or other queries would see them. */
+  /**
+   * Makes the system tables visible on the reader, if the query needs them. The reader is then
+   * excluded from reuse, so that other queries do not see those tables.
+   */
   private void showSystem(SystemRead read, ReaderPool.Lease lease) throws SQLException {
     if (read != null) {
       lease.spoil();

@@ -15,7 +15,7 @@ public final class SlowRequests {
   private final Deque<Entry> entries = new ArrayDeque<>();
 
   /**
-   * One request. Long texts are cut, to bound the memory.
+   * One slow request. Long strings are truncated to bound memory use.
    *
    * @param sqlState null if the request succeeded
    * @param plan the query plan, or empty if there is none

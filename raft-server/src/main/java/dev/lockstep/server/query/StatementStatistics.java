@@ -124,7 +124,8 @@ public final class StatementStatistics {
       if (failure != null) {
         counters.errors.increment();
       }
-      // Surplus results come from a multi-statement text, and count for the last call.
+      // An SQL string with several statements yields extra results. Attribute them to the last
+      // call.
       int until = i + 1 == calls.size() ? results.size() : Math.min(i + 1, results.size());
       for (int result = Math.min(i, results.size()); result < until; result++) {
         counters.rows.add(rows(results.get(result)));
@@ -177,7 +178,7 @@ public final class StatementStatistics {
       }
     }
     if (sql.length() <= TEXT_CHARACTERS_MAX) {
-      // Add an overhead, since even an empty text takes memory.
+      // Charge a fixed overhead per cache entry, since even an empty SQL string takes memory.
       if (aliasCharacters.addAndGet(sql.length() + ALIAS_CHARACTERS) > ALIAS_CHARACTERS_MAX) {
         byAlias.clear();
         aliasCharacters.set(0);

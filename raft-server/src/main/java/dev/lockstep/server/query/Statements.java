@@ -119,8 +119,8 @@ public final class Statements {
   }
 
   /**
-   * Runs the work, and retries a refusal once after catching up with the log. This node may not yet
-   * have applied a table that was just created through another node.
+   * Runs {@code work}. If the request is rejected, catches up with the log and retries once,
+   * because this node may not yet know a table that was just created through another node.
    */
   private <T> T confirmed(Request request, Work<T> work) throws RefusedException {
     for (boolean fresh = false; ; fresh = true) {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Supplies the timestamps of writes on the leader. Database time never goes back, so one write
- * dated a year ahead would freeze it for a year, as would a leader whose clock is behind. The local
- * clock is therefore trusted only while the other members' clocks agree. Between comparisons, time
- * is extrapolated with the monotonic clock. Thread-safe.
+ * Supplies the timestamps of writes on the leader. Database time never goes back, so a write dated
+ * a year ahead would freeze database time for a year. A leader whose clock is behind would freeze
+ * it too. The local clock is therefore trusted only while the other members' clocks agree. Between
+ * comparisons, time is extrapolated with the monotonic clock. Thread-safe.
  */
 public final class DatabaseClock {
   /**
@@ -24,8 +24,9 @@ public final class DatabaseClock {
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
-   * The forward jump above which a single node is extra cautious, since a mistake would freeze
-   * database time for months. Smaller jumps are normal after a suspend or without a hardware clock.
+   * In a single-node cluster, a forward clock jump larger than this is accepted only after a longer
+   * delay, since a mistake would freeze database time for months. Smaller jumps are normal after a
+   * suspend or without a hardware clock.
    */
   private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
 

@@ -20,14 +20,15 @@ final class MemoryGauge {
   private final long limitBytes;
 
   /**
-   * The node's baseline, assuming a full heap, since the heap may grow at any time. It is capped
-   * below the limit, or the process would be killed before the gauge could react.
+   * The node's estimated memory use without queries, assuming a full heap because the heap may grow
+   * at any time. The estimate is capped below the process's limit, so that the gauge reacts before
+   * the process is killed.
    */
   private final long nodeBytes;
 
   private long residentBytes;
 
-  /** The lowest resident size since the last measurement that no query contributed to. */
+  /** The lowest resident size measured since the process was last free of query memory. */
   private long quietBytes;
 
   private long grownBytes;

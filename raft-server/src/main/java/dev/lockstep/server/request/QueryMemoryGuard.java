@@ -158,8 +158,8 @@ public final class QueryMemoryGuard {
     @Override
     public boolean widen() {
       Permits wanted = permits == null ? medium : large;
-      // Release everything before waiting, so that this query neither blocks others nor is
-      // cancelled for their sake.
+      // Release this query's permit and memory before waiting, so that it neither blocks other
+      // queries nor is cancelled to free memory for them.
       end();
       try {
         if (!awaitPermit(wanted)) {

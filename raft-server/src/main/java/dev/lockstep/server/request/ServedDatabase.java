@@ -133,7 +133,10 @@ public final class ServedDatabase {
     }
   }
 
-  /** Finds a read index, by the leader's lease where that is allowed. Does not block. */
+  /**
+   * Requests a Raft read index, using the leader's lease if leases are enabled and the log format
+   * supports them. Does not block.
+   */
   public void readIndex(ReplicatedLog.ReadIndexCompletion completion) {
     if (options.readLease() && replica.format() >= ReadLease.FORMAT) {
       log.leasedReadIndex(completion);

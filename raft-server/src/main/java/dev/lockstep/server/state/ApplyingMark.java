@@ -69,7 +69,8 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * Evaluates the mark left by the previous process. Call before the first {@link #set}.
+   * Reads the marker left by the previous process, and counts a crash if that process died while
+   * applying an entry. Call before the first {@link #set}.
    *
    * @param appliedIndex the state's applied index; entries up to it did not cause a crash
    */

@@ -152,7 +152,10 @@ public final class SessionTable {
     removeAll(all().stream().filter(session -> session.lastUsedMillis() < clockMillis).toList());
   }
 
-  /** Caps each session's last use at the new time, so that its locks can still expire. */
+  /**
+   * Lowers each session's last-use time to at most {@code clockMillis} after the clock was set
+   * back, so that its named locks can still expire.
+   */
   public void clockWentBack(long clockMillis) {
     all().stream()
         .filter(session -> session.lastUsedMillis() > clockMillis)

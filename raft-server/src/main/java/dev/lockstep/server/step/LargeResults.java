@@ -33,7 +33,7 @@ final class LargeResults {
   private final SpooledResults results;
   private final Supplier<RowSpool> spools;
 
-  /** The spools written by the current request, by step number. */
+  /** The temporary files to which the current request has written large results, by step number. */
   private final Map<Integer, RowSpool> written = new HashMap<>(2);
 
   /** The steps being replayed after a failover; null during other requests. */
@@ -145,8 +145,8 @@ final class LargeResults {
   }
 
   /**
-   * Continues a result that was started on another node. It is found by its step's fingerprint,
-   * since equal fingerprints mean equal rows.
+   * Continues a result set that the client began to read on another node. The replayed result is
+   * looked up by its fingerprint, since equal fingerprints mean equal rows.
    */
   ServerMessage claim(Request request, Execute execute, long appliedIndex) throws RefusedException {
     for (Iterator<Map.Entry<Long, Fingerprint>> each = unclaimed.entrySet().iterator();

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Runs a {@link dev.lockstep.sql.statement.LockingWrite} as two steps: the subquery locks its rows,
- * and the write changes them. If the write has to wait and both steps run again, the subquery's
- * first run stays a harmless read.
+ * Runs a {@link dev.lockstep.sql.statement.LockingWrite} in two steps: the FOR UPDATE subquery
+ * locks rows, and then the write changes them. If the write must wait for a lock, both steps are
+ * retried, and the first run of the subquery remains in the transaction as a harmless read.
  */
 final class LockingWriteSteps {
   private LockingWriteSteps() {}

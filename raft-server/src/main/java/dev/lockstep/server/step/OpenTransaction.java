@@ -31,7 +31,10 @@ final class OpenTransaction {
   private boolean committing;
   private boolean rollbackWanted;
 
-  /** The total time that this transaction's requests, which are sequential, have been queued. */
+  /**
+   * The total time that this transaction's requests have waited before running. Needs no lock,
+   * because requests run one at a time.
+   */
   private long queuedNanos;
 
   OpenTransaction(

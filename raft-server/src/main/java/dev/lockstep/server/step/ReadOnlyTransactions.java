@@ -104,8 +104,8 @@ public final class ReadOnlyTransactions {
   /** Runs a step of the current transaction. */
   public ServerMessage step(Request request, Execute execute) throws RefusedException {
     SnapshotTransaction snapshot = latest;
-    // If the transaction already has a snapshot, the statement is planned later, against that
-    // snapshot's schema.
+    // If the transaction already has a snapshot, defer planning, so that the statement is planned
+    // against the snapshot's schema.
     Plan plan = isPinned() ? null : statements.plan(request, execute, Plan.Purpose.TRANSACTION);
     return inSnapshot(
         request,
@@ -310,8 +310,9 @@ public final class ReadOnlyTransactions {
   }
 
   /**
-   * Whether the step's fingerprint matches its complete result. That is the case for steps of a
-   * read-write transaction that was turned read-only to stream large results.
+   * Whether the fingerprint that the client sent matches the entire replayed result, rather than
+   * just its first batch. Such fingerprints come from a read-write transaction that was turned
+   * read-only to stream large results.
    */
   private static boolean hasShownWhole(
       ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reserves sequence values for one request of a transaction. They are allocated outside the
- * transaction, so that it does not wait for others. Confined to the request's thread.
+ * Reserves sequence values for one request of a transaction. The values are allocated in a separate
+ * write, so that transactions that share a sequence do not wait for each other. Confined to the
+ * request's thread.
  */
 final class SequenceSteps {
   /**
@@ -56,7 +57,8 @@ final class SequenceSteps {
   }
 
   /**
-   * Answers a query for just the next value, without recording a step. Blocks.
+   * Answers a query that only asks for a sequence's next value, without recording the query in the
+   * transaction. Blocks.
    *
    * @return null if the transaction must update the sequence as an ordinary row
    */
@@ -106,7 +108,10 @@ final class SequenceSteps {
         || drawn.takesAsRow(sequence, this::stepMayUse);
   }
 
-  /** Reserves values. Returns false if that fails, in which case the step reports the error. */
+  /**
+   * Reserves {@code count} values of the sequence. Returns false on failure; any error is then
+   * reported when the statement runs.
+   */
   private boolean take(String sequence, long count) throws RefusedException {
     long missing = count - takeLeft(sequence, count);
     if (missing > 0) {

@@ -319,7 +319,8 @@ public final class Steps {
       transaction.beginRequest(request);
       ServerMessage answer = transaction.withLocks(request, interrupt, work);
       Failure ended = request.leave();
-      // An executed step must be reported even if the request was aborted.
+      // If the statements were recorded in the transaction, the client must get their result even
+      // though the request was aborted.
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
@@ -443,7 +444,8 @@ public final class Steps {
   }
 
   /**
-   * Records a schema-dependent error as a read step, since it reveals state to the client.
+   * Records an error that depends on the schema, such as a missing table, as a read of the
+   * transaction, because the error reveals database state to the client.
    *
    * @return null if the error does not depend on the schema, or no longer occurs
    */
@@ -526,7 +528,8 @@ public final class Steps {
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
     } catch (RefusedException e) {
-      // The step matches only if it originally failed for the same reason.
+      // The replayed request was rejected. It matches the original only if that failed for the same
+      // reason.
       result = refusal(e, provisional);
     }
     if (result != null && result.result() == ActiveTransaction.NO_ROOM) {

@@ -222,7 +222,8 @@ public final class WritingTransactions {
       throws TransactionLostException, LockWaitException {
     ActiveTransaction provisional = transaction.provisional();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
-      // Committing would move database time into the future again.
+      // The transaction's timestamp is far ahead of the database's clock, and a commit would
+      // advance the clock to it.
       transaction.abort();
       return Failures.transactionLost("the transaction began while a clock was wrong");
     }

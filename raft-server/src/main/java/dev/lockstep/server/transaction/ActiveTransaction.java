@@ -31,14 +31,15 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * A transaction on the leader, before its commit is applied. A query that needs none of the
- * transaction's own writes runs on a snapshot ({@link ReadView}); any other step runs on the writer
- * ({@link StepExecutor}).
+ * A read-write transaction on the leader, until its commit is applied. Each client request that
+ * runs statements is called a step. A query that needs none of the transaction's own writes runs on
+ * a snapshot ({@link ReadView}); any other step runs on the write connection ({@link
+ * StepExecutor}).
  *
- * <p>Each request of the client stands between {@link #beginRequest} and {@link #endRequest}. Steps
- * and the commit block on SQLite, but not on locks: they throw {@link LockWaitException}. {@link
- * #cancel}, {@link #rollback} and {@link #committed} are for any thread; the other methods for one
- * thread at a time.
+ * <p>Each client request must be enclosed by {@link #beginRequest} and {@link #endRequest}. Steps
+ * and the commit block on SQLite, but throw {@link LockWaitException} instead of waiting for a
+ * lock. {@link #cancel}, {@link #rollback} and {@link #committed} are thread-safe; the other
+ * methods must be called by one thread at a time.
  */
 public final class ActiveTransaction {
   /**
@@ -69,7 +70,10 @@ public final class ActiveTransaction {
   private final StepExecutor executor;
   private final Committer committer;
 
-  /** Supplies the row sink for the next step; null unless unlimited results are enabled. */
+  /**
+   * Supplies the destination for result rows that do not fit in one response; null unless results
+   * of unlimited size are enabled.
+   */
   private Supplier<RowSink> sinks;
 
   private QueryMemory room = QueryMemory.UNCOUNTED;
@@ -162,7 +166,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Marks this request as a replay of steps from a previous leader, which do not wait for locks.
+   * Marks this request as a replay of statements that the transaction ran on a previous leader.
+   * Such a replay does not wait for locks.
    */
   public void resume() {
     locks.setResuming(true);
@@ -188,15 +193,15 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Waits for a read index to be applied. */
+  /** Waits until this node has applied all committed log entries (a Raft read index). */
   public interface ReadIndex<E extends Exception> {
     /** Returns whether the call had to wait. */
     boolean await() throws E;
   }
 
   /**
-   * Waits for a read index if this step is the transaction's first and only queries, so that it
-   * sees all earlier commits. Call before each step.
+   * Waits until this node has applied all earlier commits, if {@code step} is the transaction's
+   * first request and contains only queries. Call before running each request.
    */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
@@ -223,7 +228,10 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Raises the transaction's blocking budget to the client's query timeout. */
+  /**
+   * Raises the time for which this transaction may block other writes to {@code millis}, the
+   * client's query timeout.
+   */
   public void allow(int millis) {
     longWork.budget().allow(millis);
   }
@@ -373,7 +381,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction is short, so that key ranges determine which steps must be replayed.
+   * Updates the transaction's classification, and returns whether it is short. A short transaction
+   * replays only the earlier requests that a new request depends on; a long one replays all of
+   * them.
    */
   private boolean isShort() {
     session.becomeLongIfCostly();
@@ -511,8 +521,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction has only read, from a state that was current after it began. Otherwise
-   * a transaction without writes needs a read index before {@link #commit}.
+   * Whether the transaction has written nothing, and its reads saw all commits made before it
+   * began. If false for a transaction without writes, this node must catch up with the log before
+   * {@link #commit}.
    */
   public boolean hasReadOneState() {
     return !hasWritten() && (fresh || steps.count() == 0);
@@ -577,7 +588,7 @@ public final class ActiveTransaction {
     state.end(null);
   }
 
-  // ---- for the registry and for trials
+  // ---- for the registry, and for trial runs of autocommit writes
 
   /**
    * Runs an autocommit write as this transaction's only step, while other writes are kept out of

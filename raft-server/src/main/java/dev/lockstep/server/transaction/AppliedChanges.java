@@ -14,8 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The key ranges changed by recent log entries, against which open transactions check their steps.
- * An entry is added before readers can see it. Evicted entries overlap every range. Thread-safe.
+ * The key ranges changed by recent log entries, against which open transactions validate their
+ * reads. A log entry is recorded here before its changes become visible. An evicted entry is
+ * assumed to have changed everything. Thread-safe.
  */
 final class AppliedChanges {
   private static final int ENTRIES_MAX = 4_096;
@@ -113,7 +114,8 @@ final class AppliedChanges {
       List<KeyRange> known = entry.changes;
       if (known == null) {
         known = isExact(entry, source) ? entry.captured.changes() : coarseChanges(entry, source);
-        // Do not cache "everything": a non-blocking source may return narrower ranges later.
+        // Do not cache the range "everything": it may only mean that the SQL has not been analyzed
+        // yet.
         entry.changes = known.contains(KeyRange.EVERYTHING) ? null : known;
       }
       changes.addAll(known);

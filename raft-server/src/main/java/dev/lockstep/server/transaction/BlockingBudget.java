@@ -30,7 +30,8 @@ public final class BlockingBudget {
   static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
 
   /**
-   * How often work is interrupted, with a doubling time slice, before it starts to use its budget.
+   * The number of times that long work is interrupted and retried, each time with twice the time
+   * slice, before its blocking time is charged to the budget.
    */
   static final int INTERRUPTIONS_MAX = 3;
 

@@ -23,7 +23,10 @@ import java.util.function.BooleanSupplier;
 
 /** Validates and proposes the commit of a writing transaction. Confined to the working thread. */
 final class Committer {
-  /** An upper bound for the size of a command without its steps. */
+  /**
+   * An upper bound for the encoded size of a commit's log entry, excluding the transaction's
+   * statements.
+   */
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
   /**
@@ -33,8 +36,8 @@ final class Committer {
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
   /**
-   * The maximum number of validation attempts. Validation is repeated if the {@link LogHold} that
-   * blocks other writes expires meanwhile.
+   * The maximum number of attempts to validate a transaction before its commit. Validation is
+   * repeated if the {@link LogHold} that blocks other writes expires meanwhile.
    */
   private static final int VALIDATIONS_MAX = 3;
 
@@ -56,7 +59,9 @@ final class Committer {
    */
   private boolean needsHold;
 
-  /** The log hold under which the steps were validated, or null. */
+  /**
+   * The barrier that kept other writes out of the log while the transaction was validated, or null.
+   */
   private LogHold validatedUnder;
 
   /** Whether the commit must run on exactly the state on which the leader has tried it. */
@@ -269,7 +274,8 @@ final class Committer {
     WriterAccess access = context.writer;
     access.lock().lock();
     try {
-      // DDL that was not recorded as a step may still have affected the connection.
+      // Do not reuse the open SQLite transaction if the connection has seen DDL that is not part of
+      // the commit.
       if (session.holdsAllSteps()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();

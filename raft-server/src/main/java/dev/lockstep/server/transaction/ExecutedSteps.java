@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * The steps of an open transaction, with their dependencies and memory use. Only the working thread
- * adds steps; any thread may read the count and the flags.
+ * The executed steps (client requests) of an open transaction, with their dependencies and memory
+ * use. Only the thread that runs the transaction adds steps; any thread may read the count and the
+ * flags.
  */
 final class ExecutedSteps {
   /**
@@ -149,8 +150,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * Adds to {@code needs} all earlier writes to the needed tables in which SQLite assigns rowids,
-   * because an assigned rowid depends on those writes.
+   * Adds the dependencies that arise from SQLite-assigned rowids. If a step in {@code needs}
+   * changes a table with such rowids, all earlier writes to that table are added, because they
+   * determine the next rowid.
    */
   private void addForChosenRowids(BitSet needs, int before) {
     Set<String> tables = new HashSet<>(0);
@@ -192,8 +194,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the ranges on which a step's result depends: its reads, and the tables whose assigned
-   * rowids it may have seen, since those depend on the table's last row.
+   * Returns the key ranges on which a step's result depends. Besides the step's reads, these cover
+   * the tables whose SQLite-assigned rowids the step may have seen, because a new rowid depends on
+   * the table's last row.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
     if (appendedTables.isEmpty()) {

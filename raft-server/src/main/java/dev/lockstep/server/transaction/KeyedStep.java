@@ -35,7 +35,10 @@ public final class KeyedStep {
     return firstKey;
   }
 
-  /** Returns the step with the largest possible keys, to bound its encoded size. */
+  /**
+   * Returns the INSERT with the largest possible keys filled in, which gives an upper bound for its
+   * encoded size.
+   */
   List<StatementCommand> atItsLargest() {
     return withKeys(1L << RowidAllocator.KEY_BITS);
   }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Retries a step with {@link Rows#ANY_SIZE} if its rows do not fit in one answer, so that other
- * steps pay nothing for unlimited results. Each step has its own instance.
+ * Handles a transaction request whose result does not fit in one response. The request first runs
+ * with a size limit, and is retried with {@link Rows#ANY_SIZE} only if needed, so small results
+ * have no overhead. Each request has its own instance.
  */
 final class LargeResult {
   /**

@@ -13,10 +13,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The steps of a transaction that only the leader validates: queries that replicas may answer
- * differently, such as a ranked search. The entry of the commit has placeholders for them, so
- * certification cannot notice a change. The {@link Committer} therefore validates them while it
- * holds the log, and proposes through the same hold. For the working thread.
+ * Tracks the queries of a transaction that only the leader validates because replicas may get
+ * different results, such as a ranked search. The commit's log entry has placeholders for these
+ * queries, so replicas cannot detect that a result has changed. The {@link Committer} therefore
+ * keeps other writes out of the log from validation until the commit is proposed. Confined to the
+ * thread that runs the transaction.
  */
 final class LeaderSteps {
   private static final Digest NO_RESULT =
@@ -49,8 +50,8 @@ final class LeaderSteps {
   }
 
   /**
-   * Returns a no-op step with the same statement count, on which later {@code random()} calls
-   * depend.
+   * Returns a no-op step that counts as {@code executions} statements. The count must be preserved,
+   * because {@code random()} depends on a statement's position in the transaction.
    */
   private static Step placeholder(int executions) {
     StatementCall call =

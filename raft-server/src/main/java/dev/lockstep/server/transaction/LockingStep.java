@@ -111,10 +111,12 @@ final class LockingStep {
             .runStep(withText(step, keyQuery).statements(), session.script().aside());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
-      // Fail here: without the key columns the query might fit, but would lock nothing.
+      // The query for the row keys exceeded the size limit. Fail now: the client's query, which
+      // lacks the key columns, might succeed without locking any row.
       return new End(new StepResult(keys, null), null);
     }
-    // On any other failure the query itself fails too, and reports the error.
+    // If the query for the row keys failed for another reason, lock no rows. The client's query
+    // will fail too, and report the error.
     List<Lock> rows =
         keys instanceof CommandResult.Executed executed
             ? rowsOf(executed.results().get(0).rows())

@@ -37,8 +37,9 @@ public interface LogHold extends AutoCloseable {
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /**
-   * Announces the next statements. Reserved sequence values are returned first if the statements
-   * could observe them. Blocks like {@link #setNumbersAside}.
+   * Announces the statements that the transaction will run next. If they might access a sequence
+   * from which values were reserved for other clients, the unused values are first given back.
+   * Blocks like {@link #setNumbersAside}.
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 

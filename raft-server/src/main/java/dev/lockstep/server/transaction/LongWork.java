@@ -13,16 +13,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a long transaction finish despite concurrent writes. It escalates in three stages, and
- * charges the time that others wait to one {@link BlockingBudget}:
+ * Lets a long transaction finish despite concurrent writes. The time that other writes wait is
+ * charged to a {@link BlockingBudget}. Protection escalates in three stages:
  *
  * <ol>
- *   <li>Others interrupt it three times, and it runs again.
- *   <li>After a replay it reserves the writer between its requests, for as long as the replay took.
- *   <li>It holds the log, so that nothing is applied until it commits or its client pauses.
+ *   <li>Waiting threads may interrupt the transaction three times, and it is retried each time.
+ *   <li>After a replay, the transaction reserves the write connection between its requests, for as
+ *       long as the replay took.
+ *   <li>The transaction keeps other writes out of the log until it commits or its client pauses.
  * </ol>
  *
- * Safe for use by several threads; its monitor is held for moments only.
+ * Thread-safe; the monitor is held only briefly.
  */
 final class LongWork implements WriterLock.Interruptible {
   /** The client's next pause may be this many times as long as its last one. */
@@ -165,7 +166,8 @@ final class LongWork implements WriterLock.Interruptible {
   void replayed(long nanos) {
     synchronized (this) {
       if (nanos <= pauseNanos) {
-        // The client's pauses outlast the reservation, which would expire before the next request.
+        // Do not reserve the write connection: the client pauses so long that the reservation would
+        // expire before its next request.
         return;
       }
     }
@@ -233,7 +235,7 @@ final class LongWork implements WriterLock.Interruptible {
     try {
       look();
     } catch (RuntimeException | Error e) {
-      // This check will not run again, so release the hold.
+      // The exception ends the periodic check, so unblock other writes now.
       release();
       throw e;
     }
@@ -266,12 +268,16 @@ final class LongWork implements WriterLock.Interruptible {
     if (works && budget.isUsedUp()) {
       state.end(budget.exceeded());
     } else if (pauses || budget.isUsedUp()) {
-      // The next request may have to replay its steps. A proposed commit is unaffected.
+      // Let other writes into the log again. This transaction may then need a replay at its next
+      // request; an already proposed commit is unaffected.
       releaseLog();
     }
   }
 
-  /** Runs the proposal ahead of any queued by the hold, and returns its result. */
+  /**
+   * Runs {@code proposal} and returns its result. If this transaction is keeping other writes out
+   * of the log, the proposal goes ahead of them.
+   */
   boolean propose(BooleanSupplier proposal) {
     LogHold present = hold;
     return present == null ? proposal.getAsBoolean() : present.pass(proposal);

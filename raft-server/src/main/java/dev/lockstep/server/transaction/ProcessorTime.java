@@ -3,7 +3,10 @@ package dev.lockstep.server.transaction;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
-/** The processor time of the calling thread, which a busy machine does not inflate. */
+/**
+ * Measures the CPU time of the calling thread. Unlike elapsed time, CPU time does not grow when the
+ * machine is busy.
+ */
 final class ProcessorTime {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
   private static final boolean SUPPORTED = THREADS.isCurrentThreadCpuTimeSupported();

@@ -11,7 +11,7 @@ public final class RowLockedException extends Exception {
     this.waits = waits;
   }
 
-  /** Whether the request is to be made again until the row is free. */
+  /** Whether the client should retry the request until the row is unlocked. */
   public boolean waits() {
     return waits;
   }

@@ -17,7 +17,10 @@ public final class RowidAllocator {
    */
   public static final int KEY_BITS = 40;
 
-  /** How long autocommit inserts keep using the allocator after overlapping with a transaction. */
+  /**
+   * How long a table's autocommit inserts keep getting their keys from this allocator after one of
+   * them ran concurrently with a transaction that held keys.
+   */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final class Counter {

@@ -27,7 +27,10 @@ public final class SequenceReservations {
     /** The reserved values that have not been handed out yet, or null. */
     NumberRange left;
 
-    /** The total number of values handed out, in {@link #times} portions. */
+    /**
+     * The total number of sequence values handed out. {@link #times} counts the calls that handed
+     * them out.
+     */
     long given;
 
     long times;
@@ -47,8 +50,8 @@ public final class SequenceReservations {
   private Map<String, Long> lacking = Map.of();
 
   /**
-   * Whether a step that runs out of values is rolled back, for the caller to reserve more and
-   * retry.
+   * Whether a request that runs out of reserved sequence values is rolled back, so that the caller
+   * can reserve more and retry.
    */
   private boolean strict;
 
@@ -58,7 +61,10 @@ public final class SequenceReservations {
     this.longWork = longWork;
   }
 
-  /** Whether any sequence is updated as a row, which the steps' SQL may not reveal. */
+  /**
+   * Whether the transaction updates any sequence's table directly instead of using reserved values.
+   * Such updates may not be visible in its SQL.
+   */
   public boolean takesAnyAsRow() {
     return !asRows.isEmpty();
   }
@@ -69,8 +75,8 @@ public final class SequenceReservations {
   }
 
   /**
-   * Whether the transaction must update this sequence as a row, because a reservation through the
-   * log would change the results of its steps.
+   * Whether the transaction must update the sequence's table directly, because reserving values in
+   * a separate log entry could change results that the transaction has seen.
    */
   public boolean takesAsRow(String sequence, Tables tables) throws SQLException {
     if (steps.definesSchema() || asRows.contains(sequence)) {

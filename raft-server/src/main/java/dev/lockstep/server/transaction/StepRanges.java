@@ -124,7 +124,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     }
   }
 
-  /** Returns the ranges that the step may change in any state. */
+  /** Returns all key ranges that the statements could change, whatever the database contains. */
   List<KeyRange> coarseChanges() {
     List<KeyRange> changes = new ArrayList<>();
     for (int i = 0; i < ranges.size(); i++) {

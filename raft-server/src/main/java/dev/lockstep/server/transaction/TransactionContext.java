@@ -35,8 +35,8 @@ final class TransactionContext {
   volatile LogHold.Source holds;
 
   /**
-   * Overrides the ranges of all statements, to test that correctness does not rely on them; or
-   * null.
+   * If not null, replaces the key ranges of every statement. Tests use this to show that
+   * correctness does not depend on the key range analysis.
    */
   volatile StatementRanges rangesForTests;
 

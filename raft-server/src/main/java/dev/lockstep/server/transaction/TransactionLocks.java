@@ -149,7 +149,8 @@ final class TransactionLocks {
     if (profile.takesUpdateLock(site) && profile.takesLocks()) {
       return LockMode.UPDATE;
     }
-    // An open range may be a whole table. Only transactions that write need to lock that much.
+    // An unbounded range may cover a whole table, so lock it only if this transaction or a similar
+    // earlier one has written.
     return !range.isOpen() || wrote || profile.hasWritten() ? LockMode.SHARED : null;
   }
 
@@ -209,7 +210,8 @@ final class TransactionLocks {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     for (KeyRange range : read) {
       if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
-        // A write that matched no row is often followed by another write to that row.
+        // If the write targeted one row and changed nothing, take an update lock: another write to
+        // the same key often follows.
         boolean missed = changes.isEmpty() && range.isOneRow();
         locks.add(
             missed ? lock(LockMode.UPDATE, range.withAllColumns()) : lock(LockMode.STABLE, range));
@@ -297,7 +299,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Releases the read locks. The commit is ordered in the log, so later writes cannot affect it.
+   * Releases the read locks. Once the commit has its position in the log, later writes cannot
+   * affect it.
    */
   void releaseReads() {
     manager.release(

@@ -38,7 +38,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
           HEAP_BYTES / 8,
           Math.min(TransactionOptions.SCRIPT_BYTES_MAX + (4 << 20), HEAP_BYTES / 4));
 
-  /** A transaction whose last request has ended within this time will probably go on. */
+  /**
+   * A transaction counts as busy for this long after a request, because its next request is likely
+   * to follow soon.
+   */
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final TransactionContext context;
@@ -140,7 +143,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /**
-   * Enables log holds, which protect long transactions. Call once, before the first transaction.
+   * Lets long transactions keep other writes out of the log, using barriers from {@code source}.
+   * Call once, before the first transaction.
    */
   public void useHolds(LogHold.Source source) {
     context.holds = source;

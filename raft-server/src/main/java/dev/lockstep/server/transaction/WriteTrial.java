@@ -10,9 +10,10 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.function.BiPredicate;
 
 /**
- * Runs a long autocommit write on the leader before proposing it, because it cannot be cancelled
- * once in the log. It is {@link LongWork} that holds the log from the start and takes no row locks.
- * Only {@link #cancel} and {@link #ended} are thread-safe.
+ * A trial run of a long autocommit write on the leader. The write is tried before it is proposed,
+ * because a log entry cannot be cancelled. The trial runs as {@link LongWork}, keeps other writes
+ * out of the log from the start, and takes no row locks. Only {@link #cancel} and {@link #ended}
+ * are thread-safe.
  */
 public final class WriteTrial implements AutoCloseable {
   /**

@@ -23,12 +23,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A transaction's use of the writing connection, which it shares with the applying thread and with
- * other transactions. Each of those undoes what the transaction has left there. So before new work,
- * the session replays the earlier steps that the work needs.
+ * Manages a transaction's use of the write connection. The apply thread and other transactions
+ * share that connection, and roll back this transaction's uncommitted changes when they use it.
+ * Before new work, this class therefore replays the earlier steps (client requests) on which the
+ * work depends.
  *
- * <p>A <i>long</i> transaction needs all its steps, and keeps the writer as far as {@link LongWork}
- * allows. For the working thread.
+ * <p>A <i>long</i> transaction replays all its steps, and keeps the connection as long as {@link
+ * LongWork} allows. Confined to the thread that runs the transaction.
  */
 final class WriterSession {
   /**
@@ -63,7 +64,9 @@ final class WriterSession {
   private final TransactionLocks locks;
   private final LongWork longWork;
 
-  /** The steps that have run in the open SQLite transaction, in their order. */
+  /**
+   * The numbers of the steps (client requests) whose effects are in the open SQLite transaction.
+   */
   private final BitSet ran = new BitSet();
 
   private ScriptContext script;
@@ -142,7 +145,10 @@ final class WriterSession {
     return script;
   }
 
-  /** Whether the open SQLite transaction holds all steps and nothing else. */
+  /**
+   * Whether the write connection's open SQLite transaction contains all of this transaction's work
+   * and nothing else.
+   */
   boolean holdsAllSteps() {
     return access.isOpenFor(this) && ran.cardinality() == steps.count();
   }
@@ -301,7 +307,8 @@ final class WriterSession {
   }
 
   /**
-   * Checks that every step has the same result on the latest state.
+   * Checks that each earlier request of the transaction still gives the same result on the latest
+   * committed state.
    *
    * @throws TransactionLostException with 40001 if a result differs
    */
@@ -423,7 +430,7 @@ final class WriterSession {
         return result;
       }
     } catch (TransactionAbortedException e) {
-      // The first run did not abort, so this is a conflict.
+      // The replay aborted although the original run did not. Report a conflict below.
     } catch (Interrupted e) {
       if (!writer.isOverLimit()) {
         throw e;

@@ -25,17 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the planner's statistics current while this node leads and {@code auto_analyze} is on. It
- * measures one table after the other on a reader, and proposes the numbers if the stored ones are
- * far off. The entry holds the numbers, so it scans nothing and stores the same on every replica;
- * an ANALYZE with a limit would estimate them from the shape of each replica's own b-trees.
+ * Keeps the query planner's statistics current while this node is the leader and {@code
+ * auto_analyze} is on. Measures each table on a read-only connection, and proposes new statistics
+ * if the stored ones are far off. The log entry contains the values, so every replica stores the
+ * same statistics without a scan. An ANALYZE with a limit would instead estimate them from each
+ * replica's own b-trees.
  *
- * <p>One table is in work at a time, on a thread of its own. Safe for use by several threads.
+ * <p>Tables are measured one at a time, on a dedicated thread. Thread-safe.
  */
 public final class AutoAnalyze implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AutoAnalyze.class);
 
-  /** The pause after a table, as a multiple of the time spent on it: 2 % of one core. */
+  /**
+   * The pause after measuring a table, as a multiple of the time that took. Limits the load to 2%
+   * of one core.
+   */
   private static final int REST_FACTOR = 50;
 
   private static final long STOP_SECONDS = 5;

@@ -12,7 +12,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
-/** Sets the time of the database back when an operator says so. */
+/** Sets the database's clock back at an operator's request. */
 public final class ClockReset {
   /** The time allowed for writes with the wrong timestamp to reach the log before the reset. */
   private static final long DRAIN_MILLIS = 1_000;

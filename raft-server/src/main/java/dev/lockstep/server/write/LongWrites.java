@@ -270,7 +270,8 @@ final class LongWrites {
 
     private Failure failed(Request request, Failure why, Throwable cause) {
       LOG.error("a long write failed", cause);
-      // If the request was already claimed, no other party will answer it.
+      // Answer here in case this thread had already claimed the request, since no other thread
+      // would then answer it.
       request.outcome().decide(Failures.outcomeUnknown(cause.toString(), database.topology()));
       return why;
     }
@@ -325,7 +326,10 @@ final class LongWrites {
         });
   }
 
-  /** Lets pending writes run for as long as the previous long write blocked them. */
+  /**
+   * Delays the next long write while other writes are pending, for at most as long as the previous
+   * long write blocked them.
+   */
   private void rest() {
     long left = restsUntilNanos - System.nanoTime();
     while (left > 0 && proposals.count() > 0) {

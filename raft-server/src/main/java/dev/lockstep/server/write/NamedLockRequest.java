@@ -82,7 +82,8 @@ final class NamedLockRequest implements PendingWrite.Proposer {
       again = false;
       waiting = !last;
     }
-    // From here an abort takes effect only after the attempt is decided.
+    // Once the request is claimed, a cancellation or timeout takes effect only after this attempt's
+    // outcome is known.
     if (!request.outcome().claim()) {
       over();
       return false;

@@ -140,8 +140,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Sends a refusal only after ruling out earlier attempts of the same write. A read index reveals
-   * an applied attempt; a pending attempt is awaited.
+   * Sends the failure to the client. Before reporting an SQL error for a write, checks that no
+   * earlier attempt of that write succeeds: catches up with the log, and waits for any pending
+   * attempt.
    */
   @Override
   public void notDone(Request request, Failure why) {
@@ -166,8 +167,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   private void decide(Request request, SessionId session, long sequence, Failure refusal) {
-    // A long write moves from the log to its trial and back, entering each stage before it leaves
-    // the last. Checking in this order cannot miss it.
+    // A long write alternates between the proposed writes and the leader's trial runs, and joins
+    // one set before leaving the other. Checking the proposed writes twice ensures that it is not
+    // missed.
     boolean onItsWay =
         room.holds(session, sequence)
             || longWrites.holds(session, sequence)

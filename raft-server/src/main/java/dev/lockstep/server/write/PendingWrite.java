@@ -136,7 +136,8 @@ public final class PendingWrite implements CommandProposal {
       request.outcome().decide(Failures.UNANSWERED);
       throw e;
     } finally {
-      // Unregister last, so that a retry finds the write either here or with its next owner.
+      // Unregister the write last, after the proposer may have requeued it, so that a client's
+      // retry always sees that it is pending.
       room.ended(this);
     }
   }

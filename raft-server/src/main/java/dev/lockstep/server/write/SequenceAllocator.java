@@ -138,8 +138,9 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Allocates values of several sequences. The future completes only after all entries are applied:
-   * a remaining entry would wait behind a long step, and block reads.
+   * Allocates values of several sequences. The future completes only after all of the allocation's
+   * log entries are applied, because an unapplied entry would wait for the long transaction that
+   * runs next, and block reads meanwhile.
    */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();

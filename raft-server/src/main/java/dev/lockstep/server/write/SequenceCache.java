@@ -11,14 +11,17 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Sequence values reserved in advance, which clients can use without a log entry while a long
- * transaction holds the log. Thread-safe; never blocks.
+ * Sequence values reserved in advance. Clients can use them without a log entry while a long
+ * transaction keeps other writes out of the log. Thread-safe; never blocks.
  */
 final class SequenceCache {
   /** How many values to reserve of an idle sequence. They are lost if the leader fails. */
   static final long IDLE_COUNT = 1_000;
 
-  /** How many values to reserve of a busy sequence: 10,000 per second of the blocking budget. */
+  /**
+   * How many values to reserve from a recently used sequence: 10,000 for each second that a
+   * transaction may block other writes by default.
+   */
   static final long BUSY_COUNT = 100_000;
 
   static final int SEQUENCES_MAX = 1_000;
@@ -93,9 +96,10 @@ final class SequenceCache {
   }
 
   /**
-   * Announces a reservation before the log is held. On success {@link #close} must follow.
+   * Announces that the cache is about to be filled, which makes requests wait for the values. Call
+   * before blocking other writes. On success, the caller must call {@link #close} later.
    *
-   * @return false if another hold is using the cache
+   * @return false if the cache is already in use
    */
   synchronized boolean expect() {
     if (state != State.NONE) {

@@ -22,14 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A write barrier that fills a {@link SequenceCache} for the duration of each hold. The hold's
- * first entry reserves values, and its last entry returns the unused ones. Only the holder's commit
- * can come between them, and it does not touch these sequences. Thread-safe.
+ * A write barrier that keeps sequences usable while a long transaction blocks other writes. One log
+ * entry at the start reserves values for a {@link SequenceCache}, and one at the end gives back the
+ * unused values. Only the long transaction's commit, which does not touch these sequences, can come
+ * between the two entries. Thread-safe.
  */
 final class SequenceCachingBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceCachingBarrier.class);
 
-  /** How long an aborted request waits for its reservation, which a full disk may block. */
+  /**
+   * How long a cancelled request still waits for the log entry that reserves sequence values. The
+   * wait is bounded because a full disk may stall the entry.
+   */
   private static final long TAKE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ServedDatabase database;
@@ -96,7 +100,10 @@ final class SequenceCachingBarrier implements LogHold.Source {
     }
   }
 
-  /** A hold that owns the sequence cache until it returns the unused values. */
+  /**
+   * A {@link LogHold} that also fills the sequence cache, and owns the cache until the unused
+   * values are given back.
+   */
   private final class Stocked implements LogHold {
     private final WriteBarrier.Hold hold;
 

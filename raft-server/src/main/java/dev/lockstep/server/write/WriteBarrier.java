@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives one long write or transaction at a time exclusive use of the committed state. Other writes
- * queue before the log, where they do not block reads. Thread-safe.
+ * Blocks other writes while one long write or transaction runs, so that the committed state does
+ * not change. The blocked writes are queued without entering the log, and thus do not delay reads.
+ * Thread-safe.
  */
 final class WriteBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(WriteBarrier.class);
@@ -163,7 +164,10 @@ final class WriteBarrier implements LogHold.Source {
       return true;
     }
 
-    /** Waits for a proposal that bypassed the hold. Empty if cancelled or leadership is lost. */
+    /**
+     * Waits for the outcome of a proposal that bypassed the barrier. Returns empty if the wait is
+     * cancelled or this node loses leadership.
+     */
     <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
       while (wanted.getAsBoolean() && log.status().leads()) {
         try {
@@ -196,7 +200,8 @@ final class WriteBarrier implements LogHold.Source {
                   look.run();
                   giveUpLate();
                 } catch (RuntimeException | Error e) {
-                  // Without a working check the hold might never end.
+                  // The periodic check has failed. Lift the barrier, which might otherwise block
+                  // writes forever.
                   close();
                   LOG.error("nobody looks after a transaction that takes long", e);
                 }

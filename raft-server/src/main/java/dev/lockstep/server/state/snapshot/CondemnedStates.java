@@ -83,7 +83,8 @@ public final class CondemnedStates {
     }
     List<Path> generations = StateDirectory.numberedIn(state);
     if (!generations.isEmpty()) {
-      // Delete older generations first, or one of them would become the state after a crash.
+      // Delete older generations of the database file first, or one of them would become the live
+      // database after a crash.
       for (Path former : generations.subList(0, generations.size() - 1)) {
         disk.deleteTree(former);
       }
