@@ -19,6 +19,7 @@ import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.NotInPlace;
@@ -144,6 +145,11 @@ final class CommandApplier {
       case RAISE_FORMAT -> {
         RaiseFormat raise = (RaiseFormat) command;
         connection.raiseFormat(raise.agreed(), raise.randomKey());
+        yield Done.INSTANCE;
+      }
+      case TRIM_FEED -> {
+        TrimFeed trim = (TrimFeed) command;
+        connection.feeds().trim(trim.feed(), trim.position());
         yield Done.INSTANCE;
       }
       case SET_CLOCK -> {

@@ -19,7 +19,8 @@ public sealed interface Command
         FixContent,
         SetMembers,
         RaiseFormat,
-        SetClock {
+        SetClock,
+        TrimFeed {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -132,6 +133,7 @@ public sealed interface Command
           case SET_MEMBERS -> SetMembers.decode(database, in);
           case RAISE_FORMAT -> RaiseFormat.decode(database, in);
           case SET_CLOCK -> SetClock.decode(database, in);
+          case TRIM_FEED -> TrimFeed.decode(database, in);
         };
     in.expectEnd();
     return command;

@@ -13,7 +13,8 @@ public enum CommandType {
   RENEW_SESSION(7),
   SET_MEMBERS(8),
   RAISE_FORMAT(9),
-  SET_CLOCK(10);
+  SET_CLOCK(10),
+  TRIM_FEED(11);
 
   private static final CommandType[] VALUES = values();
 

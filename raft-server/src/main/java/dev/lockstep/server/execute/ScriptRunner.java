@@ -19,6 +19,10 @@ import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.FeedReconciliation;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.ValueFunctions;
@@ -51,6 +55,9 @@ public final class ScriptRunner {
 
   /** The sequences whose tables the next run may update directly; null for all. */
   private Predicate<String> nextMayTake;
+
+  /** The fed tables before the definition in progress; null if no feed is concerned. */
+  private FeedReconciliation reconciliation;
 
   public ScriptRunner(StateConnection connection, DiskSpace room) {
     this.connection = connection;
@@ -295,6 +302,7 @@ public final class ScriptRunner {
       }
       throw doubt;
     } finally {
+      reconciliation = null;
       connection.writer().setNumbers(ReservedNumbers.NONE);
     }
   }
@@ -329,9 +337,63 @@ public final class ScriptRunner {
     if (statement.kind() == Kind.SAVEPOINT) {
       connection.undoing();
     }
-    if (statement.kind() != Kind.DEFINITION) {
-      return statements.run(statement, run);
+    try {
+      return switch (statement.kind()) {
+        case CHANGE -> runCaptured(statement, run);
+        case DEFINITION -> defineAndReconcile(statement, run);
+        default -> statements.run(statement, run);
+      };
+    } catch (StatementException e) {
+      run.advance();
+      throw new StatementRefused(e.error());
     }
+  }
+
+  /** Runs a write so that feeds also get the rows that it deletes by REPLACE. */
+  private StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidDoubt {
+    boolean replaces = connection.feeds().beginReplace(statement.call().sql());
+    try {
+      return statements.run(statement, run);
+    } finally {
+      if (replaces) {
+        connection.feeds().endReplace();
+      }
+    }
+  }
+
+  /** Runs a definition, and brings the feeds up to date with the new schema. */
+  private StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidDoubt {
+    if (!connection.hasAgreedOn(Feed.FORMAT)) {
+      return define(statement, run);
+    }
+    String sql = statement.call().sql();
+    connection.defining();
+    if (reconciliation == null) {
+      reconciliation = connection.feeds().beforeDefinition(sql);
+    }
+    StatementResult result =
+        FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : define(statement, run);
+    if (reconciliation != null && reconciliation.endsWith(sql)) {
+      reconciliation.finish(run.script().clockMillis());
+      reconciliation = null;
+      statements.schemaMayHaveChanged();
+    }
+    return result;
+  }
+
+  private StatementResult defineFeed(String sql, StatementRunner.Run run)
+      throws SQLException, StatementException {
+    ScriptContext script = run.script();
+    connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
+    FeedStatement.parse(sql).define(connection.writer().connection());
+    run.advance();
+    return StatementResult.ofCounts(0);
+  }
+
+  private StatementResult define(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidDoubt {
     String sql = statement.call().sql();
     if (AccessStatements.mustRemove(sql)) {
       return removeUser(statement, run);
@@ -342,7 +404,7 @@ public final class ScriptRunner {
     }
     RebuildGuard guard = run.script().rebuilds();
     RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());
-    StatementResult result = statements.run(statement, run);
+    StatementResult result = runCaptured(statement, run);
     if (before != null) {
       guard.check(connection, before, run.totalChangesBefore());
     }

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.sql.connection.GreatestRowid;
+import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
@@ -26,6 +27,10 @@ public final class StatementRefused extends Exception {
 
   StatementRefused(String sqlState, String message) {
     this(sqlState, 0, message);
+  }
+
+  StatementRefused(SqlError error) {
+    this(error.sqlState(), error.vendorCode(), error.message());
   }
 
   private StatementRefused(String sqlState, int vendorCode, String message) {

@@ -123,6 +123,12 @@ public final class StatementRunner {
       this.totalChangesBefore = totalChanges;
     }
 
+    /** Counts a statement as begun, so that a failure is reported for it. */
+    void advance() {
+      statement++;
+      row = 0;
+    }
+
     ScriptContext script() {
       return script;
     }
@@ -162,8 +168,7 @@ public final class StatementRunner {
 
   public StatementResult run(StatementCommand command, Run run)
       throws SQLException, StatementRefused, RowidDoubt {
-    run.statement++;
-    run.row = 0;
+    run.advance();
     if (command.kind() == Kind.CHANGE) {
       return runChange(command, run);
     }

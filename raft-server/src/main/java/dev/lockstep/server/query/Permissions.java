@@ -13,6 +13,8 @@ import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
@@ -142,7 +144,7 @@ public final class Permissions {
    */
   boolean allowAtOnce(List<Analysis> analyses) {
     Rights rights = rights();
-    if (rights == null || mode.isLockedOut()) {
+    if (rights == null || mode.isLockedOut() || lacksFormat(analyses)) {
       return false;
     }
     if (rights.isSuperuser()) {
@@ -170,7 +172,10 @@ public final class Permissions {
         check(statement, i);
         mode.check(statement);
         if (DatabaseSettings.isChange(statement.sql())) {
-          checkFormatHasSettings();
+          checkFormat("ALTER DATABASE", DatabaseSettings.FORMAT);
+        } else if (statement.kind() == StatementKind.DDL
+            && FeedStatement.isMeantBy(statement.sql())) {
+          checkFormat("a feed", Feed.FORMAT);
         } else if (statement.access() != null) {
           checkNodesCanLogIn();
         }
@@ -240,12 +245,21 @@ public final class Permissions {
         && caller.user().equals(statement.access().user());
   }
 
-  private void checkFormatHasSettings() throws RefusedException {
-    if (database.replica().format() < DatabaseSettings.FORMAT) {
+  /** Whether a statement defines a feed, which the cluster's format does not have yet. */
+  private boolean lacksFormat(List<Analysis> analyses) {
+    return database.replica().format() < Feed.FORMAT
+        && analyses.stream()
+            .flatMap(analysis -> analysis.statements().stream())
+            .anyMatch(statement -> FeedStatement.isMeantBy(statement.sql()));
+  }
+
+  private void checkFormat(String feature, int format) throws RefusedException {
+    if (database.replica().format() < format) {
       throw refused(
           SqlState.NOT_IN_PREREQUISITE_STATE.code(),
-          "ALTER DATABASE is available when all members run a version that reads format "
-              + DatabaseSettings.FORMAT
+          feature
+              + " is available when all members run a version that reads format "
+              + format
               + "; 'lockstep status' says which do not");
     }
   }

@@ -10,6 +10,9 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.FeedStorage;
+import dev.lockstep.sql.feed.Feeds;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.system.SystemTable;
@@ -76,6 +79,7 @@ public final class SystemTables implements SystemContent {
       case SLOW_STATEMENTS -> slowStatements(rows);
       case USERS -> users(rows);
       case GRANTS -> grants(rows);
+      case FEEDS -> feeds(connection, rows);
     }
   }
 
@@ -136,6 +140,23 @@ public final class SystemTables implements SystemContent {
             state.getLong(4),
             state.getLong(5));
       }
+    }
+  }
+
+  private static void feeds(Connection connection, Rows rows) throws SQLException {
+    for (Feed feed : Feeds.read(connection)) {
+      FeedStorage.Extent extent = new FeedStorage(connection, feed).extent();
+      rows.add(
+          feed.name(),
+          Feeds.tablesAsJson(connection, feed),
+          feed.coversAllTables() ? 1 : 0,
+          feed.retention().toSeconds(),
+          extent.start(),
+          extent.end(),
+          extent.changes(),
+          extent.bytes(),
+          extent.oldest() == null ? null : time(extent.oldest().toEpochMilli()),
+          feed.definition());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.connection.SqliteVersion;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.feed.FeedCapture;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.function.ValueFunctions;
@@ -64,6 +65,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private final List<PreparedStatement> statements = new ArrayList<>();
   private final PreparedStatement writeApplied;
   private final StoredSessions sessions;
+  private final FeedCapture feeds;
   private boolean schemaTouched;
 
   /** The cached result of {@link #schemaDigest}, or 0. */
@@ -84,6 +86,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     sessions = new StoredSessions(this);
     format = readFormat();
     formatCommitted();
+    feeds = FeedCapture.install(writer);
   }
 
   private void formatCommitted() throws SQLException {
@@ -187,6 +190,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return sessions;
   }
 
+  public FeedCapture feeds() {
+    return feeds;
+  }
+
   public StoredCluster cluster() {
     return new StoredCluster(writer);
   }
@@ -247,10 +254,11 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return schemaDigest;
   }
 
-  /** Invalidates the cached schema digest if DDL may be undone. Call on every rollback. */
+  /** Invalidates what is cached about the schema if DDL may be undone. Call on every rollback. */
   public void undoing() {
     if (schemaTouched) {
       schemaDigest = 0;
+      feeds.forgetSchema();
     }
   }
 

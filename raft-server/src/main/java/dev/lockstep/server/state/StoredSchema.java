@@ -2,6 +2,7 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.feed.Feed;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -66,7 +67,11 @@ public final class StoredSchema {
   boolean usesSession() throws SQLException {
     return schemaHas(
         "(sql LIKE '%changes%' OR sql LIKE '%last_insert_rowid%')"
-            + " AND name <> 'sqlite_lockstep_session'");
+            + " AND name NOT GLOB 'sqlite_lockstep_*'"
+            // Exclude the views of feeds, whose names often end in "changes".
+            + " AND NOT (type = 'view' AND '"
+            + Feed.storageOf("")
+            + "' || lower(name) IN (SELECT name FROM sqlite_schema))");
   }
 
   /**

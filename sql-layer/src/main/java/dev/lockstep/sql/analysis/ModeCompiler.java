@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.mode.ColumnDeclarations;
 import dev.lockstep.sql.mode.ModeSwitch;
 import dev.lockstep.sql.mode.SqlMode;
@@ -95,7 +96,10 @@ final class ModeCompiler {
         && SqlNames.same(SqlMode.MARKER_VIEW, TextRules.definedName(shape))) {
       return StatementShape.of(SqlMode.SWITCH);
     }
-    if (!standard || AccessStatements.isMeantBy(shape) || ExplainLockstep.isMeantBy(shape)) {
+    if (!standard
+        || AccessStatements.isMeantBy(shape)
+        || ExplainLockstep.isMeantBy(shape)
+        || FeedStatement.isMeantBy(shape.sql())) {
       return shape;
     }
     String sql =

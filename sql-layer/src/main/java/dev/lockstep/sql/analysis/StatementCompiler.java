@@ -7,6 +7,8 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.DateUse;
@@ -54,6 +56,7 @@ public final class StatementCompiler {
 
   private final Connection connection;
   private final Set<Integer> internalRoots = new HashSet<>();
+  private final Set<Integer> feedRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
   private final StatementCosts costs;
   private final ModeCompiler mode;
@@ -78,7 +81,9 @@ public final class StatementCompiler {
                     + " AND tbl_name >= 'sqlite_' AND tbl_name < 'sqlite`'")) {
       while (rows.next()) {
         String table = rows.getString(2);
-        if (table.startsWith(TextRules.INTERNAL_PREFIX)) {
+        if (Feed.isStorage(table)) {
+          feedRoots.add(rows.getInt(1));
+        } else if (table.startsWith(TextRules.INTERNAL_PREFIX)) {
           internalRoots.add(rows.getInt(1));
         } else if (table.startsWith("sqlite_stat")) {
           statisticsRoots.add(rows.getInt(1));
@@ -152,6 +157,10 @@ public final class StatementCompiler {
       return mode.withSwitch(AccessStatements.analyze(connection, shape));
     }
     TextRules.check(shape);
+    if (FeedStatement.isMeantBy(shape.sql())) {
+      FeedStatement.parse(shape.sql());
+      return List.of(AnalyzedStatement.ofDefinition(shape.sql()));
+    }
     TextRules.checkShadow(shape, shadowNames);
     try {
       List<AnalyzedStatement> compiled = mode.finish(shape, compile(shape));
@@ -405,11 +414,11 @@ public final class StatementCompiler {
 
   private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
     Program program = Program.explain(connection, shape.sql());
-    // ALTER is exempt: SQLite's RENAME also searches the TEMP schema, which is empty here.
-    if (program.usesTemp() && !shape.word(0).equals("ALTER")) {
+    // RENAME searches the TEMP schema, and DROP TABLE removes the triggers of feeds from it.
+    if (program.usesTemp() && !shape.word(0).equals("ALTER") && !shape.word(0).equals("DROP")) {
       throw TextRules.temporary();
     }
-    if (program.touches(internalRoots)) {
+    if (program.touches(internalRoots) || (program.touches(feedRoots) && namesFeedStorage(shape))) {
       throw TextRules.internal();
     }
     if (shape.kind() == StatementKind.DML && program.writes(statisticsRoots)) {
@@ -434,7 +443,9 @@ public final class StatementCompiler {
     }
     // DDL always counts as a write: IF NOT EXISTS may be a no-op now but not when it is applied.
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
-    NodeValues read = FunctionRules.check(program, virtualTables, locks || stores(shape, program));
+    NodeValues read =
+        FunctionRules.check(
+            program, virtualTables, locks || stores(shape, program), !feedRoots.isEmpty());
     // Ignore node-local values in writes: SQLite itself reads some, such as root page numbers, for
     // ALTER and DROP.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
@@ -447,6 +458,12 @@ public final class StatementCompiler {
     }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
     return facts(shape, writes, nodeValues, program, target);
+  }
+
+  /** Whether the text names a feed's internal table. SQLite accepts even a string as a name. */
+  private static boolean namesFeedStorage(StatementShape shape) {
+    return shape.tokens().stream()
+        .anyMatch(token -> Feed.isStorage(SqlNames.lower(token.unquoted(shape.sql()))));
   }
 
   /** Whether the statement may store values that it reads. Among DDL, only CREATE TABLE can. */

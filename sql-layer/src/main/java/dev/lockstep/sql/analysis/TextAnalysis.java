@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -160,6 +161,9 @@ public final class TextAnalysis {
     try {
       if (TextRules.onlyAdds(definition)) {
         copy.create(definition.sql());
+      } else if (FeedStatement.isMeantBy(definition.sql())) {
+        copy.list();
+        FeedStatement.parse(definition.sql()).define(copy.connection());
       } else {
         copy.list();
         // Run DROP with foreign keys off, because the client may have turned them off; see

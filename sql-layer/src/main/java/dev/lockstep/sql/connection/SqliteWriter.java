@@ -1,6 +1,7 @@
 package dev.lockstep.sql.connection;
 
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.FeedFunctions;
 import dev.lockstep.sql.function.NamedLocks;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
@@ -324,6 +325,16 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
+  /** Registers the {@link FeedFunctions}. */
+  public void offerFeedFunctions() throws SQLException {
+    FeedFunctions.register(connection, context);
+  }
+
+  /** Discards the compiled statements. Call before running DDL directly on {@link #connection}. */
+  public void expectDefinition() {
+    statements.expectDefinition();
+  }
+
   /**
    * Makes {@code sqlite_version()} and similar functions fail. Call once the log reaches {@link
    * SqliteVersion#REFUSED_FORMAT}, so that older log entries keep their results. Idempotent.
@@ -411,11 +422,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   /**
    * Returns the number of rows changed since the connection was opened, including changes by
-   * triggers and foreign key actions.
+   * triggers and foreign key actions, but not the rows that feeds have captured.
    */
   @Override
   public long totalChanges() throws SQLException {
-    return connection.getDatabase().total_changes();
+    return connection.getDatabase().total_changes() - context.capturedChanges();
   }
 
   /**

@@ -80,8 +80,7 @@ final class StatementCache implements AutoCloseable {
   private PreparedStatement prepareNew(String sql) throws SQLException {
     String word = firstWord(sql);
     if (DEFINING.contains(word)) {
-      closeKept();
-      defined = true;
+      expectDefinition();
       analyzed |= word.equals("ANALYZE");
     }
     PreparedStatement statement = connection.prepareStatement(sql);
@@ -94,6 +93,12 @@ final class StatementCache implements AutoCloseable {
       closeEldest();
     }
     return statement;
+  }
+
+  /** Empties the cache now, and at each ROLLBACK until the next {@link #clear}. */
+  void expectDefinition() {
+    closeKept();
+    defined = true;
   }
 
   private static String firstWord(String sql) {

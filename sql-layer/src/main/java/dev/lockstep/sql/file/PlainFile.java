@@ -1,7 +1,10 @@
 package dev.lockstep.sql.file;
 
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.Feeds;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -36,6 +39,9 @@ public final class PlainFile {
       // Overwrite freed pages, which would otherwise still hold the dropped tables' data.
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = DELETE");
+      for (Feed feed : Feeds.read(connection)) {
+        statement.execute("DROP VIEW " + SqlNames.quoted(feed.name()));
+      }
       rename(statement);
       for (String table :
           names(
@@ -45,7 +51,7 @@ public final class PlainFile {
                   + ") = '"
                   + REMOVED_PREFIX
                   + "'")) {
-        statement.execute("DROP TABLE " + table);
+        statement.execute("DROP TABLE " + SqlNames.quoted(table));
       }
       FunctionIndexes.rebuild(connection);
     }

@@ -28,6 +28,8 @@ public final class StatementContext {
   private final CommandRandom random = new CommandRandom();
   private RandomKey randomKey;
   private long clockMillis;
+  private long seed;
+  private long capturedChanges;
   private String isoNow;
   private long lastInsertRowid;
   private long changes;
@@ -56,8 +58,12 @@ public final class StatementContext {
    * the database's key.
    */
   public void begin(RandomKey key, long clockMillis, long seed, int statementNumber) {
-    this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
-    isoNow = null;
+    long clamped = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
+    if (clamped != this.clockMillis) {
+      this.clockMillis = clamped;
+      isoNow = null;
+    }
+    this.seed = seed;
     random.start(key, clockMillis, seed, statementNumber);
   }
 
@@ -150,6 +156,20 @@ public final class StatementContext {
 
   String currentTimestamp() {
     return isoNow().substring(0, SECONDS_CHARACTERS);
+  }
+
+  /** Returns a hash of the clock and seed, which all statements of a transaction share. */
+  long transactionId() {
+    return (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
+  }
+
+  void countCapturedChange() {
+    capturedChanges++;
+  }
+
+  /** Returns how many rows feeds have added to SQLite's {@code total_changes()}. */
+  public long capturedChanges() {
+    return capturedChanges;
   }
 
   CommandRandom random() {

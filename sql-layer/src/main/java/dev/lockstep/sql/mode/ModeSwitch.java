@@ -3,6 +3,7 @@ package dev.lockstep.sql.mode;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.rewrite.StatementRewriter;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
@@ -58,6 +59,7 @@ public final class ModeSwitch {
     triggers.forEach(trigger -> changes.add(trigger.drop()));
     List<StoredDefinition> definitions = new ArrayList<>(StoredDefinition.tables(connection));
     definitions.addAll(StoredDefinition.ofTypes(connection, "index", "view"));
+    definitions.removeIf(each -> each.type().equals("view") && Feed.isView(each.sql()));
     definitions.addAll(triggers);
     for (StoredDefinition definition : definitions) {
       try {

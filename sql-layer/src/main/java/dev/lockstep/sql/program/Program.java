@@ -72,6 +72,7 @@ public final class Program {
   private boolean writes;
   private boolean writesAttached;
   private boolean usesTemp;
+  private boolean readsTempSchema;
   private boolean rollsBack;
   private boolean readsRootPages;
   private boolean writesVirtualTable;
@@ -181,8 +182,9 @@ public final class Program {
       attachedRoots.add(root);
       writesAttached |= write;
     } else if (database != TEMP || root != SCHEMA_ROOT || write) {
-      // Reading the list of TEMP objects is allowed: it is empty everywhere.
       usesTemp = true;
+    } else {
+      readsTempSchema = true;
     }
   }
 
@@ -235,6 +237,11 @@ public final class Program {
 
   public boolean usesTemp() {
     return usesTemp;
+  }
+
+  /** Whether the statement reads the list of TEMP objects. */
+  public boolean readsTempSchema() {
+    return readsTempSchema;
   }
 
   public boolean rollsBack() {

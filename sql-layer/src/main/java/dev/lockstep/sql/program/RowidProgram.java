@@ -1,5 +1,6 @@
 package dev.lockstep.sql.program;
 
+import dev.lockstep.sql.feed.Feed;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -201,7 +202,7 @@ public final class RowidProgram {
   }
 
   private void finish() {
-    targets.values().removeIf(target -> target.name == null);
+    targets.values().removeIf(target -> target.name == null || Feed.isStorage(target.name));
     for (Draw draw : draws) {
       Target target = draw.target;
       target.oncePicked = target.picks == 1 && target.puts == 1 && draw.inMain && !draw.repeated;

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.program;
 
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.Feeds;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.text.SqlNames;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The lower-case names of the tables that one statement reads and writes under one schema. These
@@ -40,16 +43,17 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
     StatementShape shape = StatementShape.of(sql);
     return switch (shape.kind()) {
       case QUERY, DML -> of(Program.explain(connection, sql), connection);
-      case DDL -> ofDefinition(shape);
+      case DDL -> ofDefinition(shape, connection);
       case SAVEPOINT_CONTROL -> new TableUse(null, Set.of(), false);
       case PRAGMA_READ, PRAGMA_WRITE, TRANSACTION_CONTROL, MAINTENANCE, EXPLAIN, ACCESS -> UNKNOWN;
     };
   }
 
-  private static TableUse ofDefinition(StatementShape shape) {
+  private static TableUse ofDefinition(StatementShape shape, Connection connection)
+      throws SQLException {
     boolean unique = shape.word(1).equals("UNIQUE");
     return shape.word(0).equals("CREATE") && shape.word(unique ? 2 : 1).equals("INDEX")
-        ? new TableUse(null, Set.of(), unique)
+        ? new TableUse(null, allFeeds(connection), unique)
         : UNKNOWN;
   }
 
@@ -58,12 +62,36 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
     Set<String> writes = tables(program.writtenRoots(), connection);
     boolean hiddenReads =
         !program.virtualTables().isEmpty()
-            || reads.stream().anyMatch(table -> table.startsWith("sqlite_"));
+            || reads.stream()
+                .anyMatch(table -> table.startsWith("sqlite_") && !Feed.isStorage(table));
     boolean hiddenWrites =
         program.writesVirtualTable()
             || program.calls(NextValueFunction.NAME)
             || writes.stream().anyMatch(table -> table.startsWith(TextRules.INTERNAL_PREFIX));
-    return new TableUse(hiddenReads ? null : reads, hiddenWrites ? null : writes, false);
+    return new TableUse(
+        hiddenReads ? null : reads, hiddenWrites ? null : withFeeds(writes, connection), false);
+  }
+
+  /** Adds the feeds of written tables. Their triggers exist only on the writing connection. */
+  private static Set<String> withFeeds(Set<String> written, Connection connection)
+      throws SQLException {
+    if (written.isEmpty()) {
+      return written;
+    }
+    Set<String> tables = new HashSet<>(written);
+    for (Feed feed : Feeds.read(connection)) {
+      if (written.stream().anyMatch(feed::covers)) {
+        tables.add(feed.storage());
+      }
+    }
+    return Set.copyOf(tables);
+  }
+
+  /** Returns the tables of all feeds, which a new index may give a {@code schema} row. */
+  private static Set<String> allFeeds(Connection connection) throws SQLException {
+    return Feeds.read(connection).stream()
+        .map(Feed::storage)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static Set<String> tables(Set<Integer> roots, Connection connection) throws SQLException {

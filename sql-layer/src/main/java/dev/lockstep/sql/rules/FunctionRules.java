@@ -20,9 +20,11 @@ public final class FunctionRules {
    * Classifies the node-local values that a statement reads.
    *
    * @param stores whether the statement may store what it reads, as DML and CREATE TABLE … AS do
+   * @param hasFeeds whether the writer's TEMP schema may hold the triggers of feeds
    * @throws StatementException if it calls a refused function or could store a node-local value
    */
-  public static NodeValues check(Program program, VirtualTables tables, boolean stores)
+  public static NodeValues check(
+      Program program, VirtualTables tables, boolean stores, boolean hasFeeds)
       throws StatementException, SQLException {
     boolean callsNodeFunction = false;
     boolean readsRank = tables.readsRank(program);
@@ -46,6 +48,9 @@ public final class FunctionRules {
     String table = tables.ofTheNode(program);
     if (table == null && program.readsRootPages()) {
       table = "sqlite_schema.rootpage";
+    }
+    if (table == null && hasFeeds && program.readsTempSchema()) {
+      table = "sqlite_temp_schema";
     }
     if (table != null && stores) {
       throw Refusal.unsupported(

@@ -96,11 +96,13 @@ public final class TextRules {
   }
 
   /**
-   * Whether a DDL statement only creates an object other than a virtual table, and changes no
-   * existing object.
+   * Whether a DDL statement only creates an object other than a virtual table or feed, and changes
+   * no existing object.
    */
   public static boolean onlyAdds(StatementShape definition) {
-    return definition.word(0).equals("CREATE") && !definition.word(1).equals("VIRTUAL");
+    return definition.word(0).equals("CREATE")
+        && !definition.word(1).equals("VIRTUAL")
+        && !definition.word(1).equals("FEED");
   }
 
   /**

@@ -38,7 +38,12 @@ public enum SystemTable {
       "ended TIMESTAMP, connection_id TEXT, application TEXT, text TEXT, millis BIGINT,"
           + " waiting_millis BIGINT, consensus_millis BIGINT, work_millis BIGINT, rows BIGINT,"
           + " sqlstate TEXT, plan TEXT",
-      11);
+      11),
+  FEEDS(
+      "name TEXT, tables TEXT, all_tables BOOLEAN, keep_seconds BIGINT, start_position BIGINT,"
+          + " end_position BIGINT, changes BIGINT, size_bytes BIGINT, oldest_change TIMESTAMP,"
+          + " definition TEXT",
+      10);
 
   /** The name of the schema that holds the system tables. */
   public static final String SCHEMA = "lockstep";
@@ -58,7 +63,7 @@ public enum SystemTable {
 
   /** Whether every user may read this table. The non-public tables reveal other users' activity. */
   public boolean isPublic() {
-    return this == NODES || this == DATABASES || this == USERS || this == GRANTS;
+    return this == NODES || this == DATABASES || this == USERS || this == GRANTS || this == FEEDS;
   }
 
   public int columnCount() {

@@ -22,7 +22,7 @@ public final class InvalidValueException extends Exception {
    * that would close a connection are not accepted.
    */
   private static final Pattern ENCODED =
-      Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01):(.*)", Pattern.DOTALL);
+      Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01|54000):(.*)", Pattern.DOTALL);
 
   private final String sqlState;
 

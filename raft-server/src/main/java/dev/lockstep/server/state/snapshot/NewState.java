@@ -9,6 +9,7 @@ import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.FeedStorage;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,6 +91,8 @@ public final class NewState {
         row.setLong(3, FIRST_TERM);
         row.execute();
       }
+      // Consumers may have seen changes that the restored state does not have.
+      FeedStorage.restartAll(writer.connection(), System.currentTimeMillis());
       statement.execute("COMMIT");
     }
   }

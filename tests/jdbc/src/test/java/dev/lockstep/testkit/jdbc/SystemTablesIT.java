@@ -470,6 +470,7 @@ final class SystemTablesIT {
         .containsExactly(
             "connections",
             "databases",
+            "feeds",
             "grants",
             "locks",
             "nodes",
@@ -614,6 +615,7 @@ final class SystemTablesIT {
               .containsExactly(
                   "lockstep|connections|SYSTEM TABLE",
                   "lockstep|databases|SYSTEM TABLE",
+                  "lockstep|feeds|SYSTEM TABLE",
                   "lockstep|grants|SYSTEM TABLE",
                   "lockstep|locks|SYSTEM TABLE",
                   "lockstep|nodes|SYSTEM TABLE",

@@ -1,0 +1,117 @@
+package dev.lockstep.sql.feed;
+
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The three TEMP triggers that write one table's changes into its feeds. SQLite fires TEMP triggers
+ * before the user's, but in no fixed order among themselves, so one trigger serves all feeds.
+ */
+final class CaptureTriggers {
+  /** Begins the name of every trigger. Users' DDL cannot contain the internal prefix. */
+  static final String PREFIX = "capture_" + TextRules.INTERNAL_PREFIX;
+
+  static final String DELETE_PREFIX = PREFIX + "delete_";
+
+  private final Connection connection;
+  private final FedTable table;
+  private final List<FedTable.Field> columns;
+
+  private CaptureTriggers(Connection connection, FedTable table) throws SQLException {
+    this.connection = connection;
+    this.table = table;
+    this.columns = table.columns(connection);
+  }
+
+  static void install(Connection connection, FedTable table) throws SQLException {
+    new CaptureTriggers(connection, table).createAll();
+  }
+
+  /** Drops the triggers of a table, if they exist. */
+  static void remove(Connection connection, String table) throws SQLException {
+    for (String operation : List.of("insert", "update", "delete")) {
+      Feeds.execute(connection, "DROP TRIGGER IF EXISTS temp." + name(operation, table));
+    }
+  }
+
+  /** Returns an SQL expression that fails its statement, even one with OR IGNORE. */
+  static String error(SqlState state, String message) {
+    String encoded = new InvalidValueException(state.code(), message).encoded();
+    return "lockstep_error(" + Words.string(encoded) + ")";
+  }
+
+  private static String name(String operation, String table) {
+    return SqlNames.quoted(PREFIX + operation + "_" + table);
+  }
+
+  private void createAll() throws SQLException {
+    String oldRow = RowJson.expression("old", columns);
+    String newRow = RowJson.expression("new", columns);
+    create("insert", "", "NULL", newRow);
+    create("update", table.cascadesUpdates() ? guard(updateIsStale()) : "", oldRow, newRow);
+    create("delete", table.cascadesDeletes() ? guard(oldKeyIsTaken("1")) : "", oldRow, "NULL");
+  }
+
+  private void create(String operation, String guard, String oldRow, String newRow)
+      throws SQLException {
+    StringBuilder body = new StringBuilder(guard);
+    for (Feed feed : table.feeds()) {
+      FeedStorage storage = new FeedStorage(connection, feed);
+      body.append(storage.insertion(table.name(), operation, oldRow, newRow)).append("; ");
+      body.append(storage.sizeCheck(table.name())).append("; ");
+    }
+    Feeds.execute(
+        connection,
+        "CREATE TEMP TRIGGER %s AFTER %s ON main.%s BEGIN %sEND"
+            .formatted(
+                name(operation, table.name()), operation, SqlNames.quoted(table.name()), body));
+  }
+
+  /**
+   * Returns a statement that fails if the change is stale. Foreign key actions run before the
+   * triggers of the row that causes them. If they change that row again, the feed would have the
+   * two changes in the wrong order.
+   */
+  private String guard(String isStale) {
+    String message =
+        "a foreign key action changes the row of "
+            + table.name()
+            + " that has caused it, which a feed cannot show in order; use separate statements";
+    return "SELECT " + error(SqlState.NOT_SUPPORTED, message) + " WHERE " + isStale + "; ";
+  }
+
+  private String updateIsStale() throws SQLException {
+    String isUpdatedRow = matches(table.locator(connection, columns), "IS", "new");
+    List<String> values =
+        columns.stream().map(column -> SqlNames.quoted(column.name()) + " COLLATE BINARY").toList();
+    return "NOT "
+        + exists(isUpdatedRow + " AND CASE WHEN " + matches(values, "IS", "new") + " THEN 1 END")
+        + " OR "
+        + oldKeyIsTaken("NOT " + isUpdatedRow);
+  }
+
+  private String oldKeyIsTaken(String condition) {
+    List<String> key = FedTable.primaryKey(columns);
+    return key.isEmpty() ? "0" : exists(matches(key, "=", "old") + " AND " + condition);
+  }
+
+  private String exists(String condition) {
+    return "EXISTS (SELECT 1 FROM main.%s AS present WHERE %s)"
+        .formatted(SqlNames.quoted(table.name()), condition);
+  }
+
+  private static String matches(List<String> names, String operator, String row) {
+    return names.isEmpty() ? "1" : tuple("present", names) + operator + tuple(row, names);
+  }
+
+  private static String tuple(String row, List<String> names) {
+    return names.stream().map(name -> row + "." + name).collect(Collectors.joining(", ", "(", ")"));
+  }
+}

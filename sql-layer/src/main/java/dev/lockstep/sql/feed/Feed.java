@@ -1,0 +1,90 @@
+package dev.lockstep.sql.feed;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementShape;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The definition of a change feed. In the schema, a feed is a view of an internal table. The view's
+ * text ends with the CREATE FEED statement as a string. So a definition is replicated, copied and
+ * rolled back with the schema, and changing it invalidates all schema caches.
+ *
+ * @param tables the names of the covered tables, which need not exist; empty for all tables
+ * @param retention how long changes are kept, in whole hours
+ */
+public record Feed(String name, List<String> tables, Duration retention) {
+  /** The first log format that has feeds. */
+  public static final int FORMAT = 3;
+
+  static final String STORAGE_PREFIX = TextRules.INTERNAL_PREFIX + "feed_";
+
+  public Feed {
+    tables = List.copyOf(tables);
+  }
+
+  /** Returns the lower-case name of the internal table that holds a feed's changes. */
+  public static String storageOf(String feed) {
+    return STORAGE_PREFIX + SqlNames.lower(feed);
+  }
+
+  /** Whether the table with this lower-case name holds the changes of a feed. */
+  public static boolean isStorage(String table) {
+    return table.startsWith(STORAGE_PREFIX);
+  }
+
+  /** Whether a CREATE VIEW statement defines a feed. Users' views cannot name internal tables. */
+  public static boolean isView(String sql) {
+    if (!sql.contains(STORAGE_PREFIX)) {
+      return false;
+    }
+    return SqlTokens.of(sql).stream().anyMatch(token -> isStorage(token.unquoted(sql)));
+  }
+
+  public String storage() {
+    return storageOf(name);
+  }
+
+  public boolean coversAllTables() {
+    return tables.isEmpty();
+  }
+
+  /** Whether an ordinary table of this name belongs to the feed. */
+  public boolean covers(String table) {
+    return coversAllTables() || tables.stream().anyMatch(each -> SqlNames.same(each, table));
+  }
+
+  /** Returns the CREATE FEED statement. */
+  public String definition() {
+    long hours = retention.toHours();
+    return "CREATE FEED "
+        + SqlNames.quoted(name)
+        + " ON "
+        + (coversAllTables()
+            ? "ALL TABLES"
+            : tables.stream().map(SqlNames::quoted).collect(Collectors.joining(", ")))
+        + " KEEP "
+        + (hours % 24 == 0 ? hours / 24 + " DAYS" : hours + " HOURS");
+  }
+
+  String createView() {
+    return "CREATE VIEW %s AS SELECT * FROM %s WHERE %s IS NOT NULL"
+        .formatted(SqlNames.quoted(name), SqlNames.quoted(storage()), Words.string(definition()));
+  }
+
+  /** The reverse of {@link #createView}. */
+  static Feed ofView(String sql) {
+    StatementShape view = StatementShape.of(sql);
+    String definition = view.text(view.tokens().size() - 4);
+    try {
+      return FeedStatement.parse(definition).createdFeed();
+    } catch (StatementException e) {
+      throw new IllegalStateException("the definition of a feed is damaged: " + sql, e);
+    }
+  }
+}

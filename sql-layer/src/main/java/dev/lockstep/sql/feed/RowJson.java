@@ -1,0 +1,87 @@
+package dev.lockstep.sql.feed;
+
+import dev.lockstep.sql.function.FeedFunctions;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Builds the JSON in a feed's rows. SQLite's {@code json_object} is not used: it embeds texts that
+ * came from JSON functions, reads blobs as JSONB, and prints reals differently in each version.
+ */
+final class RowJson {
+  /** The size above which a value is replaced by its length. */
+  private static final int VALUE_BYTES_MAX = 1 << 20;
+
+  /** Each column takes two arguments, and a function takes 100 in some builds of SQLite. */
+  private static final int COLUMNS_PER_CALL = 48;
+
+  private static final String VALUE =
+      """
+      CASE typeof(%1$s) WHEN 'integer' THEN %1$s WHEN 'null' THEN 'null' \
+      WHEN 'real' THEN %2$s(%1$s) \
+      ELSE CASE WHEN octet_length(%1$s) > %3$s THEN '{"omitted":' || octet_length(%1$s) || '}' \
+      WHEN typeof(%1$s) = 'text' THEN json_quote(%1$s || '') \
+      ELSE '{"hex":"' || hex(%1$s) || '"}' END END\
+      """;
+
+  private RowJson() {}
+
+  /**
+   * Returns an SQL expression for a row as a JSON object.
+   *
+   * @param row the name that qualifies the columns, such as {@code new}
+   */
+  static String expression(String row, List<FedTable.Field> columns) {
+    StringBuilder sql = new StringBuilder("concat(");
+    for (int i = 0; i < columns.size(); i++) {
+      String name = columns.get(i).name();
+      if (i > 0) {
+        sql.append(i % COLUMNS_PER_CALL == 0 ? ") || concat(" : ", ");
+      }
+      String value = row + "." + SqlNames.quoted(name);
+      sql.append(Words.string((i == 0 ? "{" : ",") + string(name) + ":"))
+          .append(", ")
+          .append(VALUE.formatted(value, FeedFunctions.REAL, VALUE_BYTES_MAX));
+    }
+    return sql.append(", '}')").toString();
+  }
+
+  /** Returns the {@code new_row} of a {@code schema} change. */
+  static String schema(FedTable table, List<FedTable.Field> columns) {
+    return "{\"sql\":%s,\"columns\":[%s],\"indexes\":%s}"
+        .formatted(
+            string(table.sql()),
+            columns.stream().map(RowJson::column).collect(Collectors.joining(",")),
+            array(table.indexes()));
+  }
+
+  private static String column(FedTable.Field column) {
+    return "{\"name\":%s,\"type\":%s,\"key\":%s,\"not_null\":%s,\"generated\":%s}"
+        .formatted(
+            string(column.name()),
+            string(column.type()),
+            column.key(),
+            column.notNull(),
+            column.generated());
+  }
+
+  static String array(List<String> texts) {
+    return texts.stream().map(RowJson::string).collect(Collectors.joining(",", "[", "]"));
+  }
+
+  private static String string(String text) {
+    StringBuilder json = new StringBuilder("\"");
+    for (int i = 0; i < text.length(); i++) {
+      char next = text.charAt(i);
+      if (next < ' ') {
+        json.append("\\u").append(HexFormat.of().toHexDigits(next));
+      } else {
+        json.append(next == '"' || next == '\\' ? "\\" : "").append(next);
+      }
+    }
+    return json.append('"').toString();
+  }
+}

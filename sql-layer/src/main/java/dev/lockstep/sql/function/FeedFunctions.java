@@ -1,0 +1,90 @@
+package dev.lockstep.sql.function;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.sqlite.Function;
+
+/**
+ * The SQL functions that the triggers of feeds call. Users cannot call them, because their names
+ * are reserved. Their results are stored, so they must never change.
+ */
+public final class FeedFunctions {
+  /** Returns the transaction's id. Called once for each captured change, which it counts. */
+  public static final String TRANSACTION = "sqlite_lockstep_tx";
+
+  /** Returns the command's clock as a timestamp in UTC. */
+  public static final String TIME = "sqlite_lockstep_time";
+
+  /** Returns a real as a JSON number. */
+  public static final String REAL = "sqlite_lockstep_real";
+
+  /** Every decimal of this many digits survives the conversion to a double and back. */
+  private static final int EXACT_DIGITS = 15;
+
+  /** This many digits identify every double. */
+  private static final int DIGITS_MAX = 17;
+
+  private FeedFunctions() {}
+
+  public static void register(Connection connection, StatementContext context) throws SQLException {
+    JavaFunction transaction =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            context.countCapturedChange();
+            result(context.transactionId());
+          }
+        };
+    JavaFunction time =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            result(context.isoNow());
+          }
+        };
+    JavaFunction real =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            result(json(value_double(0)));
+          }
+        };
+    Function.create(connection, TRANSACTION, transaction, 0, 0);
+    Function.create(connection, TIME, time, 0, 0);
+    Function.create(connection, REAL, real, 1, 0);
+  }
+
+  /**
+   * Returns a short JSON number that reads back as the same double, and has a point or an exponent.
+   * {@link Double#toString} is not used, because its digits differ between JDKs.
+   */
+  static String json(double value) {
+    if (Double.isInfinite(value)) {
+      return value > 0 ? "9.0E999" : "-9.0E999";
+    }
+    if (value == 0) {
+      return Double.toString(value);
+    }
+    BigDecimal decimal = decimal(value).stripTrailingZeros();
+    boolean whole = decimal.scale() <= 0 && Math.abs(value) < 1e21;
+    return whole ? decimal.toPlainString() + ".0" : decimal.toString();
+  }
+
+  private static BigDecimal decimal(double value) {
+    // Amounts of money take this path, which needs no arithmetic on large numbers.
+    long scaled = Math.round(value * 1e4);
+    if (Math.abs(value) < 1e11 && (double) scaled / 1e4 == value) {
+      return BigDecimal.valueOf(scaled, 4);
+    }
+    BigDecimal exact = new BigDecimal(value);
+    for (int digits = EXACT_DIGITS; ; digits++) {
+      BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+      if (digits == DIGITS_MAX || Double.parseDouble(rounded.toString()) == value) {
+        return rounded;
+      }
+    }
+  }
+}
