@@ -44,6 +44,7 @@ public sealed interface ClientMessage extends Message {
           case LOGIN -> Login.decode(in);
           case WELCOME,
               TOPOLOGY,
+              FEED_MOVED,
               DONE,
               EXECUTED,
               ROWS,

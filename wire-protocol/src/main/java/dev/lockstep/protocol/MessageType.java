@@ -45,7 +45,8 @@ public enum MessageType {
   MEMBERS(76),
   CONNECTIONS(77),
 
-  CHALLENGE(80);
+  CHALLENGE(80),
+  FEED_MOVED(81);
 
   private static final MessageType[] BY_CODE = new MessageType[128];
 

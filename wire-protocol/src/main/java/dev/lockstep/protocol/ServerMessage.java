@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A node's response. Only {@link TopologyChanged} is sent without a request, with request id 0. */
+/**
+ * A node's response. Only {@link TopologyChanged} and {@link FeedMoved} are sent without a request,
+ * with request id 0.
+ */
 public sealed interface ServerMessage extends Message {
 
   static ServerMessage decode(MessageType type, WireReader in) {
@@ -15,6 +18,7 @@ public sealed interface ServerMessage extends Message {
         switch (type) {
           case WELCOME -> Welcome.decode(in);
           case TOPOLOGY -> TopologyChanged.decode(in);
+          case FEED_MOVED -> FeedMoved.decode(in);
           case DONE -> Done.decode(in);
           case EXECUTED -> Executed.decode(in);
           case STEPPED -> Stepped.decode(in);
@@ -184,6 +188,36 @@ public sealed interface ServerMessage extends Message {
 
     static TopologyChanged decode(WireReader in) {
       return new TopologyChanged(Topology.decode(in));
+    }
+  }
+
+  /**
+   * Tells a client how current a replica of its feed must be to include all that the next answer
+   * shows. Precedes an answer whenever the indexes have changed. Either index may be higher than
+   * necessary.
+   *
+   * @param changeIndex the log index of the feed's last change; at least {@code definitionIndex}
+   * @param definitionIndex the log index of the last change of the schema, the rights or the SQL
+   *     mode
+   */
+  record FeedMoved(long changeIndex, long definitionIndex) implements ServerMessage {
+    /** The property of {@code Hello} by which a client names its feed and asks for this message. */
+    public static final String PROPERTY = "replicaFeed";
+
+    @Override
+    public MessageType type() {
+      return MessageType.FEED_MOVED;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeVarLong(changeIndex);
+      out.writeVarLong(definitionIndex);
+    }
+
+    static FeedMoved decode(WireReader in) {
+      return new FeedMoved(
+          in.readNonNegativeLong("log index"), in.readNonNegativeLong("log index"));
     }
   }
 

@@ -186,6 +186,7 @@ final class ExampleMessages {
                 1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY, "v=c2lnbmF0dXJl", false),
             new ClientMessage.Login("n,,n=,r=nonce"),
             new ServerMessage.Challenge("SCRAM-SHA-256"),
+            new ServerMessage.FeedMoved(300, 7),
             new ServerMessage.TopologyChanged(TOPOLOGY),
             new ServerMessage.TopologyChanged(Topology.UNKNOWN),
             new ServerMessage.Done(300),

@@ -49,6 +49,7 @@ final class BatchApplier {
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
   private final ResultHistory history;
+private final FeedProgress feedProgress;
   private AppliedState state;
   private final FullTextWrites fullTextWrites;
   private Set<String> deferringTables;
@@ -73,7 +74,7 @@ final class BatchApplier {
       CommitCounters counters,
       BiConsumer<Command, AppliedState> contents,
       LongConsumer applying,
-      ResultHistory history)
+      ResultHistory history, FeedProgress feedProgress)
       throws SQLException {
     this.counters = counters;
     this.connection = connection;
@@ -94,7 +95,9 @@ final class BatchApplier {
     this.settings = DatabaseSettings.read(connection.writer().connection());
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
-    sessions.load(connection);
+    this.feedProgress = feedProgress;
+feedProgress.redefined(state.index(), java.util.Map.of());
+sessions.load(connection);
   }
 
   /** The state as of the last commit. */
@@ -300,6 +303,7 @@ final class BatchApplier {
     }
     sessions.write(connection);
     connection.writeApplied(now);
+publishFeedProgress(commands.get(0), now.index());
     try {
       connection.commit();
     } catch (SQLException e) {
@@ -320,7 +324,13 @@ final class BatchApplier {
     return now;
   }
 
-  private void rollback(List<PendingCommand> commands) throws SQLException {
+  /** Precedes a commit. A definition is always the only command of its SQLite transaction. */
+private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
+if (first.containsDefinition()) { feedProgress.redefined(index, java.util.Map.of()); }
+else { feedProgress.advanced(index, java.util.Map.of()); }
+}
+
+private void rollback(List<PendingCommand> commands) throws SQLException {
     for (PendingCommand command : commands) {
       command.setInPlace(null);
     }

@@ -228,6 +228,8 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.users();
   }
 
+public FeedProgress feedProgress() { return writer.feedProgress(); }
+
   /** The settings of the database, as of the last commit. */
   public DatabaseSettings settings() {
     return writer.settings();

@@ -42,6 +42,7 @@ final class StateWriter {
   private final WalCheckpoints checkpoints;
   private final ContentSnapshots contents;
   private final ResultHistory history = new ResultHistory();
+private final FeedProgress feedProgress = new FeedProgress();
 
   /** Guarded by the writer's lock, like the connection it works on. */
   private BatchApplier applier;
@@ -132,7 +133,9 @@ final class StateWriter {
     return contents;
   }
 
-  ResultHistory history() {
+  FeedProgress feedProgress() { return feedProgress; }
+
+ResultHistory history() {
     return history;
   }
 
@@ -148,7 +151,7 @@ final class StateWriter {
               counters,
               this::fixContent,
               applying::set,
-              history);
+              history, feedProgress);
       seeApplied();
       currentFile = file;
     } catch (SQLException | RuntimeException | Error e) {

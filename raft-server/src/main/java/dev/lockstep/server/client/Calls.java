@@ -278,6 +278,7 @@ final class Calls {
       }
       case WELCOME,
           TOPOLOGY,
+          FEED_MOVED,
           DONE,
           EXECUTED,
           ROWS,

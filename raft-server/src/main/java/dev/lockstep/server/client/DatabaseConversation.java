@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import java.util.function.Supplier;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -40,6 +41,7 @@ final class DatabaseConversation implements Conversation {
   private final Calls calls;
   private final ClientConnection connection;
   private final Hello hello;
+private final Supplier<ServerMessage.FeedMoved> feed;
   private final long id;
   private final long cancelKey;
   private final long connectedMillis = System.currentTimeMillis();
@@ -75,13 +77,13 @@ final class DatabaseConversation implements Conversation {
       SharedParts shared,
       Calls calls,
       ClientConnection connection,
-      Hello hello,
-      long id,
+      Hello hello, Supplier<ServerMessage.FeedMoved> feed, long id,
       long cancelKey) {
     this.shared = shared;
     this.calls = calls;
     this.connection = connection;
     this.hello = hello;
+this.feed = feed;
     this.id = id;
     this.cancelKey = cancelKey;
   }
@@ -274,6 +276,9 @@ final class DatabaseConversation implements Conversation {
   }
 
   @Override
+public ServerMessage.FeedMoved feedMoved() { return feed.get(); }
+
+@Override
   public ServerMessage tooLarge(Request request, String why) {
     return calls.tooLarge(request, why);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.net;
 
+import java.util.Objects;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
@@ -90,7 +91,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Whether a handshake response is being delayed. */
   private boolean delayed;
 
-  private int openRequests;
+  /** What the client was last told about its feed, or null. */
+private ServerMessage.FeedMoved announced;
+
+private int openRequests;
   private boolean reading;
 
   /** Looks up the reply queue of a channel's event loop. */
@@ -174,7 +178,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
     ByteBuffer frame = null;
     try {
-      if (state == State.OPEN && openRequests == 1 && context.channel().config().isAutoRead()) {
+      if (state == State.OPEN && openRequests == 1 && context.channel().config().isAutoRead() && !hasFeedMoved()) {
         frame = output.prepareDirectly(request.id(), request.decoratedAnswer());
       }
       if (frame != null) {
@@ -486,14 +490,20 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
   }
 
-  private static boolean endsConnection(ServerMessage answer) {
+  private boolean hasFeedMoved() { return !Objects.equals(conversation.feedMoved(), announced); }
+
+private static boolean endsConnection(ServerMessage answer) {
     return answer instanceof ServerMessage.Failure failure
         && failure.kind() == FailureKind.PROTOCOL;
   }
 
   /** Writes an answer before the next request starts, since an oversized answer needs cleanup. */
   private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
-    try {
+try {
+if (hasFeedMoved()) {
+announced = conversation.feedMoved();
+output.write(Frame.UNASKED, announced, 0);
+}
       output.write(request.id(), answer, answerBytes);
     } catch (ProtocolException e) {
       output.write(request.id(), conversation.tooLarge(request, e.getMessage()), 0);

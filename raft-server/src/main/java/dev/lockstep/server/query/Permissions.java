@@ -55,7 +55,13 @@ public final class Permissions {
     };
   }
 
-  public boolean isAdministrator() {
+  /** Whether the client has these rights now. Writes no audit entry. */
+public boolean allow(RequiredRights required) {
+Rights rights = rights();
+return rights != null && rights.missing(required) == null;
+}
+
+public boolean isAdministrator() {
     Rights rights = rights();
     return rights != null && rights.isSuperuser();
   }

@@ -1,0 +1,27 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.server.apply.FeedProgress;
+import java.util.Map;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.sql.statement.Privilege;
+import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.function.Supplier;
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ServerMessage.FeedMoved;
+
+/** Supplies {@link FeedMoved} for the feed that a client has named in its greeting. */
+final class FeedAnnouncements {
+  private FeedAnnouncements() {}
+
+  /** Returns a thread-safe supplier, which gives null if the client has named no feed. */
+  static Supplier<FeedMoved> of(Hello hello, FeedProgress progress, Permissions permissions) {
+    String name = hello.properties().get(FeedMoved.PROPERTY);
+    if (name == null) {
+      return () -> null;
+    }
+    String feed = SqlNames.lower(name);
+    RequiredRights select = new RequiredRights(Map.of(feed, Privilege.SELECT.bit()), 0);
+    return () -> permissions.allow(select) ? progress.of(feed) : progress.ofDefinitions();
+  }
+}
