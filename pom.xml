@@ -47,6 +47,7 @@
     <module>migrations</module>
     <module>integrations/hibernate</module>
     <module>testkit</module>
+    <module>replica</module>
     <module>web</module>
     <!-- These begin in this order. The long ones come first, so that none runs alone at the end. -->
     <module>distribution</module>

@@ -6,6 +6,7 @@ module dev.lockstep.jdbc {
   exports dev.lockstep.jdbc.spi;
 
   uses dev.lockstep.jdbc.spi.EmbeddedNodes;
+  uses dev.lockstep.jdbc.spi.ReplicaProvider;
 
   provides java.sql.Driver with
       dev.lockstep.jdbc.Driver;

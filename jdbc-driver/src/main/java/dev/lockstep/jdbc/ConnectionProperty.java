@@ -113,7 +113,26 @@ final class ConnectionProperty<T> {
           "maxStaleness",
           "5s",
           duration(0),
-          "How old a read may be with readConsistency=bounded." + unit());
+          "How old a read may be with readConsistency=bounded, or from a replica." + unit());
+
+  static final ConnectionProperty<String> REPLICA =
+      new ConnectionProperty<>(
+          "replica",
+          "",
+          text("a directory"),
+          "Directory for a local copy of the tables of replicaFeed, which answers queries. Makes"
+              + " process the default readConsistency.");
+
+  static final ConnectionProperty<String> REPLICA_FEED =
+      new ConnectionProperty<>(
+          "replicaFeed", "", text("a name"), "The feed that the replica follows.");
+
+  static final ConnectionProperty<Integer> REPLICA_IDLE_TIMEOUT =
+      new ConnectionProperty<>(
+          "replicaIdleTimeout",
+          "10s",
+          duration(0),
+          "How long the replica stays open after its last connection." + unit());
 
   static final ConnectionProperty<ReadTarget> TARGET_SERVER_TYPE =
       new ConnectionProperty<>(
@@ -351,6 +370,9 @@ final class ConnectionProperty<T> {
           FAILOVER_TIMEOUT,
           READ_CONSISTENCY,
           MAX_STALENESS,
+          REPLICA,
+          REPLICA_FEED,
+          REPLICA_IDLE_TIMEOUT,
           TARGET_SERVER_TYPE,
           LOAD_BALANCE_HOSTS,
           TRANSACTION_MODE,

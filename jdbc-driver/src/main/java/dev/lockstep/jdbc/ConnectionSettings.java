@@ -3,12 +3,14 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.ClientOptions;
 import dev.lockstep.jdbc.client.Credentials;
 import dev.lockstep.jdbc.client.NodeAddress;
+import dev.lockstep.jdbc.client.ReadConsistency;
 import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.jdbc.client.SslMode;
 import dev.lockstep.jdbc.client.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ScramPassword;
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.TransactionOptions;
 import dev.lockstep.protocol.ZoneOffsets;
@@ -163,6 +165,10 @@ final class ConnectionSettings {
     if (zone != null) {
       properties.put(ZoneOffsets.PROPERTY, zone.toText());
     }
+    String feed = get(ConnectionProperty.REPLICA_FEED);
+    if (!feed.isEmpty()) {
+      properties.put(ServerMessage.FeedMoved.PROPERTY, checkLength("feed", feed));
+    }
     List<NodeAddress> seeds = nodes;
     String name = database;
     ScramPassword nodeSecret = null;
@@ -185,7 +191,7 @@ final class ConnectionSettings {
         get(ConnectionProperty.TCP_KEEP_ALIVE),
         get(ConnectionProperty.TARGET_SERVER_TYPE),
         get(ConnectionProperty.LOAD_BALANCE_HOSTS),
-        get(ConnectionProperty.READ_CONSISTENCY),
+        readConsistency(),
         get(ConnectionProperty.MAX_STALENESS),
         new TransactionOptions(
             get(ConnectionProperty.TRANSACTION_MODE),
@@ -197,6 +203,27 @@ final class ConnectionSettings {
             resultBytesMax()),
         get(ConnectionProperty.REQUIRE_ROLLBACK),
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
+  }
+
+  private ReadConsistency readConsistency() {
+    return get(ConnectionProperty.REPLICA).isEmpty()
+            || texts.containsKey(ConnectionProperty.READ_CONSISTENCY.name())
+        ? get(ConnectionProperty.READ_CONSISTENCY)
+        : ReadConsistency.PROCESS;
+  }
+
+  /** Returns settings for the same database in which all other properties have their defaults. */
+  ConnectionSettings withOnly(List<ConnectionProperty<?>> kept) throws SQLException {
+    ConnectionSettings copy =
+        place == null
+            ? new ConnectionSettings(url, nodes, database)
+            : new ConnectionSettings(url, place);
+    for (ConnectionProperty<?> property : kept) {
+      if (texts.containsKey(property.name())) {
+        copy.set(property.name(), text(property));
+      }
+    }
+    return copy;
   }
 
   private int resultBytesMax() {

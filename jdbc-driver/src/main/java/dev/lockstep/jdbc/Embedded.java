@@ -1,12 +1,8 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.ScramPassword;
 import java.sql.SQLException;
-import java.util.Iterator;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 
 /** Locates the service provider that runs embedded nodes in this process. */
 final class Embedded {
@@ -42,28 +38,8 @@ final class Embedded {
    * @throws SQLException 08001 if the node fails to start or no provider is on the class path
    */
   static EmbeddedNodes.Address open(String place) throws SQLException {
-    return nodes().open(place);
-  }
-
-  /** Loads the provider. Tries the context class loader first, for applications in containers. */
-  private static EmbeddedNodes nodes() throws SQLException {
-    try {
-      for (ClassLoader loader :
-          new ClassLoader[] {
-            Thread.currentThread().getContextClassLoader(), Embedded.class.getClassLoader()
-          }) {
-        Iterator<EmbeddedNodes> found = ServiceLoader.load(EmbeddedNodes.class, loader).iterator();
-        if (found.hasNext()) {
-          return found.next();
-        }
-      }
-    } catch (ServiceConfigurationError e) {
-      throw SqlState.CONNECTION_NOT_ESTABLISHED.exception(
-          "lockstep-embedded and the driver on the class path have different versions: "
-              + e.getMessage(),
-          e);
-    }
-    throw SqlState.CONNECTION_NOT_ESTABLISHED.exception(
-        "jdbc:lockstep:embedded: needs the dependency dev.lockstep:lockstep-embedded");
+    return ServiceProviders.load(
+            EmbeddedNodes.class, "lockstep-embedded", "jdbc:lockstep:embedded:")
+        .open(place);
   }
 }

@@ -3,9 +3,11 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ReadTarget;
+import dev.lockstep.jdbc.client.ReplicaOptions;
 import dev.lockstep.jdbc.client.Request;
 import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
+import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.SqlModes;
@@ -56,7 +58,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   private int lastSavepoint;
 
-  private LockstepConnection(ConnectionSettings settings, ClusterClient client) {
+  LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
     this.client = client;
     this.moments = settings.momentFormat();
@@ -78,11 +80,15 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
    */
   static LockstepConnection open(ConnectionSettings settings, int loginTimeoutMillis)
       throws SQLException {
+    ReplicaOptions replica = RequestedReplica.of(settings);
     LockstepConnection connection =
         new LockstepConnection(
             settings, ClusterClient.connect(settings.clientOptions(loginTimeoutMillis)));
     try {
       RequestedMode.establish(connection);
+      if (replica != null) {
+        connection.client.useReplica(replica);
+      }
       return connection;
     } catch (SQLException | RuntimeException | Error e) {
       connection.close();
@@ -685,6 +691,9 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   @Override
   public <T> T unwrap(Class<T> type) throws SQLException {
+    if (isReplica(type)) {
+      return type.cast(client.replica());
+    }
     return type == RawConnection.class
         ? type.cast(new LockstepRawConnection(this))
         : Self.super.unwrap(type);
@@ -692,7 +701,11 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   @Override
   public boolean isWrapperFor(Class<?> type) {
-    return type == RawConnection.class || Self.super.isWrapperFor(type);
+    return type == RawConnection.class || isReplica(type) || Self.super.isWrapperFor(type);
+  }
+
+  private boolean isReplica(Class<?> type) {
+    return type == LocalReplica.class && client.replica() != null;
   }
 
   @Override

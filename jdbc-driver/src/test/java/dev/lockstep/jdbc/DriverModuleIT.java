@@ -49,7 +49,9 @@ final class DriverModuleIT {
     assertThat(module.exports())
         .extracting(ModuleDescriptor.Exports::source)
         .containsExactlyInAnyOrder("dev.lockstep.jdbc", "dev.lockstep.jdbc.spi");
-    assertThat(module.uses()).containsExactly("dev.lockstep.jdbc.spi.EmbeddedNodes");
+    assertThat(module.uses())
+        .containsExactlyInAnyOrder(
+            "dev.lockstep.jdbc.spi.EmbeddedNodes", "dev.lockstep.jdbc.spi.ReplicaProvider");
   }
 
   @Test

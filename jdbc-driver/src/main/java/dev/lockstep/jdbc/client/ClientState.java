@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.SessionId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The mutable state of a connection: its session, its transaction, and the highest log index it has
@@ -28,6 +29,9 @@ final class ClientState {
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;
 
+  /** The floor of this connection's replica, or null; see {@link ReplicaReads}. */
+  AtomicLong replicaFloor;
+
   private final Cluster cluster;
 
   /**
@@ -46,7 +50,7 @@ final class ClientState {
   /** Records the log index of a response. */
   void applied(long index) {
     appliedIndex = Math.max(appliedIndex, index);
-    cluster.applied(index);
+    cluster.applied(index, replicaFloor);
   }
 
   /**
@@ -54,7 +58,9 @@ final class ClientState {
    * process consistency.
    */
   long readFloor(ReadConsistency consistency) {
-    return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
+    long ofProcess = cluster.appliedIndex();
+    // The process's index is the lower one only after Cluster.forgetLogIndexes.
+    return consistency == ReadConsistency.PROCESS ? ofProcess : Math.min(appliedIndex, ofProcess);
   }
 
   /**

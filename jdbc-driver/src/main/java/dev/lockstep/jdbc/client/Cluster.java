@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -52,6 +53,9 @@ final class Cluster {
 
   /** The highest log index seen in a response to any connection. */
   private final AtomicLong appliedIndex = new AtomicLong();
+
+  /** The log indexes that this process's replicas must have reached; see {@link ReplicaReads}. */
+  private final List<AtomicLong> replicaFloors = new CopyOnWriteArrayList<>();
 
   /** Whether the last node contacted required TLS, so that the plaintext attempt can be skipped. */
   private volatile boolean speaksTls;
@@ -239,10 +243,52 @@ final class Cluster {
     return backOff != null && backOff.until() - System.nanoTime() > 0;
   }
 
-  /** Records that a connection has seen this log index. */
-  void applied(long index) {
-    if (index > appliedIndex.get()) {
-      appliedIndex.accumulateAndGet(index, Math::max);
+  /**
+   * Records that a connection has seen this log index.
+   *
+   * @param ownFloor the floor of the connection's replica, which the connection raises itself; null
+   *     if it has no replica
+   */
+  void applied(long index, AtomicLong ownFloor) {
+    raise(appliedIndex, index);
+    for (AtomicLong floor : replicaFloors) {
+      if (floor != ownFloor) {
+        raise(floor, index);
+      }
+    }
+  }
+
+  static void raise(AtomicLong highest, long index) {
+    if (index > highest.get()) {
+      highest.accumulateAndGet(index, Math::max);
+    }
+  }
+
+  /** Returns the floor for a new replica, which begins at the highest log index seen. */
+  AtomicLong addReplicaFloor() {
+    AtomicLong floor = new AtomicLong();
+    replicaFloors.add(floor);
+    raise(floor, appliedIndex.get());
+    return floor;
+  }
+
+  void removeReplicaFloor(AtomicLong floor) {
+    replicaFloors.remove(floor);
+  }
+
+  /** Forgets all log indexes seen, because the cluster was restored to an earlier state. */
+  void forgetLogIndexes() {
+    appliedIndex.set(0);
+    replicaFloors.forEach(floor -> floor.set(0));
+  }
+
+  /** Forgets the term and the leader, so that a restored cluster's lower term is believed. */
+  void forgetTopology() {
+    lock.lock();
+    try {
+      topology = new Topology(0, "", 0, topology.members());
+    } finally {
+      lock.unlock();
     }
   }
 

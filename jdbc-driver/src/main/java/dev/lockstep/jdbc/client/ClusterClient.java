@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * One application connection to the cluster, with its sockets to nodes, its session and its
@@ -57,9 +59,19 @@ public final class ClusterClient implements AutoCloseable {
    */
   private volatile Upgrade upgrade;
 
-  private ClusterClient(ClientOptions options) {
+  /** Whether this client shares its {@link Cluster} with the other connections of the process. */
+  private final boolean sharesCluster;
+
+  /** Null unless the connection has a replica. */
+  private volatile ReplicaReads replicaReads;
+
+  private ClusterClient(ClientOptions options, boolean sharesCluster) {
+    this.sharesCluster = sharesCluster;
     this.options = options;
-    Cluster cluster = Clusters.acquire(options.seeds(), options.database());
+    Cluster cluster =
+        sharesCluster
+            ? Clusters.acquire(options.seeds(), options.database())
+            : new Cluster(options.seeds());
     this.state = new ClientState(cluster);
     this.links = new Links(options, cluster);
   }
@@ -71,7 +83,15 @@ public final class ClusterClient implements AutoCloseable {
    *     reject the client
    */
   public static ClusterClient connect(ClientOptions options) throws SQLException {
-    ClusterClient client = new ClusterClient(options);
+    return establish(new ClusterClient(options, true));
+  }
+
+  /** Like {@link #connect}, but the other connections do not learn what this client sees. */
+  static ClusterClient connectIsolated(ClientOptions options) throws SQLException {
+    return establish(new ClusterClient(options, false));
+  }
+
+  private static ClusterClient establish(ClusterClient client) throws SQLException {
     try {
       client.links.establish();
       return client;
@@ -86,6 +106,23 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
+   * Lets a replica answer the queries that it can. Call once, before the application's requests.
+   */
+  public void useReplica(ReplicaOptions replica) {
+    replicaReads = new ReplicaReads(this, state, replica);
+  }
+
+  /** Returns the connection's replica, or null. */
+  public LocalReplica replica() {
+    return replicaReads == null ? null : replicaReads.replica();
+  }
+
+  /** Sets the listener that gets the node's last announcement after each answer. */
+  void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
+    links.onFeedMoved(listener);
+  }
+
+  /**
    * Executes a request in autocommit mode.
    *
    * @param follower whether a follower may serve the request
@@ -94,6 +131,10 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
+      Execution local = replicaReads == null ? null : replicaReads.execute(request);
+      if (local != null) {
+        return local;
+      }
       Exchange.Answer answer =
           ConditionalDefinitions.run(
               request,
@@ -126,11 +167,17 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      if (state.transaction == null) {
+      boolean first = state.transaction == null;
+      if (first) {
         state.transaction = new Transaction(state, options, request);
       }
       Transaction transaction = state.transaction;
       transaction.checkNotEnded();
+      Execution local =
+          replicaReads == null ? null : replicaReads.executeStep(request, first, follower);
+      if (local != null) {
+        return local;
+      }
       if (transaction.streamed() == null) {
         boolean streams = transaction.prefersStreaming(request);
         try {
@@ -287,6 +334,9 @@ public final class ClusterClient implements AutoCloseable {
    * @param link the connection to that node, or null if there is none
    */
   private void rollback(Transaction transaction, Link link) throws SQLException {
+    if (replicaReads != null) {
+      replicaReads.endTransaction();
+    }
     if (link == null) {
       return;
     }
@@ -384,19 +434,26 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      ServerMessage answer =
-          exchange(
-                  new Inquiry(new ClientMessage.Describe(sql, statement)),
-                  0,
-                  readOnly && options.readTarget() != ReadTarget.PRIMARY)
-              .message();
-      if (answer instanceof Described described) {
-        return described;
-      }
-      throw unexpected(answer);
+      return replicaReads != null && statement == 0
+          ? replicaReads.describe(sql, readOnly)
+          : describeAtNode(sql, statement, readOnly);
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Asks a node for a description. The caller must hold {@code lock}. */
+  Described describeAtNode(String sql, int statement, boolean readOnly) throws SQLException {
+    ServerMessage answer =
+        exchange(
+                new Inquiry(new ClientMessage.Describe(sql, statement)),
+                0,
+                readOnly && options.readTarget() != ReadTarget.PRIMARY)
+            .message();
+    if (answer instanceof Described described) {
+      return described;
+    }
+    throw unexpected(answer);
   }
 
   /** Runs a query of a few rows linearizably, whatever the connection's read consistency is. */
@@ -666,7 +723,10 @@ public final class ClusterClient implements AutoCloseable {
     // Do not take the lock: its holder may be blocked reading from a socket that this call closes.
     links.abort();
     LockLeases.shared().drop(this);
-    if (released.compareAndSet(false, true)) {
+    if (sharesCluster && released.compareAndSet(false, true)) {
+      if (replicaReads != null) {
+        replicaReads.close();
+      }
       Clusters.release(options.seeds(), options.database());
     }
   }

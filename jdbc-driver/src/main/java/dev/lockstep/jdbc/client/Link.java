@@ -37,6 +37,7 @@ final class Link implements Closeable {
   private final FrameSocket socket;
   private final Consumer<Topology> topologyListener;
   private Welcome welcome;
+  private ServerMessage.FeedMoved feedMoved;
   private int lastRequestId;
   private volatile boolean open = true;
 
@@ -138,6 +139,11 @@ final class Link implements Closeable {
     return welcome;
   }
 
+  /** Returns what the node last announced about the client's feed, or null. */
+  ServerMessage.FeedMoved feedMoved() {
+    return feedMoved;
+  }
+
   boolean isOpen() {
     return open;
   }
@@ -204,6 +210,8 @@ final class Link implements Closeable {
   private void receiveUnasked(Frame frame) throws IOException {
     if (frame.message() instanceof TopologyChanged changed) {
       topologyListener.accept(changed.topology());
+    } else if (frame.message() instanceof ServerMessage.FeedMoved moved) {
+      feedMoved = moved;
     } else if (frame.requestId() == Frame.UNASKED) {
       String reason =
           frame.message() instanceof Failure failure

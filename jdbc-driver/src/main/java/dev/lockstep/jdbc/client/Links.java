@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The socket connections ("links") that serve one JDBC connection: one to the leader, and one for
@@ -32,6 +33,7 @@ final class Links {
   private volatile boolean aborted;
   private volatile Welcome welcome;
   private volatile int socketTimeoutMillis;
+  private volatile Consumer<ServerMessage.FeedMoved> feedListener = moved -> {};
 
   Links(ClientOptions options, Cluster cluster) {
     this.options = options;
@@ -55,6 +57,10 @@ final class Links {
 
   void setSocketTimeoutMillis(int millis) {
     socketTimeoutMillis = millis;
+  }
+
+  void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
+    feedListener = listener;
   }
 
   boolean isAborted() {
@@ -128,6 +134,9 @@ final class Links {
       return link.call(message, socketTimeoutMillis, deadline);
     } finally {
       busy = null;
+      if (link.feedMoved() != null) {
+        feedListener.accept(link.feedMoved());
+      }
     }
   }
 

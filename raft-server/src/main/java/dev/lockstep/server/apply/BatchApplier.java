@@ -49,7 +49,7 @@ final class BatchApplier {
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
   private final ResultHistory history;
-private final FeedProgress feedProgress;
+  private final FeedProgress feedProgress;
   private AppliedState state;
   private final FullTextWrites fullTextWrites;
   private Set<String> deferringTables;
@@ -74,7 +74,8 @@ private final FeedProgress feedProgress;
       CommitCounters counters,
       BiConsumer<Command, AppliedState> contents,
       LongConsumer applying,
-      ResultHistory history, FeedProgress feedProgress)
+      ResultHistory history,
+      FeedProgress feedProgress)
       throws SQLException {
     this.counters = counters;
     this.connection = connection;
@@ -96,8 +97,8 @@ private final FeedProgress feedProgress;
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     this.feedProgress = feedProgress;
-feedProgress.redefined(state.index(), java.util.Map.of());
-sessions.load(connection);
+    feedProgress.redefined(state.index(), java.util.Map.of());
+    sessions.load(connection);
   }
 
   /** The state as of the last commit. */
@@ -303,7 +304,7 @@ sessions.load(connection);
     }
     sessions.write(connection);
     connection.writeApplied(now);
-publishFeedProgress(commands.get(0), now.index());
+    publishFeedProgress(commands.get(0), now.index());
     try {
       connection.commit();
     } catch (SQLException e) {
@@ -325,12 +326,15 @@ publishFeedProgress(commands.get(0), now.index());
   }
 
   /** Precedes a commit. A definition is always the only command of its SQLite transaction. */
-private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
-if (first.containsDefinition()) { feedProgress.redefined(index, java.util.Map.of()); }
-else { feedProgress.advanced(index, java.util.Map.of()); }
-}
+  private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
+    if (first.containsDefinition()) {
+      feedProgress.redefined(index, java.util.Map.of());
+    } else {
+      feedProgress.advanced(index, java.util.Map.of());
+    }
+  }
 
-private void rollback(List<PendingCommand> commands) throws SQLException {
+  private void rollback(List<PendingCommand> commands) throws SQLException {
     for (PendingCommand command : commands) {
       command.setInPlace(null);
     }

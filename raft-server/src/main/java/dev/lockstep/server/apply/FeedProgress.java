@@ -1,11 +1,13 @@
 package dev.lockstep.server.apply;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.lockstep.protocol.ServerMessage.FeedMoved;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Knows the log index at which each feed last changed, for clients that read from a copy of a feed's tables. An index is published before SQLite commits, so no answer can show a change that is unknown here. An index that is too high only costs such a client a poll.
+ * Knows the log index at which each feed last changed, for clients that read from a copy of a
+ * feed's tables. An index is published before SQLite commits, so no answer can show a change that
+ * is unknown here. An index that is too high only costs such a client a poll.
  *
  * <p>Written under the writer's lock, and read by any thread.
  */
@@ -15,7 +17,10 @@ public final class FeedProgress {
   private final Map<String, End> ends = new ConcurrentHashMap<>();
   private volatile long definitionIndex;
 
-  /** Records that anything may have changed up to an index: by a definition, or in a newly opened file. */
+  /**
+   * Records that anything may have changed up to an index: by a definition, or in a newly opened
+   * file.
+   */
   void redefined(long index, Map<String, Long> endPositions) {
     definitionIndex = Math.max(definitionIndex, index);
     ends.keySet().retainAll(endPositions.keySet());
@@ -24,12 +29,13 @@ public final class FeedProgress {
 
   /** Records the last position of each feed, by its name in lower case, as of a log index. */
   void advanced(long index, Map<String, Long> endPositions) {
-    endPositions.forEach((feed, position) -> {
-      End known = ends.get(feed);
-      if (known == null || known.position() != position) {
-        ends.put(feed, new End(position, index));
-      }
-    });
+    endPositions.forEach(
+        (feed, position) -> {
+          End known = ends.get(feed);
+          if (known == null || known.position() != position) {
+            ends.put(feed, new End(position, index));
+          }
+        });
   }
 
   /** Returns the announcement for a feed, which need not exist. The name is in lower case. */

@@ -228,7 +228,9 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.users();
   }
 
-public FeedProgress feedProgress() { return writer.feedProgress(); }
+  public FeedProgress feedProgress() {
+    return writer.feedProgress();
+  }
 
   /** The settings of the database, as of the last commit. */
   public DatabaseSettings settings() {

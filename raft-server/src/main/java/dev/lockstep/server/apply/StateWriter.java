@@ -42,7 +42,7 @@ final class StateWriter {
   private final WalCheckpoints checkpoints;
   private final ContentSnapshots contents;
   private final ResultHistory history = new ResultHistory();
-private final FeedProgress feedProgress = new FeedProgress();
+  private final FeedProgress feedProgress = new FeedProgress();
 
   /** Guarded by the writer's lock, like the connection it works on. */
   private BatchApplier applier;
@@ -133,9 +133,11 @@ private final FeedProgress feedProgress = new FeedProgress();
     return contents;
   }
 
-  FeedProgress feedProgress() { return feedProgress; }
+  FeedProgress feedProgress() {
+    return feedProgress;
+  }
 
-ResultHistory history() {
+  ResultHistory history() {
     return history;
   }
 
@@ -151,7 +153,8 @@ ResultHistory history() {
               counters,
               this::fixContent,
               applying::set,
-              history, feedProgress);
+              history,
+              feedProgress);
       seeApplied();
       currentFile = file;
     } catch (SQLException | RuntimeException | Error e) {

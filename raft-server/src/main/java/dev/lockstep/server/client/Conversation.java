@@ -10,8 +10,8 @@ public interface Conversation {
   /** Accepts a request, and guarantees that it is answered exactly once. */
   void receive(Request request);
 
-/** Returns how far the feed that the client has named has moved, or null if it has named none. */
-ServerMessage.FeedMoved feedMoved();
+  /** Returns how far the feed that the client has named has moved, or null if it has named none. */
+  ServerMessage.FeedMoved feedMoved();
 
   /**
    * Handles an answer that exceeds the message size limit. Called before {@link #answered}.

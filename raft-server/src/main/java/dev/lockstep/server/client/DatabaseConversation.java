@@ -1,6 +1,5 @@
 package dev.lockstep.server.client;
 
-import java.util.function.Supplier;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -21,6 +20,7 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,7 @@ final class DatabaseConversation implements Conversation {
   private final Calls calls;
   private final ClientConnection connection;
   private final Hello hello;
-private final Supplier<ServerMessage.FeedMoved> feed;
+  private final Supplier<ServerMessage.FeedMoved> feed;
   private final long id;
   private final long cancelKey;
   private final long connectedMillis = System.currentTimeMillis();
@@ -77,13 +77,15 @@ private final Supplier<ServerMessage.FeedMoved> feed;
       SharedParts shared,
       Calls calls,
       ClientConnection connection,
-      Hello hello, Supplier<ServerMessage.FeedMoved> feed, long id,
+      Hello hello,
+      Supplier<ServerMessage.FeedMoved> feed,
+      long id,
       long cancelKey) {
     this.shared = shared;
     this.calls = calls;
     this.connection = connection;
     this.hello = hello;
-this.feed = feed;
+    this.feed = feed;
     this.id = id;
     this.cancelKey = cancelKey;
   }
@@ -276,9 +278,11 @@ this.feed = feed;
   }
 
   @Override
-public ServerMessage.FeedMoved feedMoved() { return feed.get(); }
+  public ServerMessage.FeedMoved feedMoved() {
+    return feed.get();
+  }
 
-@Override
+  @Override
   public ServerMessage tooLarge(Request request, String why) {
     return calls.tooLarge(request, why);
   }

@@ -199,7 +199,14 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
     Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, zone);
     DatabaseConversation conversation =
-        new DatabaseConversation(shared, calls, connection, hello, FeedAnnouncements.of(hello, database.replica().feedProgress(), permissions), id, cancelKey);
+        new DatabaseConversation(
+            shared,
+            calls,
+            connection,
+            hello,
+            FeedAnnouncements.of(hello, database.replica().feedProgress(), permissions),
+            id,
+            cancelKey);
     conversations.add(conversation);
     return new Greeting(
         new ServerMessage.Welcome(

@@ -1,14 +1,14 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ServerMessage.FeedMoved;
 import dev.lockstep.server.apply.FeedProgress;
-import java.util.Map;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.Map;
 import java.util.function.Supplier;
-import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
 
 /** Supplies {@link FeedMoved} for the feed that a client has named in its greeting. */
 final class FeedAnnouncements {

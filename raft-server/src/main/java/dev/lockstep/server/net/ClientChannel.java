@@ -1,6 +1,5 @@
 package dev.lockstep.server.net;
 
-import java.util.Objects;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
@@ -25,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -92,9 +92,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private boolean delayed;
 
   /** What the client was last told about its feed, or null. */
-private ServerMessage.FeedMoved announced;
+  private ServerMessage.FeedMoved announced;
 
-private int openRequests;
+  private int openRequests;
   private boolean reading;
 
   /** Looks up the reply queue of a channel's event loop. */
@@ -178,7 +178,10 @@ private int openRequests;
     }
     ByteBuffer frame = null;
     try {
-      if (state == State.OPEN && openRequests == 1 && context.channel().config().isAutoRead() && !hasFeedMoved()) {
+      if (state == State.OPEN
+          && openRequests == 1
+          && context.channel().config().isAutoRead()
+          && !hasFeedMoved()) {
         frame = output.prepareDirectly(request.id(), request.decoratedAnswer());
       }
       if (frame != null) {
@@ -490,20 +493,22 @@ private int openRequests;
     }
   }
 
-  private boolean hasFeedMoved() { return !Objects.equals(conversation.feedMoved(), announced); }
+  private boolean hasFeedMoved() {
+    return !Objects.equals(conversation.feedMoved(), announced);
+  }
 
-private static boolean endsConnection(ServerMessage answer) {
+  private static boolean endsConnection(ServerMessage answer) {
     return answer instanceof ServerMessage.Failure failure
         && failure.kind() == FailureKind.PROTOCOL;
   }
 
   /** Writes an answer before the next request starts, since an oversized answer needs cleanup. */
   private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
-try {
-if (hasFeedMoved()) {
-announced = conversation.feedMoved();
-output.write(Frame.UNASKED, announced, 0);
-}
+    try {
+      if (hasFeedMoved()) {
+        announced = conversation.feedMoved();
+        output.write(Frame.UNASKED, announced, 0);
+      }
       output.write(request.id(), answer, answerBytes);
     } catch (ProtocolException e) {
       output.write(request.id(), conversation.tooLarge(request, e.getMessage()), 0);

@@ -56,12 +56,12 @@ public final class Permissions {
   }
 
   /** Whether the client has these rights now. Writes no audit entry. */
-public boolean allow(RequiredRights required) {
-Rights rights = rights();
-return rights != null && rights.missing(required) == null;
-}
+  public boolean allow(RequiredRights required) {
+    Rights rights = rights();
+    return rights != null && rights.missing(required) == null;
+  }
 
-public boolean isAdministrator() {
+  public boolean isAdministrator() {
     Rights rights = rights();
     return rights != null && rights.isSuperuser();
   }

@@ -1,9 +1,10 @@
 package dev.lockstep.server.apply;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.ServerMessage.FeedMoved;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
 
 final class FeedProgressTest {
   private final FeedProgress progress = new FeedProgress();

@@ -30,7 +30,7 @@ public final class SqliteVersion {
   public static String requireSafe() throws SQLException {
     try (Connection connection = Connections.memory()) {
       String version = connection.getMetaData().getDatabaseProductVersion();
-      if (Arrays.compare(numbers(version), numbers(OLDEST_SAFE)) < 0) {
+      if (isOlder(version, OLDEST_SAFE)) {
         throw new SQLException(
             "the class path has SQLite "
                 + version
@@ -48,6 +48,11 @@ public final class SqliteVersion {
   public static String bundled() {
     // The jar's version is SQLite's, followed by a fourth number.
     return SQLiteJDBCLoader.getVersion().replaceFirst("\\.\\d+$", "");
+  }
+
+  /** Compares two versions such as {@code 3.54.1}. */
+  public static boolean isOlder(String version, String other) {
+    return Arrays.compare(numbers(version), numbers(other)) < 0;
   }
 
   private static int[] numbers(String version) {

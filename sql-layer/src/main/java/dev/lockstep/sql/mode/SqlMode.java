@@ -21,7 +21,8 @@ public final class SqlMode {
   /** The view that stands for the internal table in a plain SQLite file and in its dumps. */
   public static final String MARKER_VIEW = "lockstep_standard_mode";
 
-  static final String TABLE = "sqlite_lockstep_mode";
+  /** The internal table, whose existence means the standard mode. */
+  public static final String TABLE = "sqlite_lockstep_mode";
 
   /**
    * The statements that create the internal table. The table has rows only during the mode switch,
@@ -34,6 +35,17 @@ public final class SqlMode {
           "PRAGMA writable_schema = OFF");
 
   private SqlMode() {}
+
+  /**
+   * Marks a file as being in the standard mode, for tables that are copied from such a database.
+   */
+  public static void markStandard(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : CREATION) {
+        statement.execute(sql);
+      }
+    }
+  }
 
   public static boolean isStandard(Connection connection) throws SQLException {
     return exists(connection, TABLE);

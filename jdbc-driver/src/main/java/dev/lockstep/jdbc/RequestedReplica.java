@@ -1,0 +1,61 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.ReplicaOptions;
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.spi.ReplicaProvider;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Turns the connection properties {@code replica} and {@code replicaFeed} into options. */
+final class RequestedReplica {
+  /** The properties that the replica's own connection takes over from the application. */
+  private static final List<ConnectionProperty<?>> INHERITED =
+      List.of(
+          ConnectionProperty.USER,
+          ConnectionProperty.PASSWORD,
+          ConnectionProperty.SSL_MODE,
+          ConnectionProperty.SSL_ROOT_CERT,
+          ConnectionProperty.CONNECT_TIMEOUT,
+          ConnectionProperty.TCP_KEEP_ALIVE,
+          ConnectionProperty.TARGET_SERVER_TYPE,
+          ConnectionProperty.LOAD_BALANCE_HOSTS,
+          ConnectionProperty.REPLICA_FEED);
+
+  private RequestedReplica() {}
+
+  /** Returns the replica's options, or null if the connection has no replica. */
+  static ReplicaOptions of(ConnectionSettings settings) throws SQLException {
+    String directory = settings.get(ConnectionProperty.REPLICA);
+    String feed = settings.get(ConnectionProperty.REPLICA_FEED);
+    if (directory.isEmpty() && feed.isEmpty()) {
+      return null;
+    }
+    if (directory.isEmpty() || feed.isEmpty()) {
+      throw SqlState.INVALID_ARGUMENT.exception(
+          "a replica needs both properties: replica=DIRECTORY and replicaFeed=FEED");
+    }
+    Path path = toPath(directory);
+    ConnectionSettings upstream = settings.withOnly(INHERITED);
+    upstream.set(ConnectionProperty.READ_ONLY.name(), "true");
+    upstream.set(ConnectionProperty.FAILOVER_TIMEOUT.name(), "10s");
+    upstream.set(ConnectionProperty.APPLICATION_NAME.name(), "lockstep-replica");
+    return new ReplicaOptions(
+        ServiceProviders.load(ReplicaProvider.class, "lockstep-replica", "the property replica"),
+        path,
+        feed,
+        settings.get(ConnectionProperty.REPLICA_IDLE_TIMEOUT),
+        upstream.clientOptions(0),
+        client -> new LockstepConnection(upstream, client));
+  }
+
+  private static Path toPath(String directory) throws SQLException {
+    try {
+      return Path.of(directory).toAbsolutePath().normalize();
+    } catch (InvalidPathException e) {
+      throw SqlState.INVALID_ARGUMENT.exception(
+          "replica must be a directory: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.lockstep.jdbc.client;
+
+import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.ServerMessage.Rows;
+import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.protocol.WireWriter;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A read-only transaction on a snapshot of the replica. It keeps its queries and their results, so
+ * that it can move to a node whose state gives the same results. Guarded by the client's lock.
+ */
+final class ReplicaTransaction {
+  /** A transaction moves to a node when its queries and results take this much memory. */
+  private static final int BYTES_MAX = 16 << 20;
+
+  private record Step(Request request, RowSet rows) {}
+
+  private final Snapshot snapshot;
+  private final List<Step> steps = new ArrayList<>();
+  private long bytes;
+
+  ReplicaTransaction(Snapshot snapshot) {
+    this.snapshot = snapshot;
+  }
+
+  Snapshot snapshot() {
+    return snapshot;
+  }
+
+  boolean isEmpty() {
+    return steps.isEmpty();
+  }
+
+  boolean isFull() {
+    return bytes > BYTES_MAX;
+  }
+
+  String firstSql() {
+    return steps.get(0).request().text();
+  }
+
+  void record(Request request, Execution execution) {
+    RowSet rows = execution.results().get(0).rows();
+    steps.add(new Step(request, rows));
+    bytes +=
+        rows.batch().byteCount()
+            + WireWriter.sizeOf(request.calls().get(0)::encode, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Runs all queries again as steps of a transaction at a node. Any failure ends that transaction.
+   *
+   * @throws SQLException 40001 if a result differs in more than the order of its rows
+   */
+  void replay(ClusterClient client, Transaction remote, boolean follower) throws SQLException {
+    try {
+      for (Step step : steps) {
+        if (!hasRows(client, client.step(remote, step.request(), follower), step.rows())) {
+          throw SqlState.TRANSACTION_LOST.exception(
+              "the read-only transaction had to move from the replica to a node, and rows that it"
+                  + " has read have changed; run it again");
+        }
+      }
+    } catch (SQLException e) {
+      client.endTransaction(e);
+      if (SqlState.TRANSACTION_LOST.code().equals(e.getSQLState())) {
+        remote.lostTo(e);
+      }
+      throw e;
+    }
+  }
+
+  private static boolean hasRows(ClusterClient client, Execution execution, RowSet expected)
+      throws SQLException {
+    RowSet rows = execution.results().get(0).rows();
+    RowBatch all = rows.batch();
+    Cursor cursor = execution.cursorOf(rows);
+    for (boolean more = cursor != null; more; ) {
+      if (all.byteCount() > expected.batch().byteCount()) {
+        client.closeCursor(cursor);
+        return false;
+      }
+      Rows next = client.fetch(cursor, 0);
+      all = all.followedBy(next.batch());
+      more = !next.last();
+    }
+    int columns = rows.columns().size();
+    return rows.columns().equals(expected.columns())
+        && countRows(all, columns).equals(countRows(expected.batch(), columns));
+  }
+
+  /** Returns how often each row occurs. */
+  private static Map<RowBatch, Integer> countRows(RowBatch batch, int columns) {
+    Map<RowBatch, Integer> counts = new HashMap<>();
+    for (RowBatch rest = batch; rest.rowCount() > 0; ) {
+      RowBatch row = rest.first(1, columns);
+      counts.merge(row, 1, Integer::sum);
+      rest = rest.after(row);
+    }
+    return counts;
+  }
+}

@@ -1,0 +1,155 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.ChangedRow;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the rows of one table in the replica's file. Generated columns are left to SQLite. */
+final class CopiedTable {
+  private final SqliteWriter writer;
+  private final String quotedName;
+  private final List<String> columns = new ArrayList<>();
+  private final List<String> keyColumns = new ArrayList<>();
+  private final String select;
+  private final String selectByKey;
+  private final String insert;
+  private final String update;
+  private final String delete;
+
+  CopiedTable(SqliteWriter writer, String name) throws SQLException {
+    this.writer = writer;
+    this.quotedName = SqlNames.quoted(name);
+    try (ResultSet column =
+        writer.prepare("PRAGMA table_info(" + quotedName + ")").executeQuery()) {
+      while (column.next()) {
+        columns.add(column.getString("name"));
+        if (column.getInt("pk") > 0) {
+          keyColumns.add(column.getString("name"));
+        }
+      }
+    }
+    String byKey = " WHERE " + join(keyColumns, " = ?", " AND ");
+    String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
+    this.select = "SELECT " + join(columns, "", ", ") + " FROM " + quotedName;
+    this.selectByKey = select + byKey;
+    // OR ABORT overrides a table's ON CONFLICT clause, which would hide a divergence.
+    this.insert = "INSERT OR ABORT INTO " + quotedName + " VALUES (" + parameters + ")";
+    this.update = "UPDATE OR ABORT " + quotedName + " SET " + join(columns, " = ?", ", ") + byKey;
+    this.delete = "DELETE FROM " + quotedName + byKey;
+  }
+
+  private static String join(List<String> names, String suffix, String separator) {
+    return names.stream()
+        .map(name -> SqlNames.quoted(name) + suffix)
+        .collect(Collectors.joining(separator));
+  }
+
+  String quotedName() {
+    return quotedName;
+  }
+
+  /** Returns the query for all rows, in the order in which the table stores them. */
+  String selectAll() {
+    return select + " NOT INDEXED";
+  }
+
+  /** Inserts a row, and returns the amount by which the checksum changes. */
+  long insert(Object[] row) throws SQLException {
+    Stepping.start(writer.prepare(insert), row);
+    return StoredRows.hash(row);
+  }
+
+  /** Whether a change has all new values, and a key that names its old row. */
+  boolean canApply(Change change) throws SQLException {
+    if (change.oldRow() != null) {
+      for (String column : keyColumns) {
+        if (change.oldRow().isOmitted(column) || change.oldRow().get(column) == null) {
+          return false;
+        }
+      }
+    }
+    return change.newRow() == null || !change.newRow().hasOmittedValues();
+  }
+
+  /**
+   * Applies an insert, update or delete, and returns the amount by which the checksum changes.
+   *
+   * @param hasTriggers whether a trigger may have changed the row without the change showing it
+   */
+  long apply(Change change, boolean hasTriggers) throws SQLException, DamagedCopyException {
+    ChangedRow old = change.oldRow();
+    if (old == null) {
+      return insert(values(change.newRow(), columns));
+    }
+    Object[] key = values(old, keyColumns);
+    Object[] stored = find(key);
+    boolean comparable = !hasTriggers && !old.hasOmittedValues();
+    if (stored == null || (comparable && !Arrays.deepEquals(stored, values(old, columns)))) {
+      throw new DamagedCopyException(
+          "table " + quotedName + " lacks the row that position " + change.position() + " changes");
+    }
+    if (change.newRow() == null) {
+      Stepping.start(writer.prepare(delete), key);
+      return -StoredRows.hash(stored);
+    }
+    Object[] row = values(change.newRow(), columns);
+    Stepping.start(
+        writer.prepare(update), Stream.concat(Arrays.stream(row), Arrays.stream(key)).toArray());
+    return StoredRows.hash(row) - StoredRows.hash(stored);
+  }
+
+  private static Object[] values(ChangedRow row, List<String> names) throws SQLException {
+    Object[] values = new Object[names.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = row.get(names.get(i));
+    }
+    return values;
+  }
+
+  /** Returns the row with a key, or null unless there is exactly one. */
+  private Object[] find(Object[] key) throws SQLException {
+    PreparedStatement query = writer.prepare(selectByKey);
+    try {
+      Object[] row = Stepping.start(query, key) ? StoredRows.current(query, columns.size()) : null;
+      return row != null && Stepping.next(query) ? null : row;
+    } finally {
+      Stepping.reset(query);
+    }
+  }
+
+  /** Returns the sum of the hashes of all rows. */
+  long computeChecksum() throws SQLException {
+    PreparedStatement query = writer.prepare(selectAll());
+    try {
+      long sum = 0;
+      for (boolean onRow = Stepping.start(query); onRow; onRow = Stepping.next(query)) {
+        sum += StoredRows.hash(StoredRows.current(query, columns.size()));
+      }
+      return sum;
+    } finally {
+      Stepping.reset(query);
+    }
+  }
+
+  /** Counts the table's rows, in the file or at a node. */
+  long countRows(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT count(*) FROM " + quotedName)) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+}

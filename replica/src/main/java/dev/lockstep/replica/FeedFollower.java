@@ -1,0 +1,184 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.ChangesMissedException;
+import dev.lockstep.jdbc.spi.ReplicaProvider;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread {@code lockstep-replica}, which polls the feed and recovers from every failure.
+ *
+ * <p>The polls do not use {@code WAIT}. A waiting poll could not be hurried when a read needs a
+ * confirmation although the feed has not changed.
+ */
+final class FeedFollower {
+  private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
+
+  private static final Duration POLL_PAUSE = Duration.ofMillis(50);
+  private static final Duration AUDIT_INTERVAL = Duration.ofHours(1);
+
+  /** The first pause after a failure. It also lets a migration proceed before the next copy. */
+  private static final long BACKOFF_MILLIS_MIN = 200;
+
+  /** The longest pause while the cluster is away, or the directory or the feed is unavailable. */
+  private static final long RETRY_MILLIS_MAX = 2_000;
+
+  /** The longest pause after a refused login, or a fault of the file, which costs a new copy. */
+  private static final long BACKOFF_MILLIS_MAX = 60_000;
+
+  private static final long STOP_MILLIS = 60_000;
+
+  // Classes of SQLSTATEs.
+  private static final String DATA_EXCEPTION = "22";
+  private static final String LOGIN_REFUSED = "28";
+  private static final String MISSING_OR_FORBIDDEN = "42";
+
+  private final ReplicaDirectory directory;
+  private final String feed;
+  private final ReplicaProvider.Source source;
+  private final ServedCopy copy;
+  private final Confirmations confirmations;
+  private final Thread thread = new Thread(this::run, "lockstep-replica");
+
+  private volatile FeedSubscription subscription;
+  private volatile boolean stopped;
+  private volatile String problem;
+  private long backoffMillis;
+  private long failedNanos = System.nanoTime();
+  private long auditedNanos = System.nanoTime();
+
+  FeedFollower(
+      ReplicaDirectory directory,
+      String feed,
+      ReplicaProvider.Source source,
+      ServedCopy copy,
+      Confirmations confirmations) {
+    this.directory = directory;
+    this.feed = feed;
+    this.source = source;
+    this.copy = copy;
+    this.confirmations = confirmations;
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Returns the last failure, or null if the file has been confirmed since. */
+  String problem() {
+    return problem;
+  }
+
+  private void run() {
+    try {
+      while (!stopped) {
+        Thread.sleep(attempt());
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("the replica in {} stops", directory);
+    } finally {
+      copy.close();
+      directory.unlock();
+    }
+  }
+
+  /** Follows the feed as long as possible, and returns the pause before the next attempt. */
+  private long attempt() throws InterruptedException {
+    try {
+      if (!directory.tryLock()) {
+        copy.close();
+        return report("another replica uses the directory", RETRY_MILLIS_MAX);
+      }
+      return follow();
+    } catch (SQLException | IOException | RuntimeException | LinkageError | OutOfMemoryError e) {
+      LOG.debug("the replica in {} was interrupted", directory, e);
+      return stopped ? 0 : recover(e);
+    }
+  }
+
+  private long follow() throws SQLException, IOException, InterruptedException {
+    try (FeedSubscription current =
+        new FeedSubscription(source.connect(), feed, copy, confirmations)) {
+      subscription = current;
+      if (stopped) {
+        return 0;
+      }
+      boolean audit = isAuditDue();
+      if (audit) {
+        auditedNanos = System.nanoTime();
+      }
+      current.start(audit);
+      while (current.catchUp()) {
+        if (problem != null) {
+          problem = null;
+          LOG.info("the replica in {} follows feed {} again", directory, feed);
+        }
+        if (isAuditDue()) {
+          return 0;
+        }
+        confirmations.awaitDemand(POLL_PAUSE);
+      }
+    }
+    LOG.info(
+        "the replica in {} needs a new copy, because tables or rights have changed", directory);
+    copy.discard();
+    return BACKOFF_MILLIS_MIN;
+  }
+
+  private boolean isAuditDue() {
+    return System.nanoTime() - auditedNanos > AUDIT_INTERVAL.toNanos();
+  }
+
+  /** Decides whether the copy stays usable after a failure, and returns the pause. */
+  private long recover(Throwable failure) {
+    // Only the cluster's failures have an SQLSTATE; those of sqlite-jdbc do not.
+    String state = failure instanceof SQLException e ? e.getSQLState() : null;
+    if (state == null || state.startsWith(DATA_EXCEPTION) || state.startsWith(LOGIN_REFUSED)) {
+      copy.discard();
+      return report(failure.toString(), BACKOFF_MILLIS_MAX);
+    }
+    if (state.startsWith(MISSING_OR_FORBIDDEN) || failure instanceof ChangesMissedException) {
+      copy.discard();
+    }
+    return report(failure.getMessage(), RETRY_MILLIS_MAX);
+  }
+
+  /** Warns once about a problem, and returns the next pause of an exponential backoff. */
+  private long report(String newProblem, long millisMax) {
+    if (!newProblem.equals(problem)) {
+      LOG.warn(
+          "the replica in {} cannot follow feed {}, so reads will go to a node: {}",
+          directory,
+          feed,
+          newProblem);
+    }
+    problem = newProblem;
+    boolean wasCalm =
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - failedNanos) > 5 * BACKOFF_MILLIS_MAX;
+    failedNanos = System.nanoTime();
+    backoffMillis = wasCalm ? 0 : Math.min(millisMax, 2 * backoffMillis);
+    backoffMillis = Math.max(BACKOFF_MILLIS_MIN, backoffMillis);
+    return backoffMillis;
+  }
+
+  /** Ends the thread, which closes the file and unlocks the directory. */
+  void stop() {
+    stopped = true;
+    thread.interrupt();
+    try {
+      if (subscription != null) {
+        subscription.close();
+      }
+      thread.join(STOP_MILLIS);
+    } catch (SQLException e) {
+      LOG.warn("the connection of the replica in {} did not close", directory, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

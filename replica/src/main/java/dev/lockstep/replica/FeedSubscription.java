@@ -1,0 +1,141 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.jdbc.spi.ReplicaProvider.Upstream;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Brings the copy up to date over one connection, one poll at a time. Ends with its first failure.
+ */
+final class FeedSubscription implements AutoCloseable {
+  /** The version of the file's layout. A file with another version is replaced. */
+  private static final String LAYOUT_VERSION = "1";
+
+  /** The row counts that a node had at a position of the feed. */
+  private record RowCounts(long position, Map<String, Long> byTable) {}
+
+  private final Upstream upstream;
+  private final Connection node;
+  private final String feedName;
+  private final ServedCopy copy;
+  private final Confirmations confirmations;
+
+  private ChangeFeed feed;
+  private FeedSchema schema;
+
+  /** The node's definition index from before {@link #schema} was read. */
+  private long definitionIndex;
+
+  /** The counts to compare when the file reaches their position, or null. */
+  private RowCounts expectedCounts;
+
+  FeedSubscription(
+      Upstream upstream, String feedName, ServedCopy copy, Confirmations confirmations) {
+    this.upstream = upstream;
+    this.node = upstream.connection();
+    this.feedName = feedName;
+    this.copy = copy;
+    this.confirmations = confirmations;
+  }
+
+  /**
+   * Continues from the file if it fits the cluster, and otherwise copies the tables.
+   *
+   * @param audit whether to check even a file that is already open, and to copy again if the file
+   *     had to give up a table
+   */
+  void start(boolean audit) throws SQLException, IOException {
+    boolean unverified = audit || copy.readers() == null;
+    node.setAutoCommit(false);
+    readSchema();
+    long end = ChangeFeed.endPosition(node, feedName);
+    if (!copy.resume(origin())
+        || (unverified && copy.file().tableNames().size() < schema.tables().size())) {
+      copy.replace(node, schema, origin(), end);
+    } else if (unverified) {
+      copy.file().verify();
+      expectedCounts = new RowCounts(end, copy.file().countRowsAt(node));
+    }
+    node.setAutoCommit(true);
+    feed = ChangeFeed.open(node, feedName, copy.position());
+    compareCountsAt(copy.position());
+  }
+
+  private void readSchema() throws SQLException {
+    definitionIndex = upstream.definitionIndex();
+    schema = FeedSchema.read(node, feedName);
+  }
+
+  private String origin() {
+    return String.join("\n", LAYOUT_VERSION, upstream.identity(), feedName, schema.signature());
+  }
+
+  /**
+   * Applies changes until the end of the feed, and confirms the file.
+   *
+   * @return false if the schema, the rights or the SQL mode call for a new copy
+   */
+  boolean catchUp() throws SQLException, DamagedCopyException {
+    while (true) {
+      long askedNanos = System.nanoTime();
+      List<Change> changes = feed.poll(Duration.ZERO);
+      long logIndex = upstream.logIndex();
+      if (!isSchemaUnchanged() || !apply(changes, logIndex)) {
+        return false;
+      }
+      if (!feed.hasMore()) {
+        confirmations.confirm(logIndex, askedNanos);
+        copy.serve(schema.standardMode(), logIndex);
+        return true;
+      }
+    }
+  }
+
+  private boolean isSchemaUnchanged() throws SQLException {
+    if (upstream.definitionIndex() == definitionIndex) {
+      return true;
+    }
+    readSchema();
+    return copy.file().isCopyOf(origin());
+  }
+
+  /** Applies a page of changes, and commits after the last transaction that ends in the page. */
+  private boolean apply(List<Change> changes, long logIndex)
+      throws SQLException, DamagedCopyException {
+    long commitPosition =
+        changes.stream()
+            .filter(Change::endsTransaction)
+            .mapToLong(Change::position)
+            .max()
+            .orElse(-1);
+    for (Change change : changes) {
+      if (!copy.apply(change, schema)) {
+        return false;
+      }
+      compareCountsAt(change.position());
+      if (change.position() == commitPosition) {
+        copy.commit(commitPosition, logIndex);
+      }
+    }
+    return true;
+  }
+
+  private void compareCountsAt(long position) throws SQLException, DamagedCopyException {
+    if (expectedCounts != null && expectedCounts.position() == position) {
+      copy.file().verifyRowCounts(expectedCounts.byTable());
+      expectedCounts = null;
+    }
+  }
+
+  /** Closes the connection at once, which also ends a request that another thread waits for. */
+  @Override
+  public void close() throws SQLException {
+    node.abort(Runnable::run);
+  }
+}

@@ -1,0 +1,146 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.spi.LocalReplica.Column;
+import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.analysis.TextAnalysis;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.DateUse;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCoercion;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A query whose result depends only on copied tables and its parameters. It is analysed, and
+ * rewritten for the standard mode, by the same code as on a node. Thread-safe.
+ */
+final class LocalQuery {
+  /** Names that may mean something else in the file than at a node. */
+  private static final Set<String> REMOTE_NAMES = Set.of("rowid", "_rowid_", "oid", "dual");
+
+  /** Functions of the clock and of chance, beside the date functions. */
+  private static final List<String> REMOTE_FUNCTIONS =
+      List.of(
+          "current_date",
+          "current_time",
+          "current_timestamp",
+          "random",
+          "randomblob",
+          "gen_random_uuid");
+
+  /** How long a query stays remote after it exceeded a limit, so that it rarely runs twice. */
+  private static final long BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final AnalyzedStatement statement;
+  private final List<Column> columns;
+  private final String warning;
+  private volatile long remoteUntilNanos = System.nanoTime();
+
+  private LocalQuery(AnalyzedStatement statement) {
+    this.statement = statement;
+    this.columns =
+        statement.columns().stream()
+            .map(column -> new Column(column.label(), column.table(), column.declaredType()))
+            .toList();
+    this.warning = String.join("; ", statement.mode().warnings());
+  }
+
+  /** Whether a text is worth compiling: one query that names a copied table and nothing remote. */
+  static boolean isCandidate(String sql, Set<String> tables) {
+    Words words = Words.of(sql);
+    boolean namesTable = false;
+    for (int i = 0; i < words.size(); i++) {
+      String name = SqlNames.lower(words.unquoted(i));
+      if (REMOTE_NAMES.contains(name) || beginsRemoteClause(words, i)) {
+        return false;
+      }
+      namesTable |= tables.contains(name);
+    }
+    return namesTable && words.isOneOf(0, "SELECT", "WITH");
+  }
+
+  /** Whether a second statement, a row lock or a WAIT clause begins at a token. */
+  private static boolean beginsRemoteClause(Words words, int index) {
+    if (index + 1 == words.size()) {
+      return false;
+    }
+    SqlToken.Type next = words.tokens().get(index + 1).type();
+    return words.isSymbol(index, ';')
+        || (words.are(index, "FOR") && words.isOneOf(index + 1, "UPDATE", "SHARE", "NO", "KEY"))
+        || (words.are(index, "WAIT")
+            && (next == SqlToken.Type.NUMBER || next == SqlToken.Type.VARIABLE));
+  }
+
+  /** Compiles a candidate on the file. Returns empty if a node must run the query. */
+  static Optional<LocalQuery> compile(String sql, Connection file, StatementCompiler compiler)
+      throws SQLException {
+    AnalyzedStatement statement;
+    try {
+      statement = TextAnalysis.of(sql, file, compiler).statements().get(0);
+    } catch (StatementException | StackOverflowError e) {
+      // A node has all tables and a deeper stack, and gives the authoritative error.
+      return Optional.empty();
+    }
+    if (statement.writes()
+        || statement.ofTheNode()
+        || statement.usesChanges()
+        || statement.usesLastInsertRowid()
+        || statement.dates() != DateUse.NONE) {
+      return Optional.empty();
+    }
+    Set<String> tables = TableUse.of(statement.sql(), file).reads();
+    Program program = Program.explain(file, statement.sql());
+    return tables == null || tables.isEmpty() || REMOTE_FUNCTIONS.stream().anyMatch(program::calls)
+        ? Optional.empty()
+        : Optional.of(new LocalQuery(statement));
+  }
+
+  String sql() {
+    return statement.sql();
+  }
+
+  List<Column> columns() {
+    return columns;
+  }
+
+  String warning() {
+    return warning;
+  }
+
+  /** Returns the values to bind, converted as the standard mode requires. */
+  Object[] convert(Object[] parameters) throws RemoteReadException {
+    if (parameters.length != statement.parameterCount()) {
+      throw new RemoteReadException(RemoteReason.ERROR);
+    }
+    Object[] converted = parameters.clone();
+    try {
+      for (ParameterCoercion coercion : statement.mode().parameters()) {
+        converted[coercion.number() - 1] = coercion.convert(parameters[coercion.number() - 1]);
+      }
+    } catch (InvalidValueException e) {
+      throw new RemoteReadException(RemoteReason.ERROR);
+    }
+    return converted;
+  }
+
+  boolean isBackingOff(long nowNanos) {
+    return nowNanos - remoteUntilNanos < 0;
+  }
+
+  /** Starts the backoff, and returns the exception that sends this execution to a node. */
+  RemoteReadException exceededLimit() {
+    remoteUntilNanos = System.nanoTime() + BACKOFF_NANOS;
+    return new RemoteReadException(RemoteReason.LIMIT);
+  }
+}

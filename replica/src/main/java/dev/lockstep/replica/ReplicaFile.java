@@ -1,0 +1,231 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.RawConnection;
+import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.text.SqlNames;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The writing connection to the replica's file. The file has the nodes' definitions of tables and
+ * indexes, but no triggers, and enforces neither checks nor foreign keys. Each commit also stores
+ * the feed's position and a checksum of all rows. Used by the follower's thread.
+ */
+final class ReplicaFile implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaFile.class);
+
+  private static final String STATE = "sqlite_lockstep_replica";
+
+  /** The table for {@link #origin}, which a copy writes last. */
+  private static final String ORIGIN = "sqlite_lockstep_origin";
+
+  /** A copy commits after this many bytes, to keep the WAL small. */
+  private static final int COPY_BATCH_BYTES = 4 << 20;
+
+  /** Smaller tables get no statistics, which would mislead the planner once the tables grow. */
+  private static final int ANALYZED_ROWS_MIN = 1_000;
+
+  private static final String OLDEST_TESTED_SQLITE = "3.53.4";
+
+  private final SqliteWriter writer;
+  private final Map<String, CopiedTable> tables = new HashMap<>();
+
+  /** Says what the file is a copy of; null if the copy is incomplete. */
+  private String origin;
+
+  private long position;
+  private long checksum;
+
+  private ReplicaFile(SqliteWriter writer) {
+    this.writer = writer;
+  }
+
+  /** Opens a file, which may be empty. From then on a deferred transaction is always open. */
+  static ReplicaFile open(Path path) throws SQLException {
+    String version = SqliteVersion.requireSafe();
+    if (SqliteVersion.isOlder(version, OLDEST_TESTED_SQLITE)) {
+      throw new SQLException(
+          "the class path has SQLite "
+              + version
+              + ": use org.xerial:sqlite-jdbc "
+              + OLDEST_TESTED_SQLITE
+              + ".0 or newer");
+    }
+    ReplicaFile file = new ReplicaFile(SqliteWriter.open(path));
+    try {
+      file.load();
+      return file;
+    } catch (SQLException | RuntimeException | Error e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  private void load() throws SQLException {
+    writer.offerValueFunctions();
+    writer.offerSequences();
+    writer.enforceForeignKeys(false);
+    writer.execute("PRAGMA ignore_check_constraints = ON");
+    writer.limitTime(() -> Thread.currentThread().isInterrupted());
+    writer.createInternalTable("CREATE TABLE IF NOT EXISTS " + STATE + " (position, checksum)");
+    writer.createInternalTable("CREATE TABLE IF NOT EXISTS " + ORIGIN + " (origin)");
+    readState();
+  }
+
+  private void readState() throws SQLException {
+    try (ResultSet row = writer.prepare("SELECT * FROM " + STATE + ", " + ORIGIN).executeQuery()) {
+      if (row.next()) {
+        position = row.getLong("position");
+        checksum = row.getLong("checksum");
+        origin = row.getString("origin");
+      }
+    }
+    tables.clear();
+    for (StoredDefinition table : StoredDefinition.ofTypes(writer.connection(), "table")) {
+      tables.put(SqlNames.lower(table.name()), new CopiedTable(writer, table.name()));
+    }
+    writer.control("BEGIN");
+  }
+
+  boolean isCopyOf(String wantedOrigin) {
+    return wantedOrigin.equals(origin);
+  }
+
+  /** Returns the feed's position as of the last commit. */
+  long position() {
+    return position;
+  }
+
+  /** Returns the names of the tables, in lower case. */
+  Set<String> tableNames() {
+    return tables.keySet();
+  }
+
+  /** Returns a table, or null if the file does not have it. */
+  CopiedTable table(String name) {
+    return tables.get(SqlNames.lower(name));
+  }
+
+  /** Fills an empty file from a read-only transaction that sees the feed at the given position. */
+  void copy(Connection node, FeedSchema schema, String newOrigin, long feedPosition)
+      throws SQLException {
+    if (schema.standardMode()) {
+      SqlMode.markStandard(writer.connection());
+    }
+    for (StoredDefinition definition : schema.tables()) {
+      writer.execute(definition.sql());
+      CopiedTable table = new CopiedTable(writer, definition.name());
+      tables.put(SqlNames.lower(definition.name()), table);
+      copyRows(node.unwrap(RawConnection.class), table);
+    }
+    for (StoredDefinition index : schema.indexes()) {
+      writer.execute(index.sql());
+    }
+    for (CopiedTable table : tables.values()) {
+      if (table.countRows(writer.connection()) >= ANALYZED_ROWS_MIN) {
+        writer.execute("ANALYZE main." + table.quotedName());
+      }
+    }
+    Stepping.start(writer.prepare("INSERT INTO " + ORIGIN + " VALUES (?)"), newOrigin);
+    commit(feedPosition);
+    origin = newOrigin;
+  }
+
+  private void copyRows(RawConnection node, CopiedTable table) throws SQLException {
+    try (RawResult rows = node.execute(table.selectAll(), new Object[0], false, 0)) {
+      long bytes = 0;
+      while (rows.next()) {
+        Object[] row = rows.row();
+        checksum += table.insert(row);
+        bytes += StoredRows.estimateBytes(row);
+        if (bytes > COPY_BATCH_BYTES) {
+          commit(0);
+          bytes = 0;
+        }
+      }
+    }
+  }
+
+  void apply(CopiedTable table, Change change, boolean hasTriggers)
+      throws SQLException, DamagedCopyException {
+    checksum += table.apply(change, hasTriggers);
+  }
+
+  /** Removes a table. Close all readers first, because their plans rely on the schema. */
+  void drop(CopiedTable table) throws SQLException {
+    checksum -= table.computeChecksum();
+    writer.execute("DROP TABLE " + table.quotedName());
+    tables.values().remove(table);
+  }
+
+  void commit(long newPosition) throws SQLException {
+    Stepping.start(
+        writer.prepare("REPLACE INTO " + STATE + " (rowid, position, checksum) VALUES (1, ?, ?)"),
+        newPosition,
+        checksum);
+    writer.control("COMMIT");
+    position = newPosition;
+    writer.control("BEGIN");
+  }
+
+  /** Undoes what was applied since the last commit. */
+  void rollback() throws SQLException {
+    writer.control("ROLLBACK");
+    readState();
+  }
+
+  /** Reads the whole file, to check its structure and its checksum. */
+  void verify() throws SQLException, DamagedCopyException {
+    try (ResultSet row = writer.prepare("PRAGMA integrity_check(1)").executeQuery()) {
+      if (row.next() && !row.getString(1).equals("ok")) {
+        throw new DamagedCopyException(row.getString(1));
+      }
+    }
+    long sum = 0;
+    for (CopiedTable table : tables.values()) {
+      sum += table.computeChecksum();
+    }
+    if (sum != checksum) {
+      throw new DamagedCopyException("the rows in the file do not match their checksum");
+    }
+  }
+
+  /** Counts the rows that a node has in each of the file's tables. */
+  Map<String, Long> countRowsAt(Connection node) throws SQLException {
+    Map<String, Long> counts = new HashMap<>();
+    for (Map.Entry<String, CopiedTable> table : tables.entrySet()) {
+      counts.put(table.getKey(), table.getValue().countRows(node));
+    }
+    return counts;
+  }
+
+  void verifyRowCounts(Map<String, Long> expected) throws SQLException, DamagedCopyException {
+    Map<String, Long> actual = countRowsAt(writer.connection());
+    if (!expected.entrySet().containsAll(actual.entrySet())) {
+      throw new DamagedCopyException(
+          "the file has the row counts " + actual + ", but the cluster has " + expected);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      writer.close();
+    } catch (SQLException e) {
+      LOG.warn("the file of the replica did not close", e);
+    }
+  }
+}

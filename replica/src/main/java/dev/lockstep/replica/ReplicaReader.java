@@ -1,0 +1,144 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.connection.Stepping;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.ProgressHandler;
+import org.sqlite.SQLiteErrorCode;
+
+/**
+ * A read-only connection to the file. One borrower uses it, and the follower may close it at any
+ * time.
+ */
+final class ReplicaReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
+
+  /** The version of a file that is being committed to. A snapshot of that version is not reused. */
+  static final long CHANGING = -1;
+
+  // These limits make cursors, timeouts and cancellation unnecessary.
+  private static final int RESULT_BYTES_MAX = 1 << 20;
+  private static final long QUERY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private static final int OPERATIONS_PER_TIME_CHECK = 1_000;
+
+  private final SqliteReader sqlite;
+  private StatementCompiler compiler;
+  private long pinnedVersion = CHANGING;
+  private boolean closed;
+  private boolean querying;
+  private long queryStartNanos;
+
+  private ReplicaReader(SqliteReader sqlite) {
+    this.sqlite = sqlite;
+  }
+
+  static ReplicaReader open(Path file) throws SQLException {
+    ReplicaReader reader = new ReplicaReader(SqliteReader.open(file));
+    try {
+      ProgressHandler.setHandler(
+          reader.sqlite.connection(), OPERATIONS_PER_TIME_CHECK, reader.new TimeLimit());
+      return reader;
+    } catch (SQLException | RuntimeException | Error e) {
+      reader.close();
+      throw e;
+    }
+  }
+
+  private final class TimeLimit extends ProgressHandler {
+    @Override
+    protected int progress() {
+      return querying && System.nanoTime() - queryStartNanos > QUERY_NANOS_MAX ? 1 : 0;
+    }
+  }
+
+  /** Pins the file's present state, unless the reader still has a snapshot of this version. */
+  synchronized void pin(long version) throws SQLException {
+    if (!closed) {
+      unpinUnless(version);
+      sqlite.begin();
+      pinnedVersion = version;
+    }
+  }
+
+  /** Releases the snapshot unless it has this version. */
+  synchronized void unpinUnless(long version) throws SQLException {
+    if (!closed && (version == CHANGING || version != pinnedVersion)) {
+      pinnedVersion = CHANGING;
+      sqlite.end();
+    }
+  }
+
+  synchronized Optional<LocalQuery> compile(String sql) throws SQLException, RemoteReadException {
+    checkOpen();
+    if (compiler == null) {
+      compiler = new StatementCompiler(sqlite.connection());
+    }
+    return LocalQuery.compile(sql, sqlite.connection(), compiler);
+  }
+
+  synchronized List<Object[]> read(LocalQuery query, Object[] parameters, long rowsMax)
+      throws SQLException, RemoteReadException {
+    checkOpen();
+    Object[] values = query.convert(parameters);
+    PreparedStatement statement = sqlite.prepare(query.sql());
+    queryStartNanos = System.nanoTime();
+    if (query.isBackingOff(queryStartNanos)) {
+      throw new RemoteReadException(RemoteReason.LIMIT);
+    }
+    querying = true;
+    try {
+      return Stepping.start(statement, values) ? readRows(query, statement, rowsMax) : List.of();
+    } catch (SQLException e) {
+      if (e.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code) {
+        throw query.exceededLimit();
+      }
+      throw e;
+    } finally {
+      querying = false;
+      Stepping.reset(statement);
+    }
+  }
+
+  private static List<Object[]> readRows(
+      LocalQuery query, PreparedStatement statement, long rowsMax)
+      throws SQLException, RemoteReadException {
+    List<Object[]> rows = new ArrayList<>();
+    long bytes = 0;
+    do {
+      Object[] row = StoredRows.current(statement, query.columns().size());
+      bytes += StoredRows.estimateBytes(row);
+      if (bytes > RESULT_BYTES_MAX) {
+        throw query.exceededLimit();
+      }
+      rows.add(row);
+    } while (rows.size() != rowsMax && Stepping.next(statement));
+    return rows;
+  }
+
+  private void checkOpen() throws RemoteReadException {
+    if (closed) {
+      throw new RemoteReadException(RemoteReason.NOT_READY);
+    }
+  }
+
+  /** Closes the connection after its running query. Idempotent. */
+  synchronized void close() {
+    closed = true;
+    try {
+      sqlite.close();
+    } catch (SQLException e) {
+      LOG.warn("a reader of the replica did not close", e);
+    }
+  }
+}

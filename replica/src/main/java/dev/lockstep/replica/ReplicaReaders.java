@@ -1,0 +1,197 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.program.TableUse;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pool of readers and the cache of plans for a file whose schema does not change. Thread-safe.
+ *
+ * <p>Taking a snapshot costs more than a read by key. So an idle reader keeps its snapshot until
+ * the follower commits.
+ */
+final class ReplicaReaders {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaReaders.class);
+
+  private static final int READERS_MAX = 64;
+  private static final int PLANS_MAX = 1_000;
+
+  /** How long a transaction may hold a snapshot of a changing file, whose WAL grows meanwhile. */
+  private static final long LOAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+  private static final AtomicLong LAST_SCHEMA_ID = new AtomicLong();
+
+  private final long schemaId = LAST_SCHEMA_ID.incrementAndGet();
+  private final Path file;
+  private final Set<String> tables;
+  private final boolean standardMode;
+  private final Map<String, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Deque<ReplicaReader> idle = new ArrayDeque<>();
+  private final Map<ReplicaReader, Long> borrowedAtNanos = new HashMap<>();
+  private boolean closed;
+
+  /**
+   * The feed's position at the last commit (0 before the first), or {@link ReplicaReader#CHANGING}.
+   */
+  private volatile long version;
+
+  private volatile long contentIndex;
+  private volatile SQLException fault;
+
+  ReplicaReaders(Path file, Set<String> tables, boolean standardMode, long contentIndex) {
+    this.file = file;
+    this.tables = Set.copyOf(tables);
+    this.standardMode = standardMode;
+    this.contentIndex = contentIndex;
+  }
+
+  long schemaId() {
+    return schemaId;
+  }
+
+  Set<String> tables() {
+    return tables;
+  }
+
+  boolean isStandardMode() {
+    return standardMode;
+  }
+
+  /** Returns a log index that covers all changes which any reader has seen. */
+  long contentIndex() {
+    return contentIndex;
+  }
+
+  LocalQuery plan(String sql) throws RemoteReadException {
+    Optional<LocalQuery> plan =
+        sql.length() > TableUse.CHARACTERS_MAX ? Optional.empty() : plans.get(sql);
+    if (plan == null) {
+      plan = LocalQuery.isCandidate(sql, tables) ? compile(sql) : Optional.empty();
+      if (plans.size() >= PLANS_MAX) {
+        plans.clear();
+      }
+      plans.put(sql, plan);
+    }
+    return plan.orElseThrow(() -> new RemoteReadException(RemoteReason.UNSUPPORTED));
+  }
+
+  private Optional<LocalQuery> compile(String sql) throws RemoteReadException {
+    try {
+      ReplicaReader reader = borrow();
+      try {
+        return reader.compile(sql);
+      } finally {
+        giveBack(reader);
+      }
+    } catch (SQLException e) {
+      throw failed(e);
+    } catch (RuntimeException e) {
+      LOG.warn("the replica cannot analyse a query, so a node answers it", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a reader with a snapshot of the present state. Pair with {@link #giveBack}. */
+  ReplicaReader borrow() throws SQLException, RemoteReadException {
+    ReplicaReader reader = take();
+    try {
+      reader.pin(version);
+      return reader;
+    } catch (SQLException | RuntimeException | Error e) {
+      giveBack(reader);
+      throw e;
+    }
+  }
+
+  private synchronized ReplicaReader take() throws SQLException, RemoteReadException {
+    if (closed || fault != null) {
+      throw new RemoteReadException(RemoteReason.NOT_READY);
+    }
+    if (borrowedAtNanos.size() >= READERS_MAX) {
+      throw new RemoteReadException(RemoteReason.LIMIT);
+    }
+    ReplicaReader reader = idle.isEmpty() ? ReplicaReader.open(file) : idle.pop();
+    borrowedAtNanos.put(reader, System.nanoTime());
+    return reader;
+  }
+
+  synchronized void giveBack(ReplicaReader reader) {
+    if (borrowedAtNanos.remove(reader) != null) {
+      idle.push(reader);
+      try {
+        reader.unpinUnless(version);
+      } catch (SQLException e) {
+        fault = e;
+      }
+    }
+  }
+
+  /**
+   * Notes a failure that is not the query's own, and returns the exception that sends the query to
+   * a node.
+   */
+  RemoteReadException failed(SQLException failure) {
+    LOG.debug("a query failed on the replica", failure);
+    if (SqlErrors.classify(failure).kind() == SqlFailure.Kind.FAULT
+        && !SqlErrors.isNoMemory(failure)) {
+      fault = failure;
+    }
+    return new RemoteReadException(RemoteReason.ERROR);
+  }
+
+  /** Lets the follower learn that a reader has found the file damaged. */
+  void checkNoFault() throws DamagedCopyException {
+    if (fault != null) {
+      throw new DamagedCopyException("a read failed: " + fault.getMessage());
+    }
+  }
+
+  /** Stops the reuse of snapshots, before the follower commits changes up to a log index. */
+  synchronized void beforeCommit(long logIndex) throws SQLException {
+    version = ReplicaReader.CHANGING;
+    contentIndex = logIndex;
+    for (ReplicaReader reader : idle) {
+      reader.unpinUnless(version);
+    }
+    for (ReplicaReader reader : List.copyOf(borrowedAtNanos.keySet())) {
+      if (System.nanoTime() - borrowedAtNanos.get(reader) > LOAN_NANOS_MAX) {
+        borrowedAtNanos.remove(reader);
+        reader.close();
+      }
+    }
+  }
+
+  void afterCommit(long position) {
+    version = position;
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /** Closes all readers, including borrowed ones, so that the file can be deleted. */
+  synchronized void close() {
+    closed = true;
+    idle.forEach(ReplicaReader::close);
+    idle.clear();
+    borrowedAtNanos.keySet().forEach(ReplicaReader::close);
+    borrowedAtNanos.clear();
+  }
+}
