@@ -1,2 +1,2 @@
-/** What a statement is, and its deterministic execution on SQLite. */
+/** Analyses SQL statements and executes them deterministically on SQLite. */
 package dev.lockstep.sql;

@@ -38,7 +38,10 @@ final class AccessSchema implements AutoCloseable {
   /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS = List.of("json_each", "json_tree", "generate_series");
 
-  /** PRAGMAs that reveal row data, plus {@code optimize}, which writes. */
+  /**
+   * The PRAGMAs that require the CREATE privilege, because they reveal row data or, in the case of
+   * {@code optimize}, write.
+   */
   private static final Set<String> TELLING =
       Set.of("foreign_key_check", "integrity_check", "quick_check", "optimize");
 
@@ -171,8 +174,9 @@ final class AccessSchema implements AutoCloseable {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The statement may name a table that its own open transaction created. Creating that table
-      // required the CREATE privilege anyway.
+      // The statement may fail to compile here because it names a table that its own, still open
+      // transaction has created. Require the CREATE privilege, which the user already needed to
+      // create that table.
       return RequiredRights.CREATE;
     }
     if (program.usesTemp()) {
@@ -186,7 +190,8 @@ final class AccessSchema implements AutoCloseable {
     boolean alone = program.writtenRoots().size() == 1;
     for (int root : program.writtenRoots()) {
       String name = nameOf(root);
-      // Every INSERT into an AUTOINCREMENT table also writes sqlite_sequence.
+      // Require no privilege on sqlite_sequence if it is only written as a side effect, as by every
+      // INSERT into an AUTOINCREMENT table.
       if (alone || !name.equals("sqlite_sequence")) {
         tables.merge(name, changes, (a, b) -> a | b);
       }
@@ -269,8 +274,8 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Whether the compiled statement reads the database file's path, which Lockstep's PRAGMA
-   * database_list hides.
+   * Whether the compiled statement reads the path of the database file from {@code
+   * pragma_database_list}. Lockstep hides that path in the result of PRAGMA database_list.
    */
   static boolean tellsFile(Connection connection, Program program) throws SQLException {
     return !program.virtualTables().isEmpty()

@@ -120,7 +120,8 @@ public final class AccessStatements {
   }
 
   /**
-   * Whether a quoted token is terminated. SQLite never parses these statements, so it cannot check.
+   * Whether a quoted token has its closing quote. The check is needed because statements such as
+   * GRANT never reach SQLite's parser.
    */
   private static boolean isClosed(String quoted) {
     char close = quoted.charAt(0) == '[' ? ']' : quoted.charAt(0);
@@ -359,8 +360,9 @@ public final class AccessStatements {
   }
 
   /**
-   * Returns the SQL for REVOKE on single tables. If a grantee would keep the privileges through ON
-   * ALL TABLES, even via a role, the SQL deliberately violates a NOT NULL constraint.
+   * Returns the SQL that implements {@code REVOKE … ON t}. If a grantee would keep the privileges
+   * through {@code GRANT … ON ALL TABLES}, directly or via a role, the SQL fails on purpose by
+   * violating a NOT NULL constraint.
    */
   private static String revokeOnTables(List<String> grantees, List<String> tables, int rights) {
     String names =

@@ -31,8 +31,8 @@ final class AnalysisCache {
   private static final int TABLE_USES_MAX = 512;
 
   /**
-   * The number of characters that each term of a {@link StatementRanges} counts towards the cache's
-   * size limit.
+   * The estimated size, in characters of SQL, of each term in a cached {@link StatementRanges}. The
+   * cache measures its size in characters.
    */
   private static final int TERM_CHARACTERS = 64;
 
@@ -70,15 +70,18 @@ final class AnalysisCache {
   }
 
   void putRequired(String statement, RequiredRights rights) {
-    // Clearing is enough: privileges are cheap to recompute, and most keys are shared with cached
-    // analyses.
+    // Clear the map instead of evicting single entries: privileges are cheap to recompute, and most
+    // of the SQL strings used as keys are held by the cached analyses anyway.
     if (required.size() >= ANSWERS_MAX || statement.length() > REQUIRED_CHARACTERS_MAX) {
       required.clear();
     }
     required.put(statement, rights);
   }
 
-  /** Returns the cached key and sequence usage of a statement, or null. */
+  /**
+   * Returns the cached description of how a statement uses row keys and sequences, or null if none
+   * is cached.
+   */
   RowAccess rowAccess(String statement) {
     return rowAccesses.get(statement);
   }

@@ -135,7 +135,10 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** Returns a statement's key and sequence usage, or null if the schema version differs. */
+  /**
+   * Determines how a statement uses row keys and sequences. Returns null if the current schema
+   * version differs from the given version.
+   */
   RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
     begin.execute();
     try {

@@ -96,8 +96,8 @@ final class ErrorFinder {
   }
 
   /**
-   * Returns the occurrences of an SQLite token. A multi-character operator spans several of our
-   * tokens.
+   * Returns the places in the statement where the token from SQLite's error message occurs. An
+   * operator such as {@code <=} is one token for SQLite, but several {@link SqlToken}s.
    */
   private static List<Part> parts(StatementShape shape, String token) {
     List<Part> parts = new ArrayList<>();
@@ -121,9 +121,9 @@ final class ErrorFinder {
   }
 
   /**
-   * Returns the occurrence at which SQLite's parser fails. The parser does not look past the
-   * current token, so a prefix of the statement has the error exactly if it includes that
-   * occurrence.
+   * Finds which occurrence of the offending token causes a syntax error, by compiling prefixes of
+   * the statement. SQLite's parser does not look past the current token, so a prefix gives the same
+   * error exactly if it includes the faulty occurrence.
    */
   private Part firstWith(String message, StatementShape shape, List<Part> parts)
       throws SQLException {
@@ -207,7 +207,8 @@ final class ErrorFinder {
         parts.add(new Part(token.start(), token.end()));
       }
     }
-    // format() is a harmless replacement for the other calls, as it takes any number of arguments.
+    // Find the faulty call by replacing the other calls with format(), which accepts any number of
+    // arguments.
     return oneOf(shape, message, parts, "format", "no such function: ");
   }
 

@@ -79,7 +79,8 @@ record LockingQuery(
       do {
         boolean qualified = shape.isSymbol(at + 2, '.');
         tables.add(shape.text(at + 1));
-        // Oracle and H2 list columns after OF.
+        // Skip "table" or "table.column": in Oracle and H2, FOR UPDATE OF lists columns instead of
+        // tables.
         at += qualified ? 4 : 2;
       } while (shape.isSymbol(at, ','));
     }
@@ -166,8 +167,8 @@ record LockingQuery(
   }
 
   /**
-   * Whether the query compiles. Selecting keys fails if a common table expression shadows the
-   * table.
+   * Whether the query compiles. A query to which a table's key columns were added does not compile
+   * if the table's name actually refers to a common table expression.
    */
   private static boolean compiles(String sql, Connection connection) throws SQLException {
     try {
@@ -248,7 +249,8 @@ record LockingQuery(
   }
 
   /**
-   * Whether the query uses the name as a table. After OF, table names take precedence over columns.
+   * Whether the query uses the name as a table. In {@code FOR UPDATE OF x}, a table named x takes
+   * precedence over a column named x.
    */
   private static boolean namesTable(StatementShape shape, String name) {
     for (int i = 1; i < shape.tokens().size(); i++) {

@@ -33,8 +33,9 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
             .toArray();
     int[] selects = selects(shape);
     int[] ends = shape.endsOfParentheses();
-    // The subquery must be able to run alone. If the statement starts with WITH, any subquery but
-    // the first could refer to a common table expression.
+    // The locking subquery must be able to run on its own. If the statement starts with WITH,
+    // consider only the first subquery, because later subqueries could refer to a common table
+    // expression.
     int candidates = shape.verb() == 0 ? selects.length : Math.min(1, selects.length);
     for (int i = 0; clauses.length == 1 && i < candidates; i++) {
       int close = ends[selects[i] - 1];
@@ -56,8 +57,9 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   }
 
   /**
-   * Whether {@code column IN (subquery)} is one of the conditions of the statement's WHERE. Only
-   * there may {@code IN (NULL)} stand for an empty result, because NULL and FALSE filter alike.
+   * Whether the subquery has the form {@code WHERE … AND column IN (subquery) AND …}. Only in that
+   * position can an empty subquery result be replaced with {@code IN (NULL)}, because WHERE treats
+   * NULL like FALSE.
    */
   private static boolean isPlainFilter(StatementShape shape, int open) {
     int[] ends = shape.endsOfParentheses();

@@ -12,8 +12,9 @@ import java.util.List;
 
 /**
  * Analyses a write that involves a foreign key whose parent table no longer exists. SQLite compiles
- * such a write only with foreign keys off. Clients share one analysis whatever their setting, so
- * the write is accepted here, and fails at execution if foreign keys are on.
+ * such a write only with {@code PRAGMA foreign_keys = OFF}. The cached analysis is shared by
+ * clients with foreign keys on and off, so the write is accepted here. It fails at execution if the
+ * client has foreign keys on.
  */
 final class MissingParent {
   private static final String NO_SUCH_TABLE = "no such table: main.";

@@ -51,7 +51,7 @@ final class StoredNowRules {
       if (!failure.isStatementError()) {
         throw e;
       }
-      // Other errors depend on the stored rows, which the copy lacks.
+      // Ignore all other errors: they depend on the stored rows, and the schema copy has no rows.
       if (failure.error().message().contains(REFUSED)) {
         throw Refusal.of(Refusal.INVALID_DEFINITION, failure.error().message());
       }

@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * {@code lockstep_datetime(operation, left, right)} applies an operator to dates, times and
- * intervals. The operation has a letter for each operand: {@code 'm+n'} adds days to a date.
+ * Implements the SQL function {@code lockstep_datetime(operation, left, right)}, which applies an
+ * operator to dates, times and intervals. In the operation, a letter gives the type of each
+ * operand: {@code 'm+n'} adds a number of days to a date.
  *
- * <p>{@code m} is a date, time or timestamp; {@code n} a number; {@code u} an interval in
- * microseconds; {@code p} an interval as a text; and {@code x} is whichever of {@code m}, {@code n}
- * and {@code p} its value is.
+ * <p>{@code m} is a date, time or timestamp; {@code n} is a number; {@code u} is an interval in
+ * microseconds; {@code p} is an interval as a string. {@code x} is treated as {@code m}, {@code n}
+ * or {@code p}, depending on the value at run time.
  */
 final class DateArithmetic {
   private static final int DATE_LENGTH = "2026-01-31".length();

@@ -19,7 +19,10 @@ final class DateFields {
 
   private DateFields() {}
 
-  /** A field of a date, time or timestamp. The epoch is given in microseconds. */
+  /**
+   * Returns a field, such as {@code year}, of a date, time or timestamp. The field {@code epoch} is
+   * returned in microseconds.
+   */
   static long extract(String field, String text) throws InvalidValueException {
     Object moment = DateArithmetic.moment(text);
     LocalDateTime timestamp =

@@ -6,8 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The simple case mappings of Unicode 14, which map one letter to one letter. The JDK's mappings
- * grow with its version, and would make replicas and indexes differ.
+ * Converts strings to upper or lower case with the simple (one letter to one letter) mappings of
+ * Unicode 14. The JDK's mappings are not used because they vary with the JDK version, which would
+ * make replicas and indexes differ.
  */
 public enum LetterCase {
   UPPER,

@@ -3,7 +3,7 @@ package dev.lockstep.sql.compute;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.InvalidValueException;
 
-/** Turns patterns of LIKE into patterns of SQLite's GLOB, which tells upper from lower case. */
+/** Converts LIKE patterns to patterns for SQLite's GLOB operator, which is case-sensitive. */
 public final class LikePattern {
   /** The escape character of a LIKE without an ESCAPE clause, as in PostgreSQL. */
   public static final String DEFAULT_ESCAPE = "\\";

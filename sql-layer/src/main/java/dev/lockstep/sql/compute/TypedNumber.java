@@ -38,8 +38,8 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   private static final int DIGITS_MAX = 2000;
 
   /**
-   * The precision from which a decimal is assumed to be a rounded quotient. A quotient has 15
-   * digits, but trailing zeros may have been stripped.
+   * A decimal with at least this many significant digits is assumed to be the rounded result of a
+   * division. Such a result has 15 digits, but trailing zeros may have been stripped.
    */
   private static final int QUOTIENT_DIGITS_MIN = 11;
 
@@ -61,7 +61,10 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return new TypedNumber(Kind.DECIMAL, Decimals.of(value), false);
   }
 
-  /** A decimal without a declared scale, which may be a rounded quotient. */
+  /**
+   * Wraps a decimal that has no declared scale, and marks it as approximate if it looks like the
+   * rounded result of a division.
+   */
   static TypedNumber ofUnscaled(Object value) throws InvalidValueException {
     BigDecimal decimal = Decimals.of(value);
     return new TypedNumber(Kind.DECIMAL, decimal, looksRounded(decimal));
@@ -75,7 +78,10 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return new TypedNumber(Kind.FLOAT, new BigDecimal(real), true);
   }
 
-  /** A value without a declared type, such as a parameter. */
+  /**
+   * Wraps a value that has no declared type, such as a parameter. The numeric type is inferred from
+   * the value.
+   */
   static TypedNumber ofAny(Object value) throws InvalidValueException {
     if (value instanceof Long integer) {
       return integer(integer);
@@ -129,8 +135,9 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   }
 
   /**
-   * Divides to the scale that PostgreSQL chooses: at least 16 digits, counted in groups of four.
-   * With another scale, {@code floor(10 / 3.0 * 3)} or a difference of quotients would differ.
+   * Divides and rounds to the same scale as PostgreSQL, which keeps at least 16 digits and counts
+   * digits in groups of four. With any other scale, {@code floor(10 / 3.0 * 3)} or a difference of
+   * quotients would not give PostgreSQL's result.
    */
   private static BigDecimal quotient(BigDecimal dividend, BigDecimal divisor) {
     int groups = groups(dividend) - groups(divisor);
@@ -155,7 +162,10 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return value.signum() < 0 ? negate() : this;
   }
 
-  /** Rounds to a whole number. PostgreSQL rounds the halves of floating-point numbers to even. */
+  /**
+   * Rounds to a whole number. For floating-point numbers, HALF_UP is replaced with HALF_EVEN, as in
+   * PostgreSQL.
+   */
   TypedNumber toWhole(RoundingMode mode) {
     boolean toEven = kind == Kind.FLOAT && mode == RoundingMode.HALF_UP;
     return new TypedNumber(kind, value.setScale(0, toEven ? RoundingMode.HALF_EVEN : mode), false);

@@ -99,7 +99,7 @@ public final class Connections {
     config.enforceForeignKeys(true);
     config.enableRecursiveTriggers(false);
     config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
-    // Otherwise sqlite-jdbc runs a SELECT after every statement that changes something.
+    // With generated keys enabled, sqlite-jdbc would run an extra SELECT after every write.
     config.setGetGeneratedKeys(false);
     return config;
   }

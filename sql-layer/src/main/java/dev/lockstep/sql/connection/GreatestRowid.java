@@ -42,8 +42,8 @@ public final class GreatestRowid {
   private int watches;
 
   /**
-   * Whether foreign keys were enforced when the cached risks were computed. Foreign key actions
-   * change rows, so the risks depend on this setting.
+   * Whether foreign keys were enforced when the cached {@link RowidRisk}s were computed. Foreign
+   * key actions change rows, so the cache is valid only for that setting.
    */
   private boolean foreignKeys = true;
 
@@ -83,7 +83,8 @@ public final class GreatestRowid {
       risk = ofPlain(sql);
       known.put(sql, risk);
     } else if (!risk.analyzed() && !risk.places().isEmpty()) {
-      // The statement recurs, so a full analysis pays off.
+      // The statement is running a second time, so it is worth replacing the rough result, taken
+      // from the SQL alone, with an analysis of the bytecode.
       risk = analyze(sql);
       known.put(sql, risk);
     }
@@ -278,7 +279,8 @@ public final class GreatestRowid {
   }
 
   /**
-   * Returns the table name as declared, so that error messages do not depend on the analysis path.
+   * Returns the table name as spelled in the schema, so that an error message is the same whether
+   * the name was taken from the statement's SQL or from its bytecode.
    */
   private String nameInSchema(String table) throws SQLException {
     try (PreparedStatement names =
@@ -300,7 +302,8 @@ public final class GreatestRowid {
    */
   private Optional<RowidRisk.Place> find(String table, String shown) throws SQLException {
     List<String> names = new ArrayList<>(List.of("rowid", "_rowid_", "oid"));
-    // If columns shadow all three names, only the primary key can still name the rowid.
+    // If the table has ordinary columns called rowid, _rowid_ and oid, only its primary key column
+    // can still refer to the rowid.
     try (PreparedStatement keys =
         writer
             .connection()

@@ -9,9 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Identifies statements that set {@code last_insert_rowid()} if and only if they change a row.
- * Before these, the session's value need not be restored, which saves two statements. Upserts and
- * inserts into views or WITHOUT ROWID tables do not qualify.
+ * Identifies statements that set {@code last_insert_rowid()} if and only if they change a row, such
+ * as a plain INSERT. Before running such a statement, the writer need not restore the client
+ * session's {@code last_insert_rowid()}, which saves two dummy writes. Upserts and inserts into
+ * views or WITHOUT ROWID tables do not qualify.
  *
  * <p>Based on EXPLAIN; see {@link Program}. Confined to the writer's thread.
  */
@@ -31,7 +32,10 @@ public final class InsertedRowids {
   private static final int COPIES = 0x80;
 
   private enum Known {
-    /** Not analysed yet: for a single execution, the analysis costs more than it saves. */
+    /**
+     * The statement has run only once and has not been analysed. For a single execution, the
+     * analysis would cost more than it saves.
+     */
     SEEN_ONCE,
     FOLLOWS_CHANGES,
     APPENDS,

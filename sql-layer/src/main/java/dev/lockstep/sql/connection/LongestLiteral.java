@@ -5,9 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Computes the lowest safe value-size limit for a connection. SQLite does not report oversized
- * literals properly: a blob becomes NULL, and a column default fails as out of memory. So the limit
- * must cover the longest query text and schema definition.
+ * Computes how far a connection's limit on value sizes can safely be lowered. SQLite does not
+ * properly report a literal that exceeds the limit: a blob becomes NULL, and a column default fails
+ * as out of memory. The limit must therefore be at least the length of the longest query and of the
+ * longest CREATE statement in the schema.
  */
 final class LongestLiteral {
   private static final int BYTES_OF_A_CHAR = 3;

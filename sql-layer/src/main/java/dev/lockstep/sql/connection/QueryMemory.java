@@ -7,7 +7,10 @@ public interface QueryMemory {
   /** Values and rows up to this size need no memory reservation. */
   int SMALL_BYTES = 256 << 10;
 
-  /** The value size that many queries may use concurrently. */
+  /**
+   * The size limit for medium-sized values, which is low enough for many queries to use such values
+   * at the same time.
+   */
   int MEDIUM_BYTES = 4 << 20;
 
   /** The greatest text, blob or row that SQLite handles at all. */

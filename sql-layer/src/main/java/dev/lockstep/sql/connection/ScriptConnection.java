@@ -10,8 +10,8 @@ import java.util.function.LongToIntFunction;
  */
 public interface ScriptConnection {
   /**
-   * The {@link #setZone} argument for a non-UTC client whose statement was not expected to need a
-   * time zone. Throws if used.
+   * The {@link #setZone} argument for a client whose time zone is not UTC, if the statement was not
+   * expected to use {@code localtime}. Throws if the statement asks for a UTC offset after all.
    */
   LongToIntFunction UNKNOWN_ZONE =
       second -> {
@@ -41,7 +41,10 @@ public interface ScriptConnection {
   /** Sets whether VM operations are charged to the command; see {@link SqliteWriter#operations}. */
   default void countOperations(boolean counted) {}
 
-  /** Returns the underlying fault if SQLite could not report it, and otherwise {@code failure}. */
+  /**
+   * Returns the real cause of a failed statement: the exception that a Java SQL function recorded
+   * because SQLite could not pass it on, or else {@code failure} itself.
+   */
   default SQLException causeOf(SQLException failure) {
     return failure;
   }

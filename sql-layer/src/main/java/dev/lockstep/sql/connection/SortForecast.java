@@ -7,25 +7,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Forecasts the memory needed by a sort's merge phase. SQLite spills sorted runs to a temporary
- * file, then loads the first row of every run in one uninterruptible operation. SQLite does not
- * report this, so the forecast uses Linux's per-thread write counter. Confined to the sorting
- * thread.
+ * Forecasts the memory that SQLite will need for the merge phase of a large sort. SQLite writes
+ * sorted batches of rows ("runs") to a temporary file, then loads the first row of every run in one
+ * uninterruptible operation. SQLite does not report the runs, so they are inferred from the number
+ * of write calls that Linux counts for the thread. Confined to the sorting thread.
  */
 final class SortForecast {
   /** VM operations between progress callbacks: fewer than it takes to add two rows to a sort. */
   static final int OPERATIONS_BETWEEN_LOOKS = 8;
 
   /**
-   * The sampling interval. Shorter than writing one run takes, so that each run is seen separately.
+   * How often the thread's write counter is sampled. Writing one sorted batch of rows to disk takes
+   * longer than this, so each batch is seen separately.
    */
   private static final long COUNT_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-  /** The maximum size of a run of several rows: the page cache size plus room for row headers. */
+  /**
+   * The maximum size of a sorted batch that holds more than one row: the page cache size plus room
+   * for row headers.
+   */
   private static final long RUN_BYTES_MAX = Connections.READER_CACHE_KIB * 1_024L * 5 / 4;
 
   /**
-   * The assumed progress callbacks per sorted row. If a row takes more, its size is underestimated.
+   * The number of progress callbacks that adding one row to a sort is assumed to take. If a row
+   * takes more callbacks, its size is underestimated.
    */
   private static final int LOOKS_OF_A_ROW = 2;
 
@@ -35,7 +40,7 @@ final class SortForecast {
   private long writes = writesOfThisThread();
   private long countedNanos = System.nanoTime();
 
-  /** Progress callbacks since the last run was written. */
+  /** The number of progress callbacks since SQLite last wrote a sorted batch of rows to disk. */
   private long looks;
 
   private long bytes;
@@ -69,7 +74,10 @@ final class SortForecast {
     return true;
   }
 
-  /** Returns the estimated memory needed to hold one row of each run written so far. */
+  /**
+   * Returns the estimated memory needed to hold one row from each sorted batch that SQLite has
+   * written to disk so far.
+   */
   long bytes() {
     return bytes;
   }

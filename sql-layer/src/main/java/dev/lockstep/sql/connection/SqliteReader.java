@@ -37,7 +37,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** The maximum number of prepared statements that each reader caches. */
   static final int STATEMENTS_MAX = 64;
 
-  /** The random key for statements that are never replayed. Each statement gets its own seed. */
+  /**
+   * The secret key from which {@code random()} is generated in statements that are never replayed.
+   * Each such statement gets its own seed.
+   */
   private static final RandomKey OWN_KEY = RandomKey.draw();
 
   private static final AtomicLong OWN_SEEDS = new AtomicLong();
@@ -125,8 +128,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Like {@link #begin}, but saves two statements by holding the snapshot with an open query. An
-   * {@link #interrupt} then lasts until {@link #end}, even after {@link #resume}.
+   * Takes a snapshot like {@link #begin}, but holds it by leaving a query open, which saves the two
+   * statements that start and end a transaction. As a result, an {@link #interrupt} stays in effect
+   * until {@link #end}, even after {@link #resume}.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {

@@ -10,7 +10,10 @@ import org.sqlite.SQLiteJDBCLoader;
  * instead of Lockstep.
  */
 public final class SqliteVersion {
-  /** The first log format in which an entry fails if it queries the SQLite version. */
+  /**
+   * The first log format version in which a replicated statement fails if it calls {@code
+   * sqlite_version()} or a similar function.
+   */
   public static final int REFUSED_FORMAT = 3;
 
   /**

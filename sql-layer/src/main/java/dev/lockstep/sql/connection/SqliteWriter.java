@@ -170,8 +170,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * discarded. Call {@link #allowAllValues} before running anything else, even if this call fails.
    */
   public void limitValues(int bytesMax, List<String> queries) throws SQLException {
-    // Load the schema first: under the limit, SQLite would skip large statistics and plan
-    // differently from other replicas.
+    // Load the schema before lowering the size limit. Otherwise SQLite would skip planner
+    // statistics that exceed the limit, and choose other query plans than the other replicas.
     loadSchema.execute();
     int version = schemaVersion();
     setValueBytesMax(literals.limitFor(bytesMax, queries, version, version == committedSchema));
@@ -303,9 +303,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Registers {@code nextval()} once the log reaches {@link NextValueFunction#FORMAT}. The function
-   * must not exist earlier: an older transaction that got "no such function" commits only if its
-   * replay gets the same error. Idempotent.
+   * Registers the SQL function {@code nextval()}. Call once the log's format version has reached
+   * {@link NextValueFunction#FORMAT}, and no earlier: an older transaction that got "no such
+   * function" commits only if it gets the same error when replayed. Idempotent.
    */
   public void offerSequences() throws SQLException {
     if (!offersSequences) {
@@ -474,7 +474,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * While set, aborts long-running statements with SQLITE_INTERRUPT. May be called from any thread.
+   * Sets or clears a stop request. While the request is set, long-running statements are aborted
+   * with SQLITE_INTERRUPT. May be called from any thread.
    *
    * <p>This avoids {@code sqlite3_interrupt}, which lasts until no statement is active. An R*Tree
    * keeps a statement active until the writing transaction ends, so even ROLLBACK would fail.

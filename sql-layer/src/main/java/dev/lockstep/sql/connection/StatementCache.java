@@ -23,8 +23,8 @@ final class StatementCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
 
   /**
-   * The first keywords of cacheable statements. Some PRAGMAs act at prepare time, and DDL runs only
-   * once.
+   * The first keywords of the statements that are cached. PRAGMA is excluded because some PRAGMAs
+   * take effect when prepared, and DDL because it runs only once.
    */
   private static final Set<String> KEPT =
       Set.of(

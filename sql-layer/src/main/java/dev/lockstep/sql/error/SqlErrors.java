@@ -153,7 +153,7 @@ public final class SqlErrors {
     return new SqlFailure(kind(code), error);
   }
 
-  /** The error that clients get for a value that does not fit. */
+  /** Returns the error that a client receives for a value that is invalid for its type. */
   public static SqlError of(InvalidValueException invalid) {
     return new SqlError(
         invalid.sqlState(), SQLiteErrorCode.SQLITE_ERROR.code, invalid.getMessage());
@@ -229,9 +229,10 @@ public final class SqlErrors {
 
   private static SqlFailure.Kind kind(SQLiteErrorCode code) {
     return switch (code) {
-      // Data alone can cause these: FTS5's integrity check reports CORRUPT_VTAB, and an index on an
-      // expression whose value changed reports CORRUPT_INDEX. If the disk is at fault after all,
-      // this node's digest will differ from the others'.
+      // These two codes count as statement errors because the data alone can cause them: FTS5's
+      // integrity check reports CORRUPT_VTAB, and an index on an expression whose value changed
+      // reports CORRUPT_INDEX. If the disk is at fault after all, this node's digest will differ
+      // from the digests of the other nodes.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
       // SQLite reports this code when a statement writes an R*Tree table that it is also reading.
       case SQLITE_LOCKED_VTAB -> SqlFailure.Kind.STATEMENT;
@@ -280,18 +281,18 @@ public final class SqlErrors {
   private static String primarySqlState(SQLiteErrorCode code, String message) {
     return switch (code.code & PRIMARY_CODE_MASK) {
       case 1 -> sqlState(message);
-      case 5, 6 -> SqlState.SERIALIZATION_FAILURE.code(); // BUSY, LOCKED
-      case 7 -> SqlState.OUT_OF_MEMORY.code(); // NOMEM
-      case 8 -> SqlState.READ_ONLY_TRANSACTION.code(); // READONLY
-      case 9 -> SqlState.QUERY_CANCELED.code(); // INTERRUPT
-      case 10, 14, 15 -> SqlState.IO_ERROR.code(); // IOERR, CANTOPEN, PROTOCOL
-      case 11, 26 -> SqlState.DATA_CORRUPTED.code(); // CORRUPT, NOTADB
-      case 13 -> SqlState.DISK_FULL.code(); // FULL
-      case 18 -> SqlState.STRING_DATA_RIGHT_TRUNCATION.code(); // TOOBIG
-      case 19 -> SqlState.INTEGRITY_CONSTRAINT_VIOLATION.code(); // CONSTRAINT
-      case 20 -> SqlState.INVALID_CAST.code(); // MISMATCH
-      case 23 -> SqlState.INSUFFICIENT_PRIVILEGE.code(); // AUTH
-      case 25 -> SqlState.INVALID_DESCRIPTOR_INDEX.code(); // RANGE
+      case 5, 6 -> SqlState.SERIALIZATION_FAILURE.code(); // SQLITE_BUSY, SQLITE_LOCKED
+      case 7 -> SqlState.OUT_OF_MEMORY.code(); // SQLITE_NOMEM
+      case 8 -> SqlState.READ_ONLY_TRANSACTION.code(); // SQLITE_READONLY
+      case 9 -> SqlState.QUERY_CANCELED.code(); // SQLITE_INTERRUPT
+      case 10, 14, 15 -> SqlState.IO_ERROR.code(); // SQLITE_IOERR, _CANTOPEN, _PROTOCOL
+      case 11, 26 -> SqlState.DATA_CORRUPTED.code(); // SQLITE_CORRUPT, SQLITE_NOTADB
+      case 13 -> SqlState.DISK_FULL.code(); // SQLITE_FULL
+      case 18 -> SqlState.STRING_DATA_RIGHT_TRUNCATION.code(); // SQLITE_TOOBIG
+      case 19 -> SqlState.INTEGRITY_CONSTRAINT_VIOLATION.code(); // SQLITE_CONSTRAINT
+      case 20 -> SqlState.INVALID_CAST.code(); // SQLITE_MISMATCH
+      case 23 -> SqlState.INSUFFICIENT_PRIVILEGE.code(); // SQLITE_AUTH
+      case 25 -> SqlState.INVALID_DESCRIPTOR_INDEX.code(); // SQLITE_RANGE
       default -> SqlState.INTERNAL_ERROR.code();
     };
   }

@@ -3,9 +3,9 @@ package dev.lockstep.sql.error;
 import java.util.Arrays;
 
 /**
- * The SQLSTATEs that a node reports. They are PostgreSQL's or the standard's, except those whose
- * third character is L. The driver, which has no dependencies, lists the ones that it raises
- * itself.
+ * The SQLSTATEs that a node reports. Codes whose third character is L, such as {@code 0AL01}, are
+ * specific to Lockstep; all others come from PostgreSQL or the SQL standard. The JDBC driver has no
+ * dependencies, so it keeps its own list of the codes that it raises.
  */
 public enum SqlState {
   TOO_MANY_RESULTS("0100E"),

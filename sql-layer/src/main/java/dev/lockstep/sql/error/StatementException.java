@@ -77,8 +77,9 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * Returns a query that reproduces this error for as long as its cause in the schema persists.
-   * Null if the error is unrelated to the schema, or follows DDL in the same text.
+   * Returns an EXPLAIN query that fails with this same error until the schema is changed to fix the
+   * cause, such as a missing table. Returns null if the error is unrelated to the schema, or if the
+   * failed statement follows DDL in the same SQL string.
    */
   public String probe() {
     return probe;

@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Turns a copy of the database into a plain SQLite file. Lockstep's internal tables hold clients'
- * results and privileges, and other tools could not drop them because SQLite reserves their names.
+ * Turns a copy of the database into a plain SQLite file by removing Lockstep's internal tables,
+ * which hold clients' results and privileges. Other tools could not drop those tables, because
+ * SQLite reserves their names.
  */
 public final class PlainFile {
   private static final String REMOVED_PREFIX = "lockstep_removed_";

@@ -77,7 +77,8 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
       prefix.add(SqlNames.quoted(column[0]) + " COLLATE " + SqlNames.quoted(column[1]));
       String groups = "(SELECT NULL FROM " + from + " GROUP BY " + String.join(", ", prefix) + ")";
       long keys = Math.max(1, count(groups, connection));
-      // ANALYZE rounds up, unless the prefix is nearly unique.
+      // Round the average number of rows per key as ANALYZE does: up, except that an average of at
+      // most 1.1 becomes 1.
       numbers.add(rows * 10 <= keys * 11 ? 1 : (rows + keys - 1) / keys);
     }
     return numbers;

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.LongToIntFunction;
 
 /**
- * Computes the client's UTC offset within one date function call, at the time produced by the
- * modifiers so far. Mirrors SQLite's use of the C library's local time.
+ * Computes the client's UTC offset for a call such as {@code datetime(x, '+1 day', 'localtime')}.
+ * The offset is taken at the time that results from the preceding modifiers, just as SQLite does
+ * with the C library's local time.
  *
  * <p>Source: {@code toLocaltime} and {@code parseModifier} in {@code date.c} of SQLite 3.54.
  */

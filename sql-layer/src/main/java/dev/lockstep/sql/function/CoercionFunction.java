@@ -12,8 +12,9 @@ import java.util.Map;
 import org.sqlite.Function;
 
 /**
- * The SQL functions of {@link Coercion}, such as {@code lockstep_as(x, 'DECIMAL(10,2)')}. A third
- * argument names the column for messages.
+ * Implements the SQL functions that convert a value to a declared type with {@link Coercion}, such
+ * as {@code lockstep_as(x, 'DECIMAL(10,2)')}. An optional third argument is the column name to show
+ * in error messages.
  */
 final class CoercionFunction extends JavaFunction {
   private static final int CACHED_TYPES_MAX = 256;

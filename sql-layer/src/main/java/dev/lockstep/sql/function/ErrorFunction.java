@@ -11,7 +11,10 @@ import org.sqlite.Function;
 final class ErrorFunction extends JavaFunction {
   static final String NAME = "lockstep_error";
 
-  /** The length at which messages are truncated; more than a command's result ever retains. */
+  /**
+   * The length at which error messages are truncated. The result of a replicated command keeps
+   * fewer characters than this anyway.
+   */
   private static final int CHARACTERS_MAX = 1 << 16;
 
   static void register(Connection connection) throws SQLException {

@@ -168,8 +168,8 @@ public final class NextValueFunction extends JavaFunction {
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);
       if (failure.error().message().contains(CALLED_BY_TRIGGER)) {
-        // After the nested call, sqlite-jdbc considers this call finished too, so error() cannot be
-        // used.
+        // Rethrow instead of calling error(). A trigger has called nextval() recursively, and when
+        // that inner call ended, sqlite-jdbc marked this outer call as finished too.
         throw e;
       }
       if (!failure.isStatementError()) {
@@ -182,8 +182,8 @@ public final class NextValueFunction extends JavaFunction {
   }
 
   /**
-   * Allocates a value. The UPDATE is never cached, so that its operation count is equal on all
-   * nodes.
+   * Takes the sequence's next value by updating the sequence's table. The UPDATE is prepared afresh
+   * each time, so that SQLite counts the same number of VM operations on every node.
    */
   private Long next(String sequence) throws SQLException {
     try (PreparedStatement statement = writer.prepareStatement(SequenceUpdate.ofOne(sequence));

@@ -40,8 +40,8 @@ public enum RefusedFunction {
     /** Always refused: has effects outside the database. SQLite allows only direct calls. */
     OUTSIDE,
     /**
-     * Always refused. A virtual table overloads the function, so it cannot be replaced by a failing
-     * one.
+     * The function is refused in all statements. A virtual table supplies its own implementation,
+     * so the function cannot be blocked by registering a replacement that fails.
      */
     OVERLOADED_EVERYWHERE,
     /** Always refused: some arguments crash the process or cause a node fault. */

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.util.concurrent.CancellationException;
 import org.sqlite.Function;
 
-/** {@code regexp(pattern, text)}, which SQLite calls for {@code text REGEXP pattern}. */
+/**
+ * Implements the SQL function {@code regexp(pattern, text)}, which SQLite calls for {@code text
+ * REGEXP pattern}.
+ */
 final class RegexpFunction extends JavaFunction {
   private static final int INTERRUPT_CHECK_CHARACTERS = 1 << 12;
 

@@ -23,8 +23,9 @@ public final class ReplacedFunctions implements AutoCloseable {
   private static final int BLOB = 4;
 
   /**
-   * Combined with the SQLITE_UTF16 that sqlite-jdbc adds, this flag gives SQLITE_ANY. If an
-   * extension function were replaced only for UTF-16, the original would still be called for UTF-8.
+   * The flag that registers a function for all text encodings: together with the SQLITE_UTF16 that
+   * sqlite-jdbc adds, it gives SQLITE_ANY. If an extension function were replaced only for UTF-16,
+   * the original would still be called for UTF-8.
    */
   private static final int ALL_ENCODINGS = 1;
 

@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
  * <p>Source: {@code parseModifier} in {@code date.c} of SQLite 3.54.
  */
 final class ZoneModifiers {
-  /** A modifier that normalizes the time and resets the overflow days used by {@code floor}. */
+  /**
+   * A date modifier that adds nothing, but normalizes the time. It also makes SQLite forget by how
+   * many days the date overflowed its month, which a later {@code floor} modifier would subtract.
+   */
   private static final String FORGET_FLOOR = "+0 days";
 
   /** An invalid modifier, which makes the result NULL. */
@@ -105,7 +108,7 @@ final class ZoneModifiers {
   /** Returns the rewritten modifiers in order. */
   List<Object> toList() {
     if (subsecond) {
-      // The position of subsec does not matter.
+      // Append the subsec modifier last; it has the same effect in any position.
       modifiers.add("subsec");
     }
     return modifiers;
@@ -130,7 +133,10 @@ final class ZoneModifiers {
     }
   }
 
-  /** Whether the modifier uses the date and time as written, discarding the zone offset. */
+  /**
+   * Whether a date modifier, such as {@code 'start of day'}, discards the zone offset of the time
+   * value and uses the date and time as written.
+   */
   private static boolean forgetsZone(Object modifier) {
     return DateFunction.startsText(modifier, "start of ")
         || DateFunction.startsText(modifier, "weekday ");

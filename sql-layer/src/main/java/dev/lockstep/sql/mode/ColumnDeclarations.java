@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Reads the types in CREATE TABLE and ADD COLUMN before SQLite has seen the statement. */
+/**
+ * Inspects and normalizes the column types in CREATE TABLE and ADD COLUMN, before SQLite compiles
+ * the statement.
+ */
 public final class ColumnDeclarations {
   private static final String[] SERIAL_TYPES = {
     "SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL2", "SERIAL4", "SERIAL8"

@@ -35,8 +35,9 @@ final class Dependents {
   }
 
   /**
-   * Refuses a new table or view whose name a view or trigger uses already. Because of this check,
-   * tools that empty a schema may drop views in any order, and then tables in any order.
+   * Refuses to create a table or view with a name that an existing view or trigger already refers
+   * to. Checking at creation rather than at DROP lets tools that empty a schema drop views in any
+   * order, and then tables in any order.
    */
   void checkNewName(String name) throws StatementException, SQLException {
     for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger")) {
@@ -46,7 +47,10 @@ final class Dependents {
     }
   }
 
-  /** Refuses to change the type of a column that a stored expression was rewritten for. */
+  /**
+   * Refuses to change a column's type if a stored expression, such as one in a view, trigger or
+   * index, was rewritten to rely on the current type.
+   */
   void checkTypeChange(TableElements table, String column) throws StatementException, SQLException {
     String change = "change the type of " + table.name() + "." + column;
     for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger", "index")) {

@@ -18,7 +18,10 @@ public final class SqlMode {
 
   public static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
 
-  /** The view that stands for the internal table in a plain SQLite file and in its dumps. */
+  /**
+   * The name of the view that marks an exported SQLite file, or its dump, as being in the standard
+   * mode. Such files lack the internal table that normally records the mode.
+   */
   public static final String MARKER_VIEW = "lockstep_standard_mode";
 
   /** The internal table, whose existence means the standard mode. */
@@ -65,10 +68,10 @@ public final class SqlMode {
   }
 
   /**
-   * A checksum of the definitions on which rewritten statements rely; never 0. A statement that was
-   * rewritten for {@code DECIMAL(10,2)} must not run after a migration to {@code DECIMAL(10,4)}, so
-   * its log entry carries this digest. Indexes and triggers count only before the switch, which
-   * rewrites them.
+   * Returns a checksum, never 0, of the CREATE statements in the schema. A statement that was
+   * rewritten for a {@code DECIMAL(10,2)} column must not run after a migration to {@code
+   * DECIMAL(10,4)}, so its log entry carries this checksum. Indexes and triggers are included only
+   * before the switch to the standard mode, because the switch rewrites them.
    */
   public static int schemaDigest(Connection connection) throws SQLException {
     CRC32C checksum = new CRC32C();

@@ -23,7 +23,10 @@ public record StoredDefinition(String type, String name, String table, String sq
             + " 'table')");
   }
 
-  /** The definitions of these types, in the order of their creation. */
+  /**
+   * Returns the schema objects of the given types, such as {@code "view"}, in the order of their
+   * creation.
+   */
   public static List<StoredDefinition> ofTypes(Connection connection, String... types)
       throws SQLException {
     return read(connection, "type IN ('" + String.join("', '", types) + "')");

@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The definition of a table as the standard mode stores it. Typed columns get a {@link TypeCheck},
- * key columns become NOT NULL, and defaults, checks and generated columns are rewritten. A stored
- * definition can pass through here again, for example after a column has got another type.
+ * Rewrites a CREATE TABLE statement into the form that the standard mode stores. Typed columns get
+ * a {@link TypeCheck}, key columns become NOT NULL, and defaults, checks and generated columns are
+ * rewritten. An already rewritten statement may be rewritten again, for example after a column's
+ * type has changed.
  */
 final class TypedTable {
   private final String name;
@@ -37,6 +38,8 @@ final class TypedTable {
   private final List<String> changedGeneratedColumns = new ArrayList<>();
 
   /**
+   * Parses and rewrites a CREATE TABLE statement.
+   *
    * @param createTable a statement that SQLite accepts, with a list of columns
    */
   TypedTable(String createTable, StatementRewriter rewriter)
@@ -64,7 +67,10 @@ final class TypedTable {
     return catalogTable.columns();
   }
 
-  /** The rewritten conditions of those CHECK constraints that the mode has changed. */
+  /**
+   * Returns the new conditions of the CHECK constraints that had to be rewritten for the standard
+   * mode.
+   */
   List<String> changedChecks() {
     return changedChecks;
   }
@@ -143,7 +149,7 @@ final class TypedTable {
     edited.replace(condition, rewritten);
   }
 
-  /** The rewritten condition of a CHECK constraint on this table. */
+  /** Rewrites the condition of one of this table's CHECK constraints for the standard mode. */
   String condition(String original) throws StatementException, SQLException {
     RewrittenExpression rewritten = rewriter.rewriteExpression(original, catalogTable, null);
     if (rewritten.callsNodeFunctions()) {
@@ -182,7 +188,8 @@ final class TypedTable {
       if (unconverted.callsNodeFunctions()) {
         throw notPortable("the generated column " + name + "." + column, "declare it STORED");
       }
-      // Omit the conversion. The column's CHECK then rejects values that need converting.
+      // Do not convert the generated value to the column's type. The column's CHECK then rejects
+      // any value that would have needed converting.
       value = unconverted;
     }
     if (!isSameExpression(unconverted.sql(), original)) {

@@ -44,8 +44,8 @@ final class CostEstimator {
   private final Set<Integer> scannedRoots = new HashSet<>();
 
   /**
-   * The root pages of the tables whose rows the statement holds in memory: one entry per row, plus
-   * one for each repeated read of a column.
+   * The root page of a table for each row of that table that the statement holds in memory. Reading
+   * the same column again adds another entry.
    */
   private final List<Integer> heldRoots = new ArrayList<>();
 
@@ -93,7 +93,8 @@ final class CostEstimator {
       // Writing a virtual table may scan rows: a full-text table receives commands such as
       // 'rebuild' as inserts, and may read a view to execute them.
       case "VUpdate" -> walksRows = true;
-      // Only a recursive query reads its queue with Rewind followed by NullRow.
+      // Detect WITH RECURSIVE: only a recursive query has a Rewind instruction directly followed by
+      // NullRow.
       case "NullRow" -> recursive |= previous.equals("Rewind");
       case "Column" -> readColumn(p1, p2);
       case "Copy" -> computedValues += loaded.add(List.of(p1)) ? 0 : row.getInt(5) + 1;
@@ -147,9 +148,9 @@ final class CostEstimator {
     if (recursive) {
       return StatementCost.Loops.RECURSIVE;
     }
-    // The statement fills its temporary tables itself, so its operation count bounds their row
-    // counts. In the worst case, loops over such tables are nested and each trigger fires other
-    // triggers.
+    // Estimate the worst-case number of operations, assuming that all loops over temporary tables
+    // are nested and that each trigger fires other triggers. The statement fills those tables
+    // itself, so their row counts are bounded by its number of instructions.
     double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
     // Several scans may be nested, and then even small tables take long.
     boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;

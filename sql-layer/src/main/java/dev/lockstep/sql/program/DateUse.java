@@ -1,6 +1,9 @@
 package dev.lockstep.sql.program;
 
-/** How far a statement may depend on the client's time zone, also in its triggers and defaults. */
+/**
+ * Whether a statement, including its triggers and column defaults, may depend on the client's time
+ * zone.
+ */
 public enum DateUse {
   /** The statement calls no date or time function. */
   NONE,

@@ -30,7 +30,7 @@ public record PairwiseCalls(Set<Call> calls) {
   private static final int SHORT = 1_000;
 
   /**
-   * One pairwise call.
+   * One call to a function, such as {@code instr}, that is slow if both arguments are long.
    *
    * @param first the sources of the first argument: {@link #OF_A_ROW}, a bit per {@link
    *     #parameter}, or 0 for a short constant

@@ -61,7 +61,11 @@ public record RowidRisk(
     return !watched.isEmpty();
   }
 
-  /** Whether a check after the statement would miss the maximum rowid or come too late. */
+  /**
+   * Whether the maximum rowid must be detected while the statement runs. A check afterwards is not
+   * enough if the row may be gone by then, or if SQLite may already have rolled back the
+   * transaction.
+   */
   public boolean isHidden() {
     return isDoubtful() && (!keeps || dissolves);
   }

@@ -41,8 +41,8 @@ public final class VirtualTables {
   public static final String BUILT_IN = "temp.";
 
   /**
-   * The name of SQLite's virtual table that describes the file's pages. Users can also create
-   * tables of any name with the module of this name.
+   * The name of SQLite's virtual table that describes the file's pages. It is also a module name,
+   * as in {@code CREATE VIRTUAL TABLE t USING dbstat}.
    */
   private static final String PAGES = "dbstat";
 

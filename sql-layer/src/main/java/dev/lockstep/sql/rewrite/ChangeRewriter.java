@@ -101,8 +101,9 @@ final class ChangeRewriter {
   }
 
   private void assign(List<String> names, RowOperand row) throws StatementException, SQLException {
-    // Under OR IGNORE, a failed CHECK skips the row instead of raising an error. A trigger may
-    // inherit OR IGNORE from the statement that fires it.
+    // Decide whether the column's CHECK can be relied on to reject a bad value. Under OR IGNORE it
+    // cannot, because a failed CHECK only skips the row. A trigger may inherit OR IGNORE from the
+    // statement that fires it.
     boolean checked =
         !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
     for (int i = 0; i < Math.min(names.size(), row.width()); i++) {

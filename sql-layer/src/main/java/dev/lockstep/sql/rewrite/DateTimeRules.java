@@ -111,7 +111,8 @@ final class DateTimeRules {
     } else if (operator.equals("*")) {
       return operand.with(operand.sql(), OperandType.NUMERIC);
     } else if (other.is(Kind.TIME) && operator.equals("+") && !operand.is(Form.STRING)) {
-      // Ambiguous: the operand could be a date or an interval, and the result types differ.
+      // Leave the operand untyped: in "time + ?" it could be a date or an interval, and the result
+      // types differ.
       return operand;
     } else if (other.isMoment() && operator.equals("+")) {
       return operand.with(
@@ -200,8 +201,8 @@ final class DateTimeRules {
       return new Operand(node, TypeMarker.around(wholeField(field, source), FIELD), FIELD);
     }
     String micros = wholeField(field.equals("epoch") ? field : "microsecond", source);
-    // Use a division, which may round: an epoch with microseconds has 16 digits, one more than a
-    // decimal keeps.
+    // Convert from microseconds with a division, because a quotient is allowed to be rounded. Epoch
+    // seconds with microseconds have 16 digits, and a decimal keeps only 15.
     return Calculation.of(new Operand(node, micros, OperandType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
         .write(node, context.isPortable());
@@ -223,13 +224,17 @@ final class DateTimeRules {
         : "lockstep_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
   }
 
-  /** The type of SQLite's {@code date}, {@code time} or {@code datetime}. */
+  /**
+   * Returns the result type of a call to SQLite's {@code date}, {@code time} or {@code datetime}
+   * function.
+   */
   static OperandType typeOfSqliteFunction(String name, List<Operand> arguments) {
     if (name.equals("date")) {
       return OperandType.DATE;
     }
     for (Operand argument : arguments) {
-      // The subsec modifier can append ".000", which the stored format of times never has.
+      // Treat the result as plain text: the subsec modifier can append ".000", which a stored time
+      // never ends with.
       if (argument.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec")) {
         return OperandType.TEXT;
       }

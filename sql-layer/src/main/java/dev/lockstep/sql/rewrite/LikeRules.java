@@ -17,14 +17,17 @@ import java.util.List;
 final class LikeRules {
   private LikeRules() {}
 
-  /** Whether a node is the {@code lockstep_ilike() || x} with which a pattern of ILIKE begins. */
+  /**
+   * Whether the node has the form {@code lockstep_ilike() || x}. That prefix marks the pattern of a
+   * LIKE that the user wrote as ILIKE.
+   */
   static boolean isIlikeMarker(Expression node) {
     return node.form() == Form.CONCATENATION
         && node.operand(0).isCallOf(StandardSyntax.ILIKE_MARKER);
   }
 
   /**
-   * Rewrites the operator.
+   * Rewrites a LIKE or ILIKE expression.
    *
    * @param operands the text, the pattern, and perhaps the escape character
    */
@@ -46,7 +49,7 @@ final class LikeRules {
                 " ", operands.get(0).sql(), node.name(), pattern.sql(), "ESCAPE", character);
         return new Operand(node, sql, OperandType.BOOLEAN);
       }
-      // SQLite's LIKE refuses ESCAPE ''.
+      // SQLite's LIKE refuses an empty ESCAPE string, so use GLOB on lower-cased operands instead.
       ignoresCase = true;
     }
     String template = ignoresCase ? "lockstep_lower(%s) %s lockstep_lower(%s)" : "%s %s %s";

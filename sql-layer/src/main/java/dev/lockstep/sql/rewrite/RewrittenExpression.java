@@ -1,8 +1,9 @@
 package dev.lockstep.sql.rewrite;
 
 /**
- * A CHECK, default or generated column as SQLite must compute it in the standard mode.
+ * The expression of a CHECK, default or generated column after rewriting for the standard mode.
  *
- * @param callsNodeFunctions whether it needs functions that other programs do not have
+ * @param callsNodeFunctions whether the SQL calls Lockstep's own functions, which other programs
+ *     lack
  */
 public record RewrittenExpression(String sql, boolean callsNodeFunctions) {}

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Values that are converted one by one: a list of expressions, or the columns of a query. A query
- * is converted from outside, so that its DISTINCT, GROUP BY and ORDER BY see the original values.
+ * A row of values whose types are converted one by one: either a list of expressions or the columns
+ * of a query. A query's columns are converted in an enclosing SELECT, so that its DISTINCT, GROUP
+ * BY and ORDER BY see the original values.
  */
 final class RowOperand {
   private final QueryTree query;
@@ -48,7 +49,7 @@ final class RowOperand {
     values.set(index, converted);
   }
 
-  /** Writes the converted values into the text. */
+  /** Replaces the original values in the statement's SQL with the converted values. */
   void write(RewriteContext context) throws StatementException {
     if (query == null) {
       values.forEach(context::put);
@@ -56,7 +57,7 @@ final class RowOperand {
       if (query.selects().get(0).outputs().get(0).expression().span().equals(query.span())) {
         throw Refusal.unsupported("the table behind IN has other types; write IN (SELECT …)");
       }
-      // Without a WHERE, SQLite would take the ON of an upsert for part of a join.
+      // "WHERE 1" keeps SQLite from parsing the ON of a following ON CONFLICT as a join condition.
       context.text.replace(
           query.span(),
           "WITH lockstep_unconverted (%s) AS (%s) SELECT %s FROM lockstep_unconverted WHERE 1"

@@ -5,9 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A cast such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))} around a rewritten expression. It leaves
- * the value as it is. When the rewriter meets the text again, in a view or a replayed definition,
- * it takes the type from the marker and does not rewrite the inside twice.
+ * Records the type of a rewritten expression by wrapping it in a cast that does not change the
+ * value, such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))}. When the same SQL is rewritten again,
+ * as part of a view or a replayed DDL statement, the rewriter takes the type from the cast and
+ * leaves the expression unchanged.
  */
 final class TypeMarker {
   private static final Pattern NAME =

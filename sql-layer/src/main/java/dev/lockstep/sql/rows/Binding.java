@@ -33,7 +33,10 @@ final class Binding {
     this.open = scan.open;
   }
 
-  /** Adds the ranges of a scan for all rows of parameters, without looking at the database. */
+  /**
+   * Appends to {@code ranges} the key ranges that a scan covers for each set of parameter values in
+   * a batch. Does not read the database.
+   */
   static void bind(Scan scan, List<Object[]> parameterRows, boolean read, List<KeyRange> ranges) {
     int first = ranges.size();
     for (Object[] parameters : parameterRows) {
@@ -156,8 +159,8 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
-    // Mark the range as open (unresolved) unless the unknown value is a parameter or literal. Such
-    // a value also widens the range, but the range must still be locked.
+    // An unknown value widens the range. Also mark the range as open (unresolved), unless the value
+    // comes from a parameter or literal, in which case the wide range must still be locked.
     open |=
         value == SqliteValues.UNKNOWN
             && cell == SqliteValues.UNKNOWN

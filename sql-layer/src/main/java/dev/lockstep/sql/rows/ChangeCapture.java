@@ -101,8 +101,8 @@ public final class ChangeCapture {
   }
 
   /**
-   * Whether rolling the statement back would give more precise changes. Valid after {@link
-   * #afterRun}.
+   * Whether the caller should roll the statement back before {@link #finish}, so that the old
+   * values of the changed rows can be read instead of approximated. Valid after {@link #afterRun}.
    */
   public boolean wantsUndo() {
     return tables.stream().anyMatch(ChangedTable::needsOldValues);
@@ -129,8 +129,8 @@ public final class ChangeCapture {
       }
       Set<KeyRange> changes = new LinkedHashSet<>();
       List<KeyRange> tableEnds = new ArrayList<>(0);
-      // rowCount excludes rows that REPLACE deletes. Such a delete appears as an extra entry in
-      // writes, so a statement with several writes may have changed rows even if rowCount is 0.
+      // rowCount does not count rows that REPLACE deletes. Such a delete appears as a second
+      // element of statement.writes, so in that case rows may have changed even if rowCount is 0.
       if (rowCount > 0 || statement.writes.size() > 1) {
         for (ChangedTable table : tables) {
           if (undone) {

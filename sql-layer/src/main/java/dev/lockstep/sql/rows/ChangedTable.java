@@ -13,13 +13,15 @@ import org.sqlite.SQLiteUpdateListener.Type;
 /** The changes to one table that {@link ChangeCapture} records during one statement. */
 final class ChangedTable {
   /**
-   * Beyond this many changed rows, the predicted (coarse) ranges are used instead of single rows.
+   * The maximum number of changed rows that are tracked individually. Beyond this, the wider key
+   * ranges that were predicted before execution are used instead.
    */
   private static final int ROWS_MAX = 128;
 
   /**
-   * A row reported by the update hook. Its indexed values before and after are null if absent or
-   * unread.
+   * A changed row that SQLite's update hook reported. {@code before} and {@code after} hold the
+   * values of its indexed columns; each is null if the row did not exist at that point or has not
+   * been read.
    */
   private static final class Row {
     boolean inserted;
@@ -72,8 +74,8 @@ final class ChangedTable {
   }
 
   /**
-   * Whether the range fixes every indexed value. The rowid may be missing if SQLite generates it,
-   * or if it is undeclared and a unique key identifies the row.
+   * Whether the range gives a single value for every indexed column. The rowid is exempt if SQLite
+   * generates it, or if the table has no INTEGER PRIMARY KEY and a unique key identifies the row.
    */
   private boolean isExact(KeyRange range) {
     for (int axis = 0; axis < table.axes.size(); axis++) {
@@ -158,7 +160,8 @@ final class ChangedTable {
   }
 
   /**
-   * Narrows the reads of a successful uniqueness check to the keys of the rows actually written.
+   * Narrows the key ranges that a scan read. If the scan only checked a unique key and found no
+   * conflict, returns just the keys of the rows actually written.
    */
   List<KeyRange> narrow(Scan scan, List<KeyRange> reads) {
     boolean allKnown =
@@ -237,7 +240,10 @@ final class ChangedTable {
     }
   }
 
-  /** Returns intervals that enclose a row's old indexed values when these were not read. */
+  /**
+   * Estimates the values that a changed row's indexed columns had before the statement, for when
+   * the old row was not read. The returned intervals enclose the real values.
+   */
   private Interval[] presumedBefore(Long rowid, Row row) {
     if (row.after != null && !row.inserted) {
       Interval[] before = row.after.clone();

@@ -18,7 +18,10 @@ final class ControlFlow {
     }
   }
 
-  /** Bounds the time of one analysis to some tens of milliseconds. */
+  /**
+   * The maximum number of instructions that one analysis may visit, which limits it to some tens of
+   * milliseconds.
+   */
   private static final int STEPS_MAX = 2_000_000;
 
   private record Operand(int start, String opcode, int p1) {}

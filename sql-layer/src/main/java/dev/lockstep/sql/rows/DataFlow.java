@@ -231,8 +231,8 @@ final class DataFlow {
       boolean ifNull = test.is("NotNull") && test.p1() == register;
       for (Term given :
           ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.NULL)) {
-        // Inside a trigger, the generated rowid of the triggering row is an ordinary value, so the
-        // usual type conversions apply.
+        // When a trigger uses the generated rowid of the row that fired it, that rowid is an
+        // ordinary value and undergoes the usual type conversions.
         boolean own = op.start() == user.start() && later.indexOf(SqliteValues.TEXT) < 0;
         add(new Term.NewRowid(given), own ? "" : prepend(SqliteValues.NUMERIC, later));
       }
@@ -312,7 +312,9 @@ final class DataFlow {
       case "Int64" -> new Term.Literal(op.p4() == null ? bits : Long.parseLong(op.p4()));
       case "Real" ->
           op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.UNKNOWN;
-      // A string with P3 set is a LIKE bound, which is text in one pass and a blob in the other.
+      // A string instruction with operand P3 set is a bound of the index range for a LIKE. SQLite
+      // scans that range twice, with the bound as text and as a blob, so treat the value as
+      // unknown.
       default -> op.p3() == 0 && op.p4() != null ? new Term.Literal(op.p4()) : Term.UNKNOWN;
     };
   }

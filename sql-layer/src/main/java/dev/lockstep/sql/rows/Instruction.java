@@ -135,7 +135,8 @@ record Instruction(
   }
 
   /**
-   * Whether this instruction may use the register as input. Meant for registers holding a new row.
+   * Whether this instruction may use the register as input. Use only for registers that hold the
+   * column values of a row about to be written.
    */
   boolean reads(int register) {
     return switch (opcode) {

@@ -3,9 +3,10 @@ package dev.lockstep.sql.rows;
 import java.util.Objects;
 
 /**
- * The canonical values between two bounds, in the order of {@link SqliteValues#compare}. An
- * interval without a lower bound begins with NULL, and one without an upper bound ends with {@link
- * SqliteValues#UNKNOWN}. Where an interval is expected, null stands for all values.
+ * A range of values between two bounds. The values are normalized by {@link SqliteValues#canonical}
+ * and ordered by {@link SqliteValues#compare}. A missing lower bound is represented by NULL, and a
+ * missing upper bound by {@link SqliteValues#UNKNOWN}. Throughout this package, a null {@code
+ * Interval} means all values.
  */
 record Interval(Object low, boolean lowExcluded, Object high, boolean highExcluded) {
   /** Returns the interval of a single value, or null (all values) if the value is unknown. */

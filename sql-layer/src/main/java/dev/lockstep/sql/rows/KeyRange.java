@@ -114,7 +114,9 @@ public final class KeyRange {
   }
 
   /**
-   * Returns false only if both ranges constrain columns, but have no constrained column in common.
+   * Whether comparing the two ranges' keys is meaningful. Returns false only if both ranges
+   * constrain some indexed column but never the same one, as with {@code id = 1} and {@code mail =
+   * 'a'}.
    */
   public boolean isComparableWith(KeyRange other) {
     if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {

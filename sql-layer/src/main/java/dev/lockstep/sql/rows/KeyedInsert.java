@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A single-row INSERT whose generated INTEGER PRIMARY KEY is turned into an extra parameter, so
- * that concurrent transactions can be given distinct keys. Immutable.
+ * A single-row INSERT that is rewritten to take its generated INTEGER PRIMARY KEY as a parameter,
+ * so that concurrent transactions can be given distinct keys. For example, {@code INSERT INTO t (a)
+ * VALUES (?)} becomes {@code INSERT INTO t (a, id) VALUES (?, ?)}. Immutable.
  */
 public final class KeyedInsert {
   /**
@@ -17,7 +18,8 @@ public final class KeyedInsert {
   public static final int ROWS_MAX = 1_000;
 
   /**
-   * Matches the subquery that {@link #atLeast} has in place of the key parameter of {@link #exact}.
+   * Matches the subquery that computes the key in the SQL of {@link #atLeast}. The SQL of {@link
+   * #exact} has a plain {@code ?} in that place.
    */
   private static final Pattern AT_LEAST =
       Pattern.compile(
@@ -94,9 +96,9 @@ public final class KeyedInsert {
   }
 
   /**
-   * Whether {@link #exact} may be used. It may not for an upsert or REPLACE, which would overwrite
-   * another writer's row with the same key. {@link #atLeast} is always safe, as it never reuses the
-   * key of a stored row.
+   * Whether the {@link #exact} form of the INSERT may be used. Returns false for an upsert or
+   * REPLACE, which would overwrite another writer's row with the same key. The {@link #atLeast}
+   * form is always safe, because it never reuses the key of a stored row.
    */
   public boolean allowsExact() {
     return !resolvesConflicts;

@@ -13,12 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Narrows a statement's ranges for one parameter row by querying the database. Where a key comes
- * from another scan, as in a join or cascade, that scan's rows are read. Also finds where a LIMIT
+ * Narrows the key ranges that a statement reads, for one set of parameter values, by querying the
+ * database. For example, in {@code orders o JOIN customer c ON c.id = o.customer WHERE o.id = ?},
+ * reading the order reveals which customer row the join needs. Also finds the row at which a LIMIT
  * ends a range.
  */
 final class Lookups {
-  /** The most source rows to look up. With more, the dependent ranges stay unresolved. */
+  /**
+   * The maximum number of rows that are read to find the keys that a join or cascade will look up.
+   * With more rows, the looked-up table's ranges are not narrowed.
+   */
   private static final int ROWS_MAX = 64;
 
   /**
@@ -93,8 +97,8 @@ final class Lookups {
   }
 
   /**
-   * Reads the values that the cell's column has in the rows of its source scans. Returns null if
-   * the values cannot be determined.
+   * Queries the values that a column reference, such as a join key, will have when the statement
+   * runs. Returns null if the values cannot be determined.
    */
   private List<Object> lookUp(Term.Cell cell) throws SQLException {
     List<Scan> sources = statement.sourcesOf(cell);
@@ -193,7 +197,8 @@ final class Lookups {
   }
 
   /**
-   * Reads a row's indexed values as one point per axis; returns null if there is no such row.
+   * Reads the indexed columns of the row with the given key, and returns a single-value interval
+   * for each column. Returns null if there is no such row.
    *
    * @param sql a query from {@link Table#pointQuery}
    */

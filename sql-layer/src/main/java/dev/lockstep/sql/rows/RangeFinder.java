@@ -140,8 +140,8 @@ final class RangeFinder {
   }
 
   /**
-   * Records the implicit delete when REPLACE overwrites a rowid and removes only the old index
-   * entries.
+   * Records a delete that has no Delete instruction in the bytecode. When REPLACE overwrites the
+   * row with the same rowid, SQLite explicitly removes only the old row's index entries.
    */
   private void overwrite(Instruction seek, Tree tree) {
     if (tree != null && seek.target() > seek.at()) {
@@ -286,8 +286,8 @@ final class RangeFinder {
   }
 
   /**
-   * Maps the index of each seek instruction to the scans whose rows can be read in advance, to
-   * learn which column values the seek will find.
+   * Returns, for each seek instruction, the scans that cover the rows it will find. Includes only
+   * seeks whose rows can be queried before the statement runs. The keys are instruction indexes.
    */
   private Map<Integer, List<Scan>> sources() {
     for (Scan scan : scans.scans.values()) {

@@ -19,8 +19,8 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, bool
   }
 
   /**
-   * Returns the keyed insert if it can store exactly a preassigned key, as transactions need; else
-   * null.
+   * Returns the {@link KeyedInsert} if it can store the row under exactly a key that was assigned
+   * in advance, which transactions require. Returns null otherwise.
    */
   public KeyedInsert exactInsert() {
     return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;

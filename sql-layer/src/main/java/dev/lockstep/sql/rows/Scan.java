@@ -69,7 +69,10 @@ final class Scan {
         .flatMap(List::stream);
   }
 
-  /** Returns the columns of previously found rows that supply this scan's key. */
+  /**
+   * Returns the column references in this scan's search key. In a join on {@code c.id =
+   * o.customer}, the scan of {@code c} has the reference {@code o.customer}.
+   */
   List<Term.Cell> cells() {
     return terms()
         .map(Term::origin)

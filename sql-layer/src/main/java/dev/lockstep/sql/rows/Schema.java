@@ -172,8 +172,9 @@ public final class Schema {
   }
 
   /**
-   * Returns the bit set of columns named in an index definition. The set is never empty, so it also
-   * marks the index as partial or expression-based.
+   * Returns the bit set of the columns named in a CREATE INDEX statement. The result always
+   * includes {@link Table#EXISTS}, so callers can use a non-zero value to recognize a partial or
+   * expression index.
    */
   private static long columnsNamedIn(String definition, Table table) {
     long named = Table.EXISTS;

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Converts and orders values as SQLite does (sqlite.org/datatype3.html). Where Java might come to
- * another result, the answer is {@link #UNKNOWN}, which constrains nothing.
+ * Converts and orders values as SQLite does (sqlite.org/datatype3.html). Where Java's result might
+ * differ from SQLite's, the methods return {@link #UNKNOWN}, which stands for any value.
  */
 final class SqliteValues {
   /** A value that cannot be determined. As an upper bound, it is greater than all values. */

@@ -46,7 +46,10 @@ public final class StatementRanges {
   final List<Scan> scans;
   final List<RowWrite> writes;
 
-  /** The scans to look up for a seek's column values, keyed by the seek's instruction index. */
+  /**
+   * Maps the index of a seek instruction to the scans whose rows can be queried in advance, to
+   * learn which column values the seek will find.
+   */
   private final Map<Integer, List<Scan>> sources;
 
   /** For each table, the columns that the statement's updates set. */
@@ -197,7 +200,8 @@ public final class StatementRanges {
   }
 
   /**
-   * Returns the read set derived from the parameters alone. Unresolved key parts are unconstrained.
+   * Returns the key ranges that the statement reads, computed from the parameters alone, without
+   * querying the database. Key columns whose values are unknown are left unconstrained.
    */
   public List<KeyRange> reads(List<Object[]> parameterRows) {
     if (isOpaque()) {

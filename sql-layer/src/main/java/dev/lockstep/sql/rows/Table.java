@@ -36,7 +36,10 @@ final class Table {
   /** The indexed columns, starting with the rowid if the table has one. */
   final List<Axis> axes = new ArrayList<>();
 
-  /** The axes of each unique key; the rowid or the primary key of WITHOUT ROWID comes first. */
+  /**
+   * The columns of each unique key, as indexes into {@link #axes}. The first key is the rowid, or
+   * the primary key of a WITHOUT ROWID table.
+   */
   final List<int[]> uniqueKeys = new ArrayList<>();
 
   /** For each stored column, the affinity that it has if the table is STRICT. */
@@ -66,7 +69,10 @@ final class Table {
     this.name = name;
   }
 
-  /** Returns a column's bit, or 0 for the rowid, whose change counts as a delete and an insert. */
+  /**
+   * Returns the bit that represents a column in a bit set of columns. Returns 0 for the rowid,
+   * because changing a rowid counts as a delete plus an insert.
+   */
   static long bit(int column) {
     return column < 0 ? 0 : 1L << (column % (Long.SIZE - 1));
   }
@@ -79,12 +85,18 @@ final class Table {
     return column == ROWID ? rowidName : columns.get(column);
   }
 
-  /** Whether SQL can address the rows: false if columns shadow every name of the rowid. */
+  /**
+   * Whether a query can identify this table's rows. Returns false if ordinary columns are named
+   * {@code rowid}, {@code _rowid_} and {@code oid}, so that no name refers to the rowid.
+   */
   boolean canBeSelected() {
     return !hasRowid || rowidName != null;
   }
 
-  /** Returns the SQL expression for an axis, including its collation. */
+  /**
+   * Returns the SQL for the indexed column at this position in {@link #axes}, such as {@code `mail`
+   * COLLATE `nocase`}.
+   */
   String expression(int axis) {
     String column = quoted(nameOf(axes.get(axis).column()));
     return isRowid(axis) ? column : column + " COLLATE " + quoted(axes.get(axis).collation());
@@ -116,7 +128,10 @@ final class Table {
     return (bit(axes.get(axis).column()) & set) != 0;
   }
 
-  /** Whether both layouts have the same axes. Creating or dropping an index can change them. */
+  /**
+   * Whether both descriptions of the table have the same indexed columns. They can differ if an
+   * index was created or dropped in between.
+   */
   boolean hasAxesOf(Table other) {
     return this == other || axes.equals(other.axes);
   }
@@ -127,7 +142,8 @@ final class Table {
   }
 
   /**
-   * Returns the axes of the first unique key that the intervals fix to non-null values, or null.
+   * Returns the first unique key for which the intervals give every column a single non-null value,
+   * or null if there is none. The key is returned as indexes into {@link #axes}.
    */
   int[] keyNamedBy(Interval[] intervals) {
     for (int[] key : uniqueKeys) {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Refuses constraints, index expressions and generated columns that depend on the current time.
- * SQLite detects these only when a row is written, in a check inside its date functions that the
- * replacement functions cannot perform.
+ * Refuses constraints, index expressions and generated columns that depend on the current time,
+ * such as {@code CHECK (due > date('now'))}. SQLite's own date functions detect such use when a row
+ * is written, but Lockstep's replacements for those functions cannot.
  */
 public final class DateRules {
   private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");

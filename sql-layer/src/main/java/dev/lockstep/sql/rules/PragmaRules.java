@@ -158,7 +158,8 @@ public final class PragmaRules {
   }
 
   /**
-   * Returns the value in {@code = value} or {@code (value)}, without its sign, which no rule needs.
+   * Returns the value in {@code PRAGMA name = value} or {@code PRAGMA name(value)}. A leading plus
+   * or minus sign is dropped, because no rule depends on it.
    */
   private String value() {
     int at = afterName + 1;

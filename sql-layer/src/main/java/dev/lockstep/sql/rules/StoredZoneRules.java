@@ -8,9 +8,10 @@ import java.sql.Statement;
 import java.util.function.LongToIntFunction;
 
 /**
- * Keeps client time zones out of indexes, constraints and generated columns. SQLite refuses {@code
- * localtime} there, in a check that the replacement date functions cannot perform. In the rare
- * schema that takes date modifiers from row values, only UTC is therefore allowed as local time.
+ * Keeps the client's time zone from affecting indexes, constraints and generated columns. SQLite's
+ * own date functions refuse {@code localtime} there, but Lockstep's replacements cannot. If the
+ * schema takes a date modifier from a column, as in an index on {@code date(a, b)}, {@code
+ * localtime} is therefore allowed only for clients in UTC.
  */
 public final class StoredZoneRules {
   private static final LongToIntFunction REFUSED =

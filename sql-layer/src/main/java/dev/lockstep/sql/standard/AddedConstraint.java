@@ -116,13 +116,15 @@ final class AddedConstraint {
       TableDefinition present, String key, String constraint, int columns, int columnsEnd)
       throws InvalidStatementException, SQLException {
     String check = Words.name(schema.unusedName(present.name() + "_foreign_key"));
-    // SQLite would treat an unknown column name in double quotes as a string literal.
+    // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
+    // as a string literal.
     String list =
         words.items(columns, columnsEnd).stream()
             .map(item -> Words.name(words.unquoted(item.begin())))
             .collect(Collectors.joining(", "));
     String changed = present.with(constraint);
-    // A definition that SQLite cannot parse would make the whole database unreadable.
+    // Compile the new CREATE TABLE first: storing one that SQLite cannot parse would make the whole
+    // database unreadable.
     schema.check("CREATE TABLE " + check + " " + changed);
     List<String> statements = new ArrayList<>();
     statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");

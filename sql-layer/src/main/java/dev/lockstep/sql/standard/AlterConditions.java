@@ -8,7 +8,8 @@ final class AlterConditions {
   private AlterConditions() {}
 
   /**
-   * Returns the statement without its first condition, or a no-op if that condition is false.
+   * Evaluates the first IF EXISTS or IF NOT EXISTS of an ALTER statement. Returns the statement
+   * without that clause if the condition holds, and otherwise a statement that does nothing.
    *
    * @return null if the statement has no condition
    */
@@ -33,7 +34,8 @@ final class AlterConditions {
     boolean exists =
         schema.columns(table).stream()
             .anyMatch(present -> SqlNames.same(present.name(), words.unquoted(column)));
-    // If the statement has several actions, a no-op would skip the other actions too.
+    // Replace the ALTER TABLE with a no-op only if this is its sole action, since the no-op would
+    // skip any other actions too.
     boolean isAlone = words.items(column, words.size()).size() == 1;
     return exists == adds && isAlone && schema.isTable(table)
         ? nothing(table)

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows older
- * than the column store no value for it and read the current default. To preserve their values, all
- * rows are rewritten before the table's stored definition changes.
+ * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows that
+ * were inserted before an ADD COLUMN store no value for that column, and SQLite returns the current
+ * default for them. To preserve those values, all rows are rewritten before the default changes.
  */
 final class ChangedDefault {
   private final Words table;

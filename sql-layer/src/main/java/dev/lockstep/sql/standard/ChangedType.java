@@ -70,8 +70,9 @@ final class ChangedType {
     String value = Words.name(column.name());
     if (!using.isEmpty()) {
       value = expression(using);
-      // Put the USING expression into a dummy first statement, because the analyzer checks only the
-      // first. Placing it in WHERE also rejects aggregates.
+      // The analyzer checks only the first of the generated statements, so begin with a dummy
+      // statement that contains the USING expression. Placing the expression in WHERE also rejects
+      // aggregates.
       String probe = Words.name(schema.unusedName(present.name() + "_using"));
       statements.add(
           "CREATE TABLE %s AS SELECT 1 FROM %s WHERE %s IS NULL LIMIT 0"
@@ -79,7 +80,8 @@ final class ChangedType {
       statements.add("DROP TABLE " + probe);
     }
     if (type.kind() == ColumnType.Kind.TEXT && schema.typing() != ColumnTyping.NONE) {
-      // Cast while the old type is known: it decides whether a stored 1 becomes 'true' or '1.00'.
+      // Cast to TEXT while the column still has its old type. A stored 1 must become 'true' for a
+      // BOOLEAN, but '1.00' for a DECIMAL(10,2).
       value = "CAST(" + value + " AS TEXT)";
     }
     value = schema.typing().expression(present.name(), value);

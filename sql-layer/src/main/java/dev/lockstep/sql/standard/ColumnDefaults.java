@@ -62,7 +62,9 @@ final class ColumnDefaults {
   }
 
   /**
-   * Translates a current-timestamp function, with the precision that the function has in a query.
+   * Translates a column default such as {@code CURRENT_TIMESTAMP(3)} or {@code LOCALTIMESTAMP},
+   * keeping as many fractional digits as the same function has in a query. Returns null if there is
+   * no translation.
    */
   private static Value present(Words words, int begin) {
     if (!words.isSymbol(begin + 1, '(')) {

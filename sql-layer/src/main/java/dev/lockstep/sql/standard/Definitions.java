@@ -102,8 +102,8 @@ final class Definitions {
     if (!known || end == name || last == end || last < words.size()) {
       return null;
     }
-    // Standard SQL drops referencing foreign keys, whereas SQLite would delete the referencing
-    // rows.
+    // Refuse DROP TABLE … CASCADE or RESTRICT if something refers to the table. In standard SQL,
+    // CASCADE drops the referencing foreign keys, whereas SQLite would delete the referencing rows.
     String table = words.unquoted(end - 1);
     String dependent = behaves && schema.isUsed(table) ? schema.dependent(table) : null;
     if (dependent != null) {

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Translates {@code GENERATED … AS IDENTITY} in CREATE TABLE to {@code INTEGER PRIMARY KEY
- * AUTOINCREMENT}. AUTOINCREMENT cannot start below 1, so a column that does gets a sequence as its
- * default. The rest of the statement is unchanged.
+ * AUTOINCREMENT}. AUTOINCREMENT cannot start below 1, so a column with a lower START WITH takes its
+ * default from a sequence instead. The rest of the statement is unchanged.
  */
 final class IdentityColumn {
   private static final String[] CONSTRAINTS = {
@@ -106,8 +106,9 @@ final class IdentityColumn {
   }
 
   /**
-   * Numbers the column from a sequence. The type is BIGINT because SQLite ignores the default of an
-   * INTEGER PRIMARY KEY.
+   * Returns the statements that create the table and a sequence that supplies the identity column's
+   * default. The column is declared BIGINT, because SQLite ignores the default of an INTEGER
+   * PRIMARY KEY.
    */
   private List<String> withSequence(
       SequenceOptions options, int key, String table, SchemaReader schema) throws SQLException {

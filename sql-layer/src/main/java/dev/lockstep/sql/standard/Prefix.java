@@ -3,7 +3,10 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
 
-/** Finds the untranslated prefix of a query: EXPLAIN, CREATE VIEW … AS or CREATE TABLE … AS. */
+/**
+ * Finds where the query starts after EXPLAIN, CREATE VIEW … AS or CREATE TABLE … AS. Such a prefix
+ * is kept as written when the query is translated.
+ */
 final class Prefix {
   private Prefix() {}
 

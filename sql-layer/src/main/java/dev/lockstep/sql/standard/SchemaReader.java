@@ -131,7 +131,10 @@ public final class SchemaReader {
     }
   }
 
-  /** The definition of an ordinary table, or null if there is none of this name. */
+  /**
+   * Returns the stored CREATE TABLE statement of the ordinary table with this name, or null if
+   * there is no such table.
+   */
   public TableDefinition definition(String table) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
@@ -144,7 +147,10 @@ public final class SchemaReader {
     }
   }
 
-  /** As {@link #definition}, for a table that must exist. */
+  /**
+   * Returns a table's stored CREATE TABLE statement like {@link #definition}, but throws if there
+   * is no ordinary table with this name.
+   */
   TableDefinition requireDefinition(String table) throws InvalidStatementException, SQLException {
     TableDefinition definition = definition(table);
     if (definition == null) {
@@ -175,7 +181,7 @@ public final class SchemaReader {
         .toList();
   }
 
-  /** The foreign keys that refer to a table, including its own. */
+  /** Returns the foreign keys that refer to the given table, including self-references. */
   List<Reference> referencesTo(String table) throws SQLException {
     List<Reference> references = new ArrayList<>();
     for (List<String> row :

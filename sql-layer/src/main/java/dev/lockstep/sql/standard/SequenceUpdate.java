@@ -20,8 +20,8 @@ public final class SequenceUpdate {
       "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
 
   /**
-   * The SET and RETURNING clauses that allocate one value. They detect overflow by the sum's type,
-   * which SQLite changes to REAL.
+   * The SET and RETURNING clauses of the UPDATE that takes one value from a sequence. SQLite turns
+   * an integer sum into a REAL when it overflows, so the SQL fails if the sum is a REAL.
    */
   private static final String TAKES_ONE =
       " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('"

@@ -208,8 +208,8 @@ final class Sequences {
     }
 
     /**
-     * Parses Oracle's {@code name.nextval}, which in a larger statement would be a column
-     * reference.
+     * Parses Oracle's syntax {@code name.nextval}, or returns null. Use only for a statement that
+     * does nothing but fetch the value; elsewhere the same syntax is a column reference.
      */
     static Call ofOracle(Words words, int index) {
       int end = words.afterName(index);

@@ -78,7 +78,10 @@ public final class StandardSql {
     }
   }
 
-  /** As {@link #translate(String, SqlError, Connection, ColumnTyping)}, in SQLite's mode. */
+  /**
+   * Translates like {@link #translate(String, SqlError, Connection, ColumnTyping)}, for a database
+   * in SQLite's mode, which adds no type checks.
+   */
   public static List<String> translate(String sql, SqlError error, Connection connection)
       throws StatementException, SQLException {
     return translate(sql, error, connection, ColumnTyping.NONE);
@@ -160,7 +163,8 @@ public final class StandardSql {
   }
 
   /**
-   * The statements that replace an ALTER TABLE which SQLite compiles, but may fail to execute.
+   * Returns replacement statements for an ALTER TABLE that SQLite compiles but may fail to execute,
+   * such as {@code ADD COLUMN … DEFAULT CURRENT_TIMESTAMP}.
    *
    * @return null if the statement is to be left as it is
    */
@@ -190,14 +194,17 @@ public final class StandardSql {
   }
 
   /**
-   * Makes the DELETE that replaces a TRUNCATE fail instead of cascading to other tables. Returns
-   * null if it cannot cascade.
+   * Adds a check to the DELETE that implements TRUNCATE, so that it fails instead of cascading to
+   * other tables. Returns null if no foreign key could make the DELETE cascade.
    */
   public static String guardedTruncation(String delete, Connection connection) throws SQLException {
     return Truncation.guarded(Words.of(delete), new SchemaReader(connection));
   }
 
-  /** The error of a refused statement, with advice on what to write instead if there is any. */
+  /**
+   * Returns the error with advice appended on what SQL to write instead, or unchanged if there is
+   * no advice.
+   */
   public static SqlError withAdvice(String sql, SqlError error) {
     String advice = Alternatives.advice(Words.of(sql), error.message());
     return advice == null

@@ -62,8 +62,9 @@ public record TableDefinition(String name, String sql) {
   }
 
   /**
-   * Statements that fail if the table, its indexes or its triggers were altered after the analysis.
-   * They also raise the schema version, so that other connections notice {@link #replacedBy}.
+   * Returns statements that fail if the table, its indexes or its triggers have been altered since
+   * this method read them. The statements also increment the schema version, so that other
+   * connections notice the change made by {@link #replacedBy}.
    */
   List<String> requireUnchanged(SchemaReader schema) throws SQLException {
     String known =
@@ -81,8 +82,9 @@ public record TableDefinition(String name, String sql) {
   }
 
   /**
-   * Returns the statements of {@link #replacedBy}, with checks of the new syntax and against
-   * concurrent changes to the table.
+   * Returns the statements that overwrite the table's stored CREATE TABLE with {@code changed}, and
+   * that fail if the table was altered concurrently. Checks first that SQLite can compile {@code
+   * changed}.
    */
   List<String> checkedAndReplacedBy(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {

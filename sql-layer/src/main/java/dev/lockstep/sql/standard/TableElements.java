@@ -145,7 +145,10 @@ public final class TableElements {
     return clauses.stream().filter(clause -> clause.kind() == kind).toList();
   }
 
-  /** The last clause of a kind that covers the column, or null. */
+  /**
+   * Returns the column's last clause of the given kind, such as its DEFAULT or a key that includes
+   * the column, or null if there is none.
+   */
   public Clause clause(Kind kind, String column) {
     return clauses(kind).stream()
         .filter(clause -> clause.covers(column))
@@ -153,7 +156,7 @@ public final class TableElements {
         .orElse(null);
   }
 
-  /** The names of the declared collations, by the column's name in lower case. */
+  /** Returns the collation of each column that declares one, keyed by lower-case column name. */
   public Map<String, String> collations() {
     Map<String, String> collations = new HashMap<>();
     for (Clause clause : clauses) {

@@ -13,8 +13,8 @@ final class Truncation {
   private Truncation() {}
 
   /**
-   * The DELETE with a condition that fails if a foreign key would delete or change rows of another
-   * table; null if no foreign key has such an action.
+   * Returns the DELETE with a WHERE clause that raises an error if a foreign key action, such as ON
+   * DELETE CASCADE, would change another table. Returns null if no foreign key has such an action.
    */
   static String guarded(Words delete, SchemaReader schema) throws SQLException {
     String table = delete.unquoted(delete.size() - 1);

@@ -137,7 +137,7 @@ public record Words(String sql, List<SqlToken> tokens) {
   }
 
   /**
-   * The whole text with single tokens replaced.
+   * Returns the statement's SQL with individual tokens replaced.
    *
    * @param replacement gives the new text for a token's index, or null to keep the token
    */

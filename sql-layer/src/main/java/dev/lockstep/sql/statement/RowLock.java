@@ -55,8 +55,8 @@ public record RowLock(
     }
 
     /**
-     * Splits a key value into its column values. A key is either one column or a list of SQL
-     * literals.
+     * Splits a row's key into its column values. The key is either the value of a single column, or
+     * a string of comma-separated SQL literals such as {@code 7,'a'}.
      */
     public Object[] columnValues(Object value) {
       return unqualified.startsWith("`")

@@ -16,11 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Spells the typed constructs of standard SQL as casts and calls, which SQLite can parse and the
- * standard mode then gives their meaning. For example, {@code seen::date + INTERVAL '7' DAY}
- * becomes {@code CAST(seen AS date) + lockstep_interval('7 DAY')}.
+ * Rewrites standard SQL syntax, such as {@code ::}, INTERVAL and typed literals, into casts and
+ * function calls that SQLite can parse. The standard mode's rewriter later implements those casts
+ * and calls. For example, {@code seen::date + INTERVAL '7' DAY} becomes {@code CAST(seen AS date) +
+ * lockstep_interval('7 DAY')}.
  *
- * <p>The translation by Calcite knows these constructs too, but its output has lost their types.
+ * <p>The Calcite-based translator also understands this syntax, but its output loses the types.
  */
 public final class StandardSyntax {
   /**
@@ -58,7 +59,10 @@ public final class StandardSyntax {
   private final List<SqlToken> tokens;
   private final EditedText text;
 
-  /** For each parenthesis, CASE and END the index of its counterpart; otherwise -1. */
+  /**
+   * Maps the token index of each parenthesis, CASE and END to the index of its matching token.
+   * Other tokens map to -1.
+   */
   private final int[] partners;
 
   /**

@@ -22,7 +22,7 @@ public sealed interface StatementTree {
       implements StatementTree {}
 
   /**
-   * UPDATE, or DELETE, which has no assignments.
+   * An UPDATE or DELETE statement. For a DELETE, {@code assignments} is empty.
    *
    * @param clauses the expressions of WHERE, ORDER BY and LIMIT
    */

@@ -63,14 +63,16 @@ final class TokenCursor {
     return sql.startsWith(characters, start());
   }
 
-  /** Reads a sequence of words if all of them come next. */
+  /**
+   * Consumes the given words if they are the next tokens, in order, and returns whether they were.
+   */
   boolean accept(String... words) {
     boolean found = at(words);
     skip(found ? words.length : 0);
     return found;
   }
 
-  /** Reads one of the words if it comes next. */
+  /** Consumes the next token if it is one of the given words, and returns whether it was. */
   boolean acceptAny(String... words) {
     return Arrays.stream(words).anyMatch(this::accept);
   }

@@ -13,7 +13,10 @@ import java.util.Set;
  * system tables too.
  */
 public final class SystemSchema {
-  /** {@code mode=memory} overrides the read-only mode that an attached database would inherit. */
+  /**
+   * The statement that attaches the in-memory database for the system tables. Without {@code
+   * mode=memory}, that database would inherit the connection's read-only mode.
+   */
   private static final String ATTACH =
       "ATTACH 'file:lockstep?mode=memory' AS " + SystemTable.SCHEMA;
 

@@ -66,7 +66,8 @@ public enum Family {
     if (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) {
       return REAL;
     }
-    // UUID, JSON and the like can hold anything: SQLite converts text that looks numeric.
+    // Treat unknown type names, such as UUID and JSON, as ANY. Such a column can hold any type,
+    // because SQLite converts text that looks numeric.
     return upper.startsWith("NUM") || upper.startsWith("DEC") ? NUMERIC : ANY;
   }
 

@@ -55,7 +55,10 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return index >= 0 && index < tokens.size() ? tokens.get(index).type() : null;
   }
 
-  /** The word at an index in upper case; empty if there is none. */
+  /**
+   * Returns the token at the index in upper case if it is an unquoted word, or else an empty
+   * string.
+   */
   public String word(int index) {
     return type(index) == SqlToken.Type.WORD ? SqlNames.upper(source(index)) : "";
   }
@@ -96,7 +99,7 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return tokens.get(index).unquoted(text);
   }
 
-  /** The number of the parameter at an index. */
+  /** Returns the number of the parameter token at the index, such as 3 for {@code ?3}. */
   public int parameter(int index) {
     return Integer.parseInt(source(index).substring(1));
   }
