@@ -39,8 +39,8 @@ final class Casts {
               : Template.fill("substr(CAST(?1 AS text), 1, ?2)", value, Nodes.number(type.size()));
       case INTEGER, BOOLEAN -> Nodes.integer(converted(value, type));
       case REAL -> Nodes.cast(converted(value, type), SqlTypeName.REAL);
-      // Cast to REAL, up to the 15 digits that a REAL holds. Otherwise SQLite would use integer
-      // division on a decimal without a fraction.
+      // Cast the decimal to REAL, so that SQLite does not use integer division on a value such as
+      // 5::numeric. Skip the cast for values with more than the 15 digits that a REAL holds.
       case DECIMAL ->
           Template.fill(
               "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",

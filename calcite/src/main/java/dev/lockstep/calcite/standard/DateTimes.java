@@ -184,8 +184,9 @@ final class DateTimes {
   }
 
   /**
-   * Translates a cast used as an operand of date arithmetic. SQLite's CAST(x AS DATE) yields a
-   * number and keeps that meaning elsewhere, but here only a date can be meant.
+   * Translates a cast that is an operand of date arithmetic, for example {@code CAST(x AS DATE)} to
+   * {@code date(x)}. Elsewhere such a cast keeps SQLite's meaning, which is a conversion to a
+   * number.
    */
   static SqlNode moment(SqlNode node) {
     if (node.getKind() != SqlKind.CAST

@@ -190,7 +190,8 @@ final class Functions {
   }
 
   private static SqlNode extreme(String name, SqlCall call) {
-    // With one argument, SQLite's min and max are aggregates.
+    // Return a single argument as it is, because SQLite would treat min(x) or max(x) as an
+    // aggregate.
     return call.operandCount() == 1 ? call.operand(0) : Nodes.call(name, call.getOperandList());
   }
 

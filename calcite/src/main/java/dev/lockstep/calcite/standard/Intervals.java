@@ -229,7 +229,7 @@ record Intervals(List<Amount> amounts) {
     }
     String conversion =
         amount.unit.equals("seconds") ? "%+.3f " : isOfTheCalendar(amount.unit) ? "%+d " : "%+.9f ";
-    // printf would treat NULL as 0.
+    // Test for NULL explicitly, because printf() would format a NULL amount as 0.
     return Template.fill(
         "CASE WHEN (?1) IS NOT NULL THEN printf('"
             + conversion

@@ -20,9 +20,9 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUpdate;
 
 /**
- * Translates MERGE to a single INSERT … ON CONFLICT DO UPDATE. A matched row is inserted with its
- * existing key, and the conflict updates it. The join completes before any row is written, so the
- * statement does not see its own changes.
+ * Translates MERGE to a single INSERT … ON CONFLICT DO UPDATE. To update a matched row, the
+ * statement tries to insert a row with the same key, which triggers DO UPDATE. The join completes
+ * before any row is written, so the statement does not see its own changes.
  */
 final class MergeStatement {
   private static final String ROWS = Queries.INNER;
@@ -296,7 +296,8 @@ final class MergeStatement {
   private String ofNewRow(String name) {
     for (SchemaReader.TableColumn column : columns) {
       if (column.name().equals(name)) {
-        // SQLite numbers an INTEGER PRIMARY KEY that is the rowid, and ignores its default.
+        // Use NULL rather than the default for an INTEGER PRIMARY KEY: SQLite generates the value
+        // of such a column and ignores its default.
         return keys.contains(name) && !withoutRowid ? "NULL" : defaultOf(column);
       }
     }

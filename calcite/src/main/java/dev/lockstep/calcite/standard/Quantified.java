@@ -65,8 +65,9 @@ final class Quantified {
   }
 
   /**
-   * Compares with the subquery's minimum or maximum, because SQLite does not allow an outer query's
-   * aggregate inside the subquery.
+   * Translates a comparison such as {@code sum(x) > ALL (query)} by comparing with the subquery's
+   * maximum or minimum. The usual translation would move {@code sum(x)} into the subquery, which
+   * SQLite does not allow.
    */
   private SqlNode byExtreme() throws UntranslatableException {
     boolean greater =

@@ -17,8 +17,9 @@ import org.apache.calcite.sql.SqlSelectKeyword;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * Translates QUALIFY and grouping sets by wrapping the query in an outer query. The inner columns
- * get internal names, and ORDER BY expressions that are not selected become hidden columns.
+ * Translates QUALIFY and grouping sets by wrapping the query in an outer SELECT. The inner query's
+ * columns get internal names. It also gets an extra column for each ORDER BY expression that is not
+ * in the select list.
  */
 final class QueryRewriter {
   private final Rewriter rewriter;

@@ -216,12 +216,12 @@ final class Rewriter {
     return schema;
   }
 
-  /** The expression of a select item. */
+  /** Returns an item of a select list without its alias: {@code a + 1} for {@code a + 1 AS b}. */
   static SqlNode expression(SqlNode item) {
     return item.getKind() == SqlKind.AS ? ((SqlBasicCall) item).operand(0) : item;
   }
 
-  /** The name of a select item, or null. */
+  /** Returns the alias or column name of an item in a select list, or null if it has neither. */
   static String alias(SqlNode item) {
     if (item.getKind() == SqlKind.AS) {
       return ((SqlIdentifier) ((SqlBasicCall) item).operand(1)).getSimple();

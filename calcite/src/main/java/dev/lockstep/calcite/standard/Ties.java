@@ -48,8 +48,8 @@ final class Ties {
   }
 
   /**
-   * Resolves an alias or column position in ORDER BY to its expression, since a window allows
-   * neither.
+   * Resolves an alias or column position, as in {@code ORDER BY 2}, to the selected expression. The
+   * result goes into the ORDER BY of a window function, which allows only expressions.
    */
   private static SqlNode expression(SqlSelect select, SqlNode compared)
       throws UntranslatableException {

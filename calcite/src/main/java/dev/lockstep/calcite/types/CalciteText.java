@@ -78,7 +78,7 @@ final class CalciteText {
   private final List<ParserText.Slot> slots = new ArrayList<>();
   private final Set<Integer> limits = new HashSet<>();
 
-  /** Whether the SELECT at this depth has a FROM. */
+  /** Whether a FROM clause has been seen in the innermost SELECT being written. */
   private boolean hasFrom;
 
   private CalciteText(NumberedText sql) {

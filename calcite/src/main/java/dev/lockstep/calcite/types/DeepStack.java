@@ -11,8 +11,8 @@ final class DeepStack {
   private DeepStack() {}
 
   /**
-   * Runs the work and waits uninterruptibly, since the work is short. Preserves the interrupt
-   * status.
+   * Runs the task on a new thread with a large stack, and waits for it. The wait is
+   * uninterruptible, since the task is short; the caller's interrupt status is preserved.
    */
   static void run(Runnable work) {
     Throwable[] thrown = new Throwable[1];

@@ -78,8 +78,8 @@ final class TypedTree {
   }
 
   /**
-   * Whether plain columns are selected beside aggregates without GROUP BY. Such columns are NULL
-   * when no row matches.
+   * Whether the query selects plain columns together with aggregates and has no GROUP BY, as in
+   * {@code SELECT name, max(age) FROM t}. Such columns are NULL when no row matches.
    */
   boolean hasBareColumns() {
     return bareColumns;

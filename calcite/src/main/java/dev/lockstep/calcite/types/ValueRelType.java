@@ -7,7 +7,8 @@ import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * Carries an SQLite type and its declaration through Calcite's validator, to which it is opaque.
+ * Wraps a {@link ValueType} as a Calcite type, so that it passes through Calcite's validator
+ * unchanged.
  */
 final class ValueRelType extends RelDataTypeImpl {
   private final ValueType type;

@@ -160,7 +160,8 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Opens the node's components, with an empty state if the stored one is damaged or marked wrong.
+   * Opens the node's components. If the stored database is damaged or marked for replacement, the
+   * node opens with an empty database and fetches a copy from another node.
    */
   private Node open() throws NodeStartException {
     try {
@@ -182,8 +183,8 @@ public final class LockstepNode implements AutoCloseable {
         throw failed(
             "its state is to be replaced (" + condemned + "), but there is no other node", null);
       }
-      // Set the wrong database aside and open without it. The log is intact, so the node still
-      // votes and acknowledges entries, but serves no clients.
+      // Move the untrusted database file aside and open without it. The Raft log is intact, so the
+      // node still votes and acknowledges entries, but it serves no clients.
       condemnedStates.setAside(condemned);
       return openParts(condemned);
     } catch (IOException e) {
@@ -220,7 +221,10 @@ public final class LockstepNode implements AutoCloseable {
         condemned);
   }
 
-  /** Returns the status values about rebuilds and discarded states. */
+  /**
+   * Returns the status values that describe replacements of this node's database by another node's
+   * copy, and the old database files that were kept.
+   */
   private Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("rebuild", rebuild.progress());
@@ -261,8 +265,9 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Starts replacing this node's wrong state with another node's, unless a rebuild is already
-   * running. Meanwhile the node votes and acknowledges entries, but serves no clients.
+   * Marks this node's database as incorrect and starts replacing it with a copy from another node,
+   * unless that is already under way. Meanwhile the node votes and acknowledges entries, but serves
+   * no clients.
    *
    * @param reason what is wrong, for the status and the log
    */
@@ -286,8 +291,9 @@ public final class LockstepNode implements AutoCloseable {
     long bytes = Files.size(copy.file());
     parts.stop();
     try {
-      // Replace the log's snapshot before setting the wrong database aside, because a node without
-      // a database loads the snapshot. Remove the rebuild marker file last.
+      // The order matters in case of a crash. Replace the Raft snapshot before moving the incorrect
+      // database aside, because a node that starts without a database loads that snapshot. Remove
+      // the rebuild marker file last.
       logs.replaceSnapshot(
           PartOptions.log(config, members, directory),
           copy.directory(),

@@ -35,8 +35,9 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
     String fault = replica.fault().orElse(stopped ? "the log is closed" : null);
     if (fault != null) {
       reasons.add("out of service: " + fault);
-      // A node with a wrong state counts as live, so that a supervisor does not restart it during
-      // the rebuild, or while an operator decides which replica is right.
+      // A node whose database is known to be incorrect still reports itself as live. Otherwise a
+      // supervisor would restart it while it downloads a replacement, or while an operator decides
+      // which replica is right.
       boolean wrongState = !replica.isTrusted();
       return new NodeHealth(wrongState, false, reasons);
     }

@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns a statement into SELECTs for type inference. A query is used as it is. DML yields one query
- * for its RETURNING columns, and others that use its parameters in the same contexts.
+ * Turns a statement into SELECTs from which its types can be inferred. A query is used as it is. An
+ * INSERT, UPDATE or DELETE yields one SELECT for its RETURNING columns and others for its
+ * parameters. For example, the parameter of {@code DELETE FROM t WHERE a = ?} is typed through
+ * {@code SELECT 1 FROM t WHERE a = ?}.
  */
 public final class TypedQueries {
   /**
-   * A pseudo-function for type inference: the second argument is assigned to the column in the
-   * first.
+   * The pseudo-function that represents an assignment during type inference: {@code SET a = ? + 1}
+   * becomes {@code lockstep_assign(a, ? + 1)}.
    */
   public static final String ASSIGN = "lockstep_assign";
 
@@ -62,7 +64,10 @@ public final class TypedQueries {
     return sources;
   }
 
-  /** Maps the number of each parameter that is assigned directly to a column to that column. */
+  /**
+   * Returns the target column of each parameter that is stored directly, as in {@code SET a = ?},
+   * keyed by parameter number.
+   */
   Map<Integer, CatalogTable.Column> stored() {
     return stored;
   }

@@ -38,7 +38,10 @@ public final class Decimals {
 
   private Decimals() {}
 
-  /** The decimal that a value stands for. A double is rounded to 15 digits, as in PostgreSQL. */
+  /**
+   * Converts a number or numeric string to a decimal. A double is rounded to 15 digits, as in
+   * PostgreSQL.
+   */
   public static BigDecimal of(Object value) throws InvalidValueException {
     if (value instanceof Long integer) {
       return BigDecimal.valueOf(integer.longValue());
@@ -89,8 +92,9 @@ public final class Decimals {
   }
 
   /**
-   * A number that compares with every stored decimal as the given decimal does. For a decimal with
-   * too many digits, this is a double that lies strictly between its two stored neighbours.
+   * Converts a decimal to a Long or Double for comparison with stored decimals, such that every
+   * comparison gives the exact result. If the decimal has too many digits to be stored, returns a
+   * double that lies strictly between the two nearest storable decimals.
    */
   static Object comparable(BigDecimal decimal) throws InvalidValueException {
     BigDecimal stripped = decimal.stripTrailingZeros();
@@ -132,7 +136,9 @@ public final class Decimals {
             || (digits == LONG_DIGITS && decimal.toBigInteger().bitLength() < Long.SIZE));
   }
 
-  /** The digits before the point; negative if zeros follow the point. */
+  /**
+   * Returns the number of digits before the decimal point: 2 for 12.5, 0 for 0.5, and -1 for 0.05.
+   */
   static int integerDigits(BigDecimal decimal) {
     return decimal.precision() - decimal.scale();
   }

@@ -43,7 +43,10 @@ public final class InvalidValueException extends Exception {
     return PREFIX + sqlState + ":" + getMessage();
   }
 
-  /** The reverse of {@link #encoded}; null for any other message of SQLite. */
+  /**
+   * Parses an SQLite error message that {@link #encoded} produced. Returns null for any other
+   * message.
+   */
   public static InvalidValueException decode(String message) {
     Matcher parts = ENCODED.matcher(message);
     return parts.matches() ? new InvalidValueException(parts.group(1), parts.group(2)) : null;

@@ -6,12 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The CHECK constraint of a typed column. {@link Coercion} converts and refuses values before they
- * get here; the constraint guarantees the stored form on which arithmetic and comparisons rely. It
- * uses only cheap functions of SQLite, so that other programs can read and write the file.
+ * Builds the CHECK constraint that enforces a column's type in the standard mode. {@link Coercion}
+ * converts or refuses values before they are stored; the constraint guarantees the stored form on
+ * which arithmetic and comparisons rely. It uses only cheap built-in functions of SQLite, so that
+ * other programs can read and write the file.
  *
- * <p>A comment marks the constraint. A name would not do, because SQLite also reports the unnamed
- * constraints that follow under that name.
+ * <p>The constraint is recognized by an SQL comment inside it. It has no name, because SQLite would
+ * report that name for the unnamed constraints that follow it too.
  */
 public final class TypeCheck {
   private static final String MARKER = "/* lockstep ";
@@ -21,7 +22,9 @@ public final class TypeCheck {
 
   private TypeCheck() {}
 
-  /** The constraint for a column; null if the type admits all values. */
+  /**
+   * Returns the CHECK constraint that enforces a column's type, or null if the type needs no check.
+   */
   public static String constraint(String column, ColumnType type) {
     String condition = condition(type);
     if (condition == null) {

@@ -127,8 +127,9 @@ public final class ClusterBackup {
   }
 
   /**
-   * Publishes the manifest and then the database file, whose presence marks a complete backup.
-   * Creating the manifest exclusively also reserves the target's name.
+   * Gives the finished backup its final name. The manifest is created first and fails if it exists,
+   * which reserves the name against concurrent backups. The database file is moved last, so its
+   * presence means that the backup is complete.
    */
   private static void putInPlace(Path unfinished, Path target) throws IOException {
     Path manifest = BackupManifest.pathFor(target);

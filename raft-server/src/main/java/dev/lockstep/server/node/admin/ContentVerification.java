@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Compares the content that the nodes have pinned at one log index. Compares digests chunk by
- * chunk, and bisects a differing chunk to find the first differing row.
+ * Compares the database snapshots that several nodes hold for the same log index. Compares digests
+ * chunk by chunk, and bisects a differing chunk to find the first differing row.
  */
 public final class ContentVerification {
   private static final byte[] BEGINNING = new byte[0];

@@ -44,7 +44,10 @@ public record Identity(
         false);
   }
 
-  /** Derives a cluster id that all bootstrapping nodes compute alike without communicating. */
+  /**
+   * Derives the cluster id from the cluster name and the initial member list, so that all founding
+   * nodes get the same id without communicating.
+   */
   private static String derivedId(NodeConfig config) {
     String members =
         config.members().stream()
@@ -77,7 +80,10 @@ public record Identity(
     return cluster + " (" + clusterId + ")";
   }
 
-  /** Whether a state with this cluster id belongs to this node. An empty id is accepted. */
+  /**
+   * Whether this node may use a database that has the given cluster id: the cluster's current id,
+   * one of its former ids, or an empty id.
+   */
   public boolean accepts(String stateClusterId) {
     return stateClusterId.isEmpty()
         || stateClusterId.equals(clusterId)

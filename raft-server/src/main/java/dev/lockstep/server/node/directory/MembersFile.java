@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the last known member list outside the state, because a node needs its peers before the
- * state is open, or without one. The file has a header line and one line per member.
+ * Stores the last known member list in a file outside the database, because a node must find its
+ * peers before its database is open, or when it has none. The file has a header line and one line
+ * per member.
  */
 public final class MembersFile {
   private static final String NOTHING = "-";

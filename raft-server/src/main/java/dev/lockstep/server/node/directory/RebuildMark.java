@@ -29,7 +29,7 @@ public final class RebuildMark {
     }
   }
 
-  /** Writes the mark durably. */
+  /** Creates the marker file with the reason for the rebuild, atomically and durably. */
   public void write(String reason) throws IOException {
     Files.createDirectories(file.getParent());
     AtomicFile.write(file, unfinished(), reason + "\n");
@@ -44,7 +44,7 @@ public final class RebuildMark {
     Files.deleteIfExists(unfinished());
   }
 
-  /** Removes the mark durably. */
+  /** Deletes the marker file and fsyncs its directory. */
   public void remove() throws IOException {
     Files.deleteIfExists(file);
     Fsync.force(file.getParent());

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's clock with those of the other members, on the thread {@code
+ * Compares this node's clock with the clocks of the other members, on the thread {@code
  * lockstep-clock-<database>}. A busy leader compares often, since it timestamps writes; other nodes
- * compare occasionally. A suspect clock is checked at once, because the node may soon be elected,
- * and read-only transactions use the clock too.
+ * compare occasionally. Any node compares at once if its clock seems wrong, because it may soon
+ * become leader, and because read-only transactions also use its clock.
  */
 public final class ClockSkewMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
@@ -103,7 +103,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
     int count = members.others().size() + 1;
     for (PeerStatus status : statuses.ask().values()) {
       if (status.belongsTo(members.identity().clusterId()) && status.clockMillis().isPresent()) {
-        // The peer's reading is at most a second old.
+        // Ignore the network delay: the peer read its clock at most a second ago.
         ahead.add(status.clockMillis().getAsLong() - System.currentTimeMillis());
       }
     }

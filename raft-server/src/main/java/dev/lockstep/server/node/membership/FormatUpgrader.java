@@ -13,13 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the leader, raises the cluster's format once all members can read a newer one. Each check is
- * independent, so any leader can continue. Thread-safe.
+ * Runs on the leader and raises the cluster's log format version once all members can read a newer
+ * version. No progress is carried from one check to the next, so a new leader can take over at any
+ * time. Thread-safe.
  */
 public final class FormatUpgrader implements InitialFormat {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
 
-  /** How often the first client's request polls members that do not respond. */
+  /**
+   * The maximum number of times that the members are asked for their supported format versions
+   * before a new cluster's first client request proceeds.
+   */
   private static final int INITIAL_POLLS_MAX = 5;
 
   private static final long RETRY_MILLIS = 100;
@@ -93,7 +97,8 @@ public final class FormatUpgrader implements InitialFormat {
       waitsFor = List.of();
       return;
     }
-    // Read the list first, so that its version reveals a member added during the poll.
+    // Read the member list before polling the members. If a member is added during the poll, the
+    // list's version changes and the upgrade is skipped.
     MemberList list = replica.members();
     FormatPlan plan = FormatPlan.of(agreed, newest, list.members(), reads());
     if (!plan.holding().equals(waitsFor)) {

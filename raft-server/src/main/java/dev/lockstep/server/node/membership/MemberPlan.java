@@ -101,8 +101,9 @@ sealed interface MemberPlan {
   }
 
   /**
-   * Whether the member's address still belongs to another node in the Raft configuration. The
-   * member would inherit that node's vote without its data.
+   * Whether a new or moved member wants an address that another node still has in the Raft
+   * configuration. Raft identifies nodes by address, so the member would get that node's vote
+   * without having its data.
    *
    * @param agreed the member list before the change
    */

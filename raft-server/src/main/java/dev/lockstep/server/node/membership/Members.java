@@ -286,9 +286,9 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the new list shows that this node's id belongs to another, lost data directory. That
-   * can be discovered late if the current list has no data directory id (incarnation) for this
-   * node. See {@link #loss}.
+   * Whether the new member list records a different data directory id (incarnation) under this
+   * node's id, which means that this node has lost its earlier data directory. Applies only if the
+   * current list has no directory id for this node. See {@link #loss}.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -318,7 +318,7 @@ public final class Members implements ReplicaListener {
     try {
       file.write(new MembersFile.Content(changed, seen));
     } catch (IOException e) {
-      // The list can be recovered from the log.
+      // Only log the failure: the member list can be recovered from the Raft log.
       LOG.warn("the members of {} are not noted on the disk", config.cluster(), e);
     }
     list = changed;

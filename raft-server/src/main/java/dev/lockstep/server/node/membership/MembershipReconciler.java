@@ -196,7 +196,8 @@ public final class MembershipReconciler implements AutoCloseable {
     boolean goOn =
         pace.rest(
             log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
-    // Losing the leader would have ended the wait, so the leader was there until now.
+    // Record that the leader was known until now: losing the leader would have ended the wait above
+    // early.
     leaderSeenNanos = System.nanoTime();
     return goOn;
   }
@@ -484,7 +485,7 @@ public final class MembershipReconciler implements AutoCloseable {
     log.close();
   }
 
-  /** Index of the last entry in the log of each member that answers, this one included. */
+  /** Returns the last log index of this node and of each member that responds, keyed by node id. */
   private Map<String, Long> logs() {
     Map<String, PeerStatus> all = new HashMap<>(statuses.ask());
     Map<String, String> own = new HashMap<>(Map.of("cluster.id", members.identity().clusterId()));

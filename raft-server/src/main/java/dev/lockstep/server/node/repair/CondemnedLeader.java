@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers leadership away whenever a member with a wrong state is elected. Such a member cannot
- * serve clients, but may have to win the election because its log is the longest. Thread-safe.
+ * Transfers leadership to another member whenever this node is elected while its database is known
+ * to be incorrect. Such a node cannot serve clients, but may be the only one able to win the
+ * election, because its log is the longest. Thread-safe.
  */
 public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CondemnedLeader.class);
