@@ -10,7 +10,10 @@ import java.util.concurrent.TimeoutException;
 public final class Blocking {
   private Blocking() {}
 
-  /** A pool thread that another thread can stand in for while it blocks. */
+  /**
+   * A pool thread that tells its pool when it blocks, so that the pool can run another thread in
+   * the meantime.
+   */
   public interface Replaceable {
     void beginWaiting();
 

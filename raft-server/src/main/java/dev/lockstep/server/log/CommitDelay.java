@@ -14,12 +14,16 @@ public record CommitDelay(int siblings, long nanos) {
   private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
-  /** The group size at which a round of consensus costs little per proposal. */
+  /**
+   * The number of proposals from which a batch counts as large, because the cost of replicating the
+   * batch is then small per proposal.
+   */
   private static final int LARGE_GROUP = 8;
 
   /**
-   * Returns the delay for a transaction, given the total time its requests were queued. Without
-   * queueing the node has spare capacity, and a delay would gain nothing.
+   * Returns how long a transaction's commit may wait to be batched with other commits. The delay
+   * grows with the time that the transaction's requests spent in queues. If they hardly waited, the
+   * node has spare capacity and batching would gain nothing.
    */
   public static CommitDelay after(long queuedNanos, int siblings) {
     long nanos = Math.min(NANOS_MAX, TIMES_QUEUED * queuedNanos);
@@ -27,9 +31,10 @@ public record CommitDelay(int siblings, long nanos) {
   }
 
   /**
-   * Whether a group of this size should be sent before the delay expires. A small group waits, or
-   * the stragglers would form ever smaller groups. A large group is sent once it has half of the
-   * proposals, so that the node has work during the round of consensus.
+   * Whether enough proposals are waiting to send them before the delay expires. A small batch keeps
+   * waiting, since the late proposals would otherwise form ever smaller batches. A large batch is
+   * sent once it has half of all expected proposals, so that the node can work on the other half
+   * while the batch is replicated.
    */
   public boolean isServedBy(int waiting) {
     return siblings == 0 || waiting >= Math.max(siblings, LARGE_GROUP);

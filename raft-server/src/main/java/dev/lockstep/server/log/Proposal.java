@@ -9,7 +9,8 @@ public interface Proposal {
   byte[] command();
 
   /**
-   * Whether no client waits for this proposal. A background proposal never cancels a long write.
+   * Whether this proposal is background work for which no client waits. A long-running write is
+   * never cancelled in favor of such a proposal.
    */
   default boolean isBackground() {
     return false;

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queues proposals, and submits them in order when the hold is closed. Proposals of the owning
- * thread bypass the queue, but only within one term, because another leader may write between
- * terms. Thread-safe.
+ * A barrier that queues proposals while it is open, and submits them to the log in order when it is
+ * closed. Proposals of the thread that owns the barrier bypass the queue. They may do so within one
+ * Raft term only, because another leader may have written between two terms. Thread-safe.
  */
 final class ProposalHold implements ReplicatedLog.Hold {
   private static final Logger LOG = LoggerFactory.getLogger(ProposalHold.class);
@@ -38,7 +38,10 @@ final class ProposalHold implements ReplicatedLog.Hold {
     this.reason = reason;
   }
 
-  /** Returns true if the hold queued or failed the proposal, false if the caller must submit it. */
+  /**
+   * Offers a proposal to this barrier. Returns true if the proposal was queued or failed here, and
+   * false if the caller must submit it to the log.
+   */
   boolean keeps(long term, Proposal proposal) {
     if (Thread.currentThread() == passes) {
       if (mayPass(term)) {

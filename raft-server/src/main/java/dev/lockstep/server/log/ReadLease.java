@@ -18,7 +18,10 @@ public final class ReadLease {
    */
   public static final int FORMAT = 2;
 
-  /** The lease duration. It is fixed by {@link #FORMAT}, as is the vote delay. */
+  /**
+   * The duration of a read lease. All members must agree on this value and on the vote delay, so
+   * both are part of the format version {@link #FORMAT}.
+   */
   static final long MILLIS = 40;
 
   /**
@@ -78,7 +81,8 @@ public final class ReadLease {
   }
 
   /**
-   * Whether the caller should renew the lease. Returns true about once, halfway through the lease.
+   * Whether the caller should renew the lease now. Once half of the lease has elapsed, returns true
+   * to the first caller, and occasionally to concurrent callers too.
    */
   public boolean takeRenewal() {
     Question since = confirmed;

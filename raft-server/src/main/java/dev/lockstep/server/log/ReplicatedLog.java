@@ -28,9 +28,9 @@ public interface ReplicatedLog extends AutoCloseable {
   void propose(long term, Proposal proposal);
 
   /**
-   * Queues the proposals of other threads until the hold is closed, so that a write can be tried on
-   * exactly the state that it will be applied to. Only one hold may be open at a time. The default
-   * implementation queues nothing.
+   * Opens a barrier that queues other threads' proposals until it is closed. The leader uses the
+   * barrier to try out a write on exactly the data that the write will later be applied to. Only
+   * one barrier may be open at a time. The default implementation queues nothing.
    *
    * @param reason a human-readable description of what the proposals wait for
    */

@@ -24,8 +24,8 @@ public interface StateMachine {
   void apply(Iterator<CommittedEntry> batch);
 
   /**
-   * Pins the current state. The returned writer copies it on another thread while further entries
-   * are applied.
+   * Captures a consistent view of the current state for a snapshot. The returned writer copies that
+   * view on another thread while further entries are applied.
    *
    * <p>An exception only skips this snapshot, for example when the state is ahead of the log replay
    * after a restart.
@@ -134,12 +134,18 @@ public interface StateMachine {
    */
   void stopped(String reason);
 
-  /** Copies a pinned state. Used by a single thread other than the apply thread. */
+  /**
+   * Writes the state captured by {@link StateMachine#beginSnapshot} to files. Used by a single
+   * thread other than the apply thread.
+   */
   interface SnapshotWriter extends AutoCloseable {
     /** Writes files into the empty directory and forces them to the disk. */
     void write(Path directory) throws Exception;
 
-    /** Releases the pinned state. Always called, even if {@link #write} was not. */
+    /**
+     * Releases the state that was captured for the snapshot. Always called, even if {@link #write}
+     * was not.
+     */
     @Override
     void close();
   }

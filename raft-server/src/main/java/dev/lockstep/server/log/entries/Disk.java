@@ -37,7 +37,7 @@ public interface Disk {
     /** Writes the first {@code length} bytes. Until the next sync, any sector may be lost. */
     void write(long position, byte[] bytes, int length) throws IOException;
 
-    /** Makes content and length durable. */
+    /** Fsyncs the file, making its content and length durable. */
     void sync() throws IOException;
 
     /** Closes the file. Never throws, because all needed data has already been fsynced. */

@@ -169,7 +169,10 @@ public final class EntryLog implements AutoCloseable {
     }
   }
 
-  /** Drops the entries before an index, which may lie beyond the end. */
+  /**
+   * Drops all entries before {@code firstKept}. If that index is past the end of the log, the log
+   * becomes empty and continues at {@code firstKept}.
+   */
   public synchronized void truncatePrefix(long firstKept) throws IOException {
     if (firstKept > lastIndex + 1) {
       reset(firstKept);

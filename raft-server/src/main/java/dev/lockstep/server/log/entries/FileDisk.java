@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory of the file system. */
+/** A {@link Disk} that is backed by a real directory in the file system. */
 public final class FileDisk implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
   /**
-   * The free space that preallocation leaves, capped at 1/{@link #FREE_PART} of the disk. This is
-   * twice the reserve below which the node refuses writes, so preallocation never causes such a
-   * refusal.
+   * Segment files are preallocated only if this much disk space remains free, or 1/{@link
+   * #FREE_PART} of the disk if that is less. The amount is twice the reserve below which the node
+   * refuses writes, so preallocation never causes such a refusal.
    */
   private static final long FREE_BYTES_MIN = 512L << 20;
 

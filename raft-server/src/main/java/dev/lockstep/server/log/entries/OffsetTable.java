@@ -10,7 +10,10 @@ import java.util.List;
  * may have superseded some of the entries. Thread-safe.
  */
 final class OffsetTable {
-  /** Index of the first entry; greater than any index until the segment has a batch. */
+  /**
+   * The log index of the segment's first entry, or {@code Long.MAX_VALUE} if nothing has been
+   * written to the segment.
+   */
   private long base = Long.MAX_VALUE;
 
   /** File offsets, negated for configuration entries so that startup finds them without a scan. */
@@ -37,7 +40,10 @@ final class OffsetTable {
     }
   }
 
-  /** Replaces the entries from this index on. */
+  /**
+   * Stores the file offsets of consecutive entries starting at {@code index}, and discards any
+   * offsets previously stored from that index on.
+   */
   synchronized void put(long index, int[] slots) {
     if (index < base || index > next()) {
       base = index;

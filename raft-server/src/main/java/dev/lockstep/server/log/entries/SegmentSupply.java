@@ -48,7 +48,7 @@ final class SegmentSupply {
     this.generations = generations;
   }
 
-  /** Creates an empty log, whole or not at all. */
+  /** Atomically creates the first segment file of an empty log. */
   void createFirst() throws IOException {
     SegmentHeader header = format(UNFINISHED_FIRST, 1, sizes.firstBytes(), true);
     try (SegmentWriter writer =
@@ -58,7 +58,10 @@ final class SegmentSupply {
     disk.rename(UNFINISHED_FIRST, Segment.nameOf(1));
   }
 
-  /** Prepares the successor of a segment. If that fails, {@link #takeAfter} makes it later. */
+  /**
+   * Creates the next segment file ahead of time. If that fails, {@link #takeAfter} creates the file
+   * when it is needed.
+   */
   synchronized void preallocateAfter(SegmentHeader current) {
     long number = current.number() + 1;
     if (number <= begun || !disk.hasSpaceToSpare()) {
@@ -72,7 +75,10 @@ final class SegmentSupply {
     }
   }
 
-  /** Returns the successor of a segment. Its name and header are durable. */
+  /**
+   * Returns the header of the segment that follows {@code current}, creating the file unless a
+   * large enough one was preallocated. The file's directory entry and header have been fsynced.
+   */
   synchronized SegmentHeader takeAfter(SegmentHeader current, int bytesMin) throws IOException {
     SegmentHeader ready = spare;
     spare = null;
@@ -80,7 +86,8 @@ final class SegmentSupply {
     if (ready != null && ready.bytes() >= bytesMin) {
       return ready;
     }
-    // Skip the zero fill: waiting entries would overwrite it at once.
+    // Do not fill the new file with zeros: entries are waiting to be written, and would overwrite
+    // the zeros at once.
     return make(begun, Math.max(bytesMin, sizes.after(current.bytes())), false);
   }
 
@@ -103,7 +110,8 @@ final class SegmentSupply {
       }
       file.setLength(bytes);
       file.write(0, header.encode());
-      // Allocate the seal block now, so that startup can write it on a full disk.
+      // Allocate the file's last block (the footer) now, so that startup can overwrite it even on a
+      // full disk.
       file.write(header.sealPosition(), Blocks.empty());
       file.sync();
     }
@@ -126,7 +134,10 @@ final class SegmentSupply {
     free.addLast(number);
   }
 
-  /** Deletes all but a few free files, or all if space is short. Does not block the writer. */
+  /**
+   * Deletes unused segment files, keeping a few for reuse unless disk space is short. Does not
+   * block the thread that writes the log.
+   */
   void deleteSurplus() {
     for (Long number = takeSurplus(); number != null; number = takeSurplus()) {
       try {

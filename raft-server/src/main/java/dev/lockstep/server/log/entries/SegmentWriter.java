@@ -14,7 +14,10 @@ final class SegmentWriter implements AutoCloseable {
    */
   private static final int BUFFER_BYTES = 256 << 10;
 
-  /** Space kept free after entries, so that an empty batch seldom needs a new segment. */
+  /**
+   * The space that must remain free in a segment after writing entries, so that a later batch
+   * without entries, such as a truncation record, seldom needs a new segment.
+   */
   private static final int SLACK_BYTES = 2 * Blocks.BYTES;
 
   private final SegmentHeader segment;

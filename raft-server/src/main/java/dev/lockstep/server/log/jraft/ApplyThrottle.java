@@ -29,7 +29,8 @@ final class ApplyThrottle {
   }
 
   /**
-   * Waits until it is time to apply what is committed.
+   * Sleeps before a batch of committed entries is applied, if this member is a follower without
+   * recent reads and the previous batch was applied only moments ago.
    *
    * @param follows whether another member is known to lead
    * @param read whether the state was read since the last call

@@ -103,7 +103,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     onApplied = listener;
   }
 
-  /** Why the state machine could not go on, or null. */
+  /** Returns the exception that stopped the state machine, or null if it has not failed. */
   Throwable failure() {
     return failure;
   }
@@ -158,9 +158,9 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * Whether this member should take a snapshot now. The threshold rises by a quarter for each
-   * position in the member list, so that members do not all copy at once and a majority's disks
-   * stay free for commits.
+   * Whether this member should take a snapshot now. The first member in the member list uses the
+   * configured threshold, the second 125% of it, and so on. The members thus take their snapshots
+   * at different times, which leaves the disks of a majority free for commits.
    */
   private boolean isSnapshotDue(long index) {
     int quarters = 4 + peers.position();

@@ -89,7 +89,7 @@ final class EngineOptions {
 
   private static RaftOptions raft(LogOptions options) {
     RaftOptions raft = new SendWindow();
-    // An entry is acknowledged when a majority has it on disk.
+    // Fsync log entries, so that an entry is acknowledged only once a majority has it on disk.
     raft.setSync(true);
     // Fsync votes. A member that lost its vote in a power failure could vote again, which could
     // elect two leaders in one term.

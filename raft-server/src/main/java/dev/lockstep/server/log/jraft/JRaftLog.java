@@ -78,15 +78,18 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long DRAIN_MILLIS = 1_000;
 
   /**
-   * The longest wait before checking that a live majority remains after voters are removed. It
-   * stays below the timeouts for membership changes.
+   * The longest time that a removal of voters waits before checking that a majority of the
+   * remaining voters is alive. The value is below the timeouts for membership changes.
    */
   private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
 
   private static final long THREAD_IDLE_SECONDS = 30;
   private static final long FAILED_START_WAIT_MILLIS = 500;
 
-  /** How many members can stand for election in turn within one election timeout. */
+  /**
+   * When the leader's process dies, the followers start elections one after another. This many
+   * followers get their turn within one election timeout.
+   */
   private static final int TURNS_IN_ELECTION_TIMEOUT = 3;
 
   private final LogOptions options;

@@ -3,7 +3,7 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 
-/** An RPC context that discards the response, for requests that a member sends to itself. */
+/** An RPC context that discards the response. Used for requests that a member sends to itself. */
 enum NoAnswer implements RpcContext {
   INSTANCE;
 

@@ -62,7 +62,10 @@ public final class DivergenceDetector implements AutoCloseable {
   private final Map<String, String> heard = new TreeMap<>();
   private long openSinceNanos;
 
-  /** Index of the last checkpoint that was compared, or given up. */
+  /**
+   * The log index of the last checkpoint whose comparison with the other replicas has finished or
+   * timed out.
+   */
   private volatile long settled;
 
   private volatile String undecided = "";
@@ -165,7 +168,7 @@ public final class DivergenceDetector implements AutoCloseable {
   private void compare() {
     List<CheckpointReport> reports = replica.contents().reports();
     if (open == null) {
-      // The newest checkpoint supersedes older ones.
+      // Compare only the newest checkpoint, and skip any older ones that are still uncompared.
       CheckpointReport newest = reports.isEmpty() ? null : reports.get(reports.size() - 1);
       if (newest == null || newest.index() <= settled) {
         return;
@@ -198,8 +201,8 @@ public final class DivergenceDetector implements AutoCloseable {
       }
       case DIVERGED -> {
         replica.condemn(verdict.reason());
-        // The rebuild cannot replace the database during this search, because it first closes this
-        // detector and waits for this thread.
+        // condemn() has started a rebuild, but the database cannot be replaced while the search
+        // below runs: the rebuild first closes this detector and waits for this thread.
         search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
       }
       case NO_MAJORITY -> replica.suspend(verdict.reason());

@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and records the log index at which a replica diverged. Matching checkpoints give a range.
- * If results differ, another node's {@link ResultHistory} narrows the range to one entry. Confined
- * to the thread of {@link DivergenceDetector}.
+ * Finds and records the log index at which this replica began to differ from the others. The index
+ * lies between the last checkpoint whose digests matched and the first that did not. If command
+ * results differ, another node's {@link ResultHistory} narrows that range to one entry. Confined to
+ * the thread of {@link DivergenceDetector}.
  */
 public final class DivergenceSearch {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceSearch.class);

@@ -194,7 +194,10 @@ public final class Rebuild implements AutoCloseable {
     return false;
   }
 
-  /** Drops a queued rebuild, because the state it refers to is about to be replaced. */
+  /**
+   * Cancels any queued rebuild request. That request concerns the old database, which is about to
+   * be replaced anyway.
+   */
   private synchronized void expectNone() {
     next = null;
   }
@@ -221,7 +224,10 @@ public final class Rebuild implements AutoCloseable {
     return closed;
   }
 
-  /** Pauses briefly while the log catches up to {@code index}, and shows that in the status. */
+  /**
+   * Sleeps briefly, and reports in the node's status that the rebuild is waiting for the local log
+   * to advance from {@code reached} to {@code index}.
+   */
   public void awaitLog(long reached, long index) {
     doing = "waiting for entries: the log is at index " + reached + ", the state at " + index;
     pause(LOOK_MILLIS);

@@ -20,10 +20,13 @@ final class RebuildSpaceCheck {
   private final CondemnedStates condemned;
 
   /**
+   * Creates a disk space check for the given directories.
+   *
    * @param received the existing download directory
    * @param log the log directory, which receives the snapshot
-   * @param state the directory of the state to be replaced
-   * @param condemned discarded states, which are deleted if their space is needed
+   * @param state the directory of the database to be replaced
+   * @param condemned the incorrect databases kept from earlier rebuilds, which are deleted if their
+   *     space is needed
    */
   RebuildSpaceCheck(Path received, Path log, Path state, CondemnedStates condemned) {
     this.condemned = condemned;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the state of another node. Used by one thread, except {@link #progress} and {@link
- * #close}.
+ * Downloads a copy of another node's database. Used by one thread, except for {@link #progress} and
+ * {@link #close}, which any thread may call.
  */
 public final class StateReceiver implements Rebuild.Source {
   private static final Logger LOG = LoggerFactory.getLogger(StateReceiver.class);

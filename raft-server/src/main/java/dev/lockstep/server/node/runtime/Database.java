@@ -61,8 +61,8 @@ public final class Database {
   private final NodePools pools;
   private final PeerStatuses statuses;
 
-  // The lowest of three layers of resources, which are closed in the order {@link #serving}, {@link
-  // #replication}, storage.
+  // The storage resources, such as the replica. They are closed last, after the resources in {@link
+  // #serving} and then {@link #replication}.
   private final CloseStack storage = new CloseStack();
   private final CloseStack replication = new CloseStack();
   private final CloseStack serving = new CloseStack();
@@ -93,9 +93,11 @@ public final class Database {
   }
 
   /**
-   * Opens all layers. The caller must close them even if this method fails.
+   * Opens the replica, the log, the monitors and the client service. The caller must close them
+   * even if this method fails.
    *
-   * @param condemned why the stored state must not be served; null to serve it
+   * @param condemned why the stored database is known to be incorrect and must not be served; null
+   *     to serve it
    */
   void open(String condemned) throws IOException, SQLException {
     openReplica();

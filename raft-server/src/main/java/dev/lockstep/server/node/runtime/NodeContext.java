@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The parts of a node that stay the same when it is opened again with a rebuilt state.
+ * The objects that a node keeps when it is reopened after its database was replaced with another
+ * node's copy.
  *
- * @param condemnedStates keeps replaced states, and records where each has diverged
+ * @param condemnedStates keeps the replaced databases, and records where each one diverged
  * @param listener is notified of the replica's events from the start
  * @param extraStatus further values for the node's status
  */

@@ -119,8 +119,8 @@ public final class QuorumLossRecovery {
   }
 
   /**
-   * Takes a snapshot once the replica has passed a skipped entry, so that new members start after
-   * that entry and never execute it.
+   * Takes a snapshot once the replica has passed a log entry that an operator marked to be skipped.
+   * New members then start from the snapshot and never execute that entry.
    */
   static void snapshotAfter(long skipped, Replica replica, ReplicatedLog log) {
     replica.whenApplied(

@@ -7,9 +7,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Caches the terms of large entries. To learn a term, SOFAJRaft fetches the whole entry, on every
- * heartbeat and under locks that heartbeats need. Without this cache it would reread up to 32 MiB
- * each time a follower's log ends with such an entry. Thread-safe.
+ * Caches the Raft terms of large log entries. To learn an entry's term, SOFAJRaft fetches the whole
+ * entry; it does so for every heartbeat, while holding locks that other heartbeats need. Without
+ * this cache, each heartbeat would reread up to 32 MiB if a follower's log ends with a large entry.
+ * Thread-safe.
  */
 public final class LargeTerms {
   private static final int LARGE_BYTES = 256 << 10;

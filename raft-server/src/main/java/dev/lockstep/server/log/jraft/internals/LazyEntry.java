@@ -15,6 +15,8 @@ public final class LazyEntry extends LogEntry {
   private boolean loaded;
 
   /**
+   * Creates an entry whose data is loaded on first use.
+   *
    * @param log reads the entry at an index, or returns null if it cannot
    */
   public LazyEntry(LogId id, LongFunction<LogEntry> log) {

@@ -46,8 +46,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private static final int LOOKS_MAX = 200;
 
   /**
-   * The most committed but unapplied entries with which an append still counts as non-blocking. A
-   * larger backlog might fill SOFAJRaft's queue.
+   * If more committed entries than this await applying, AppendEntries requests are handled on a
+   * thread that may block, because SOFAJRaft's queue might be full.
    */
   private static final int BEHIND_MAX = 512;
 
@@ -134,7 +134,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       last = getLastLogIndex();
     } catch (IllegalStateException e) {
-      // SOFAJRaft has stopped, and its response will say so.
+      // SOFAJRaft has stopped. Pass the vote request on anyway; SOFAJRaft answers it with an error.
       return false;
     }
     if (last > 0 && (last >= acknowledgedIndex || offered >= acknowledgedIndex)) {
@@ -170,7 +170,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * @return false if the request must be handled on a thread that may block
    */
   public boolean beginAppend(AppendEntriesRequest request) {
-    // Check appendsLarge first: reading the applied index also needs the lock.
+    // Test appendsLarge before calling isFarBehind(), which needs SOFAJRaft's lock and would block
+    // while a large append holds it.
     if (appendsLarge
         || request.getTerm() != settledTerm
         || isFarBehind(request.getCommittedIndex())) {
@@ -190,7 +191,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return committedIndex - getLastAppliedLogIndex() > BEHIND_MAX;
     } catch (IllegalStateException e) {
-      // SOFAJRaft has stopped, and its response will say so.
+      // SOFAJRaft has stopped. Use the blocking path, on which SOFAJRaft answers the request with
+      // an error.
       return true;
     }
   }
@@ -334,8 +336,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Returns the commit index if this member holds the lease, otherwise -1. A lease requires a
-   * read-index round, which in turn requires a commit in this term.
+   * Returns the commit index if this member is the leader and holds a valid read lease, or else -1.
+   * The index is up to date, because a lease is granted only by a read-index round, which succeeds
+   * only after the leader has committed an entry in its term.
    */
   public long leasedIndex() {
     if (!readLock.tryLock()) {

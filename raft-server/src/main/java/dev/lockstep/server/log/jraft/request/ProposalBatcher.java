@@ -40,11 +40,15 @@ public final class ProposalBatcher {
   private boolean alarmSet;
 
   /**
-   * How many calls of {@link #sweep} have found proposals waiting since the last batch was sent.
+   * How many periodic calls of {@link #sweep} have found proposals waiting since the last batch was
+   * sent.
    */
   private int sweeps;
 
-  /** Whether a thread is submitting a batch. That thread also handles new arrivals. */
+  /**
+   * Whether a thread is currently submitting a batch. That thread also takes care of proposals that
+   * arrive in the meantime.
+   */
   private boolean open;
 
   public ProposalBatcher(Engine engine, Alarm alarm, LongSupplier nanoTime) {
@@ -84,8 +88,9 @@ public final class ProposalBatcher {
   }
 
   /**
-   * Submits proposals that have been queued for two sweeps. Call periodically, so that a proposal
-   * dropped by SOFAJRaft cannot block the queue forever.
+   * Submits the queued proposals if two consecutive calls of this method have found them waiting.
+   * Call periodically, so that the queue does not wait forever for an earlier proposal that
+   * SOFAJRaft has dropped.
    */
   void sweep() {
     synchronized (this) {

@@ -27,17 +27,23 @@ import org.slf4j.LoggerFactory;
 public final class ReadIndexBatcher {
   private static final Logger LOG = LoggerFactory.getLogger(ReadIndexBatcher.class);
 
-  /** The target interval between rounds, which balances batching against latency. */
+  /**
+   * The target interval between heartbeat rounds. A longer interval lets more reads share a round,
+   * but adds latency.
+   */
   private static final long APART_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /** After this time a round counts as dropped by SOFAJRaft, and no longer delays later rounds. */
+  /**
+   * A heartbeat round that gets no response within this time is assumed to have been dropped by
+   * SOFAJRaft, and no longer delays later rounds.
+   */
   private static final long FORGOTTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long LOOK_MILLIS = 1;
 
   /**
-   * A special value of {@link #era} for reads on a cluster's only voter. Such reads need no shared
-   * heartbeat round.
+   * Marks a read-index request on a cluster's only voter, in place of an {@link #era} number. Such
+   * a request needs no heartbeats and is not batched.
    */
   private static final int ALONE = -1;
 
@@ -123,7 +129,10 @@ public final class ReadIndexBatcher {
     beginIfDue();
   }
 
-  /** Starts a round if one is due. Must also be called periodically. */
+  /**
+   * Starts a heartbeat round for the waiting reads, unless too many rounds are already in progress.
+   * Must also be called periodically.
+   */
   public void beginIfDue() {
     synchronized (this) {
       if (scheduled || waiting.isEmpty() || !isDue(nanoTime.getAsLong())) {
@@ -134,7 +143,8 @@ public final class ReadIndexBatcher {
     try {
       eventLoop.execute(this::begin);
     } catch (RejectedExecutionException e) {
-      // The member is closing, so the round will fail the reads.
+      // The event loop has stopped because this member is closing. Start the heartbeat round on
+      // this thread, so that the waiting reads fail.
       begin();
     }
   }
@@ -208,7 +218,10 @@ public final class ReadIndexBatcher {
     reads.forEach(read -> read.end(index, null));
   }
 
-  /** Schedules a poll, because SOFAJRaft applies its internal entries without notification. */
+  /**
+   * Schedules a check of the applied index. Polling is needed because SOFAJRaft applies its
+   * internal entries without notifying the state machine.
+   */
   private void lookSoon() {
     if (!looking) {
       looking = true;
@@ -275,7 +288,8 @@ public final class ReadIndexBatcher {
         ended = true;
         if (answered) {
           long took = nanoTime.getAsLong() - begunNanos;
-          // Let the minimum drift upwards, in case the network has become slower.
+          // Raise the recorded shortest round-trip time slightly with each sample, so that it
+          // adapts if the network becomes slower.
           long known = shortestNanos == 0 ? took : shortestNanos + shortestNanos / 64;
           shortestNanos = Math.min(known, took);
         }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open snapshot that other members can download. Downloads stop if this member finds that its
- * state is wrong, because the snapshot may be wrong too.
+ * An open snapshot that other members can download. Downloads stop if this member's database turns
+ * out to be incorrect, because the snapshot may be incorrect too.
  *
  * <p>SOFAJRaft serves the snapshots of all groups in the process through one service, by reader id.
  */

@@ -66,7 +66,10 @@ public final class EngineStorage implements JRaftServiceFactory {
     return directory.resolve("snapshots");
   }
 
-  /** Why the stores were not opened, or null. */
+  /**
+   * Returns the error that prevented opening the member's log, vote or snapshot files, or null if
+   * there was none.
+   */
   public IOException refusal() {
     return refusal;
   }

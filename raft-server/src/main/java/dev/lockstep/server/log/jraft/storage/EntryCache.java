@@ -16,7 +16,7 @@ final class EntryCache {
   /** A ring buffer, addressed by log index modulo its length. */
   private final LogEntry[] entries = new LogEntry[COUNT_MAX];
 
-  /** The oldest cached index. The cache is empty if it exceeds {@link #last}. */
+  /** The log index of the oldest cached entry. The cache is empty when {@code first > last}. */
   private long first = 1;
 
   private long last;
@@ -69,7 +69,7 @@ final class EntryCache {
     return index >= first && index <= last ? entries[place(index)] : null;
   }
 
-  /** Forgets the entries before this one. */
+  /** Evicts the cached entries with an index below {@code firstKept}. */
   synchronized void removeBefore(long firstKept) {
     while (first <= last && first < firstKept) {
       dropFirst();

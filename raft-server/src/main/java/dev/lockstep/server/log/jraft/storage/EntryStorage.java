@@ -63,9 +63,9 @@ public final class EntryStorage implements LogStorage {
   private int memoryTries = MEMORY_TRIES;
 
   /**
-   * Why the log has failed, or null. Set under this object's lock, like {@link #whenBroken}.
-   * Waiters must check it: SOFAJRaft writes nothing after a failure, and needs the waiting thread
-   * to stop the member.
+   * Why the log has failed, or null. Set under this object's lock, like {@link #whenBroken}. A
+   * thread that waits for an entry to become durable must check this field and give up: after a
+   * failure nothing more is written, and SOFAJRaft needs that thread to stop the member.
    */
   private volatile String broken;
 
@@ -351,7 +351,10 @@ public final class EntryStorage implements LogStorage {
         });
   }
 
-  /** Drops old entries, after making the rename of the snapshot that covers them durable. */
+  /**
+   * Drops the entries before {@code firstIndexKept}. Fsyncs the snapshot directory first, so that
+   * the snapshot that replaces those entries survives a crash.
+   */
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
     return changed(

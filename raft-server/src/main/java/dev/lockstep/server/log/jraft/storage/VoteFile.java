@@ -161,8 +161,8 @@ final class VoteFile implements RaftMetaStorage {
 
   /**
    * Whether this member voted for itself but is no longer a candidate, because the election timed
-   * out during a slow disk write. SOFAJRaft would still count the vote, which makes a single node
-   * fail to start.
+   * out while the vote was being written to disk. SOFAJRaft would still count such a vote, which
+   * makes a one-node cluster fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())

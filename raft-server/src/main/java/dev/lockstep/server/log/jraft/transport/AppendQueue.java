@@ -53,6 +53,8 @@ final class AppendQueue {
   }
 
   /**
+   * Creates the queue for one connection.
+   *
    * @param executor runs requests that may block
    * @param whenRoomChanges called when {@link #hasRoom} may have changed
    */

@@ -27,7 +27,9 @@ final class PeerConnectionPool {
   }
 
   /**
-   * @param lookMillis the interval between checks for timed-out calls
+   * Creates an empty pool and starts its periodic check for timed-out calls.
+   *
+   * @param lookMillis the interval between those checks
    */
   PeerConnectionPool(
       MemberOptions options, PeerConnection.Use use, int lookMillis, Opened whenOpen) {

@@ -12,7 +12,10 @@ import java.util.Set;
  * Memory is allocated only for bytes that have arrived, never for a frame's declared length.
  */
 abstract class PeerFrames extends ByteToMessageDecoder {
-  /** The first two bytes of a TLS handshake and alert, with which no valid frame length starts. */
+  /**
+   * The first two bytes of a TLS handshake record and of a TLS alert record. No valid frame starts
+   * with these bytes, so they reveal a peer that uses TLS unexpectedly.
+   */
   private static final Set<Integer> TLS = Set.of(0x1603, 0x1503);
 
   private boolean greeted;
