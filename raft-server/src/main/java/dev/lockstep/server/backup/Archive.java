@@ -18,9 +18,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A node's continuous archive: base backups, and every applied entry with its result digest. It
- * sits between the log and the replica and blocks neither. Only a snapshot waits a few seconds for
- * archiving, since the log may drop entries afterwards. Thread-safe.
+ * A node's continuous archive, which consists of base backups and of every applied log entry with
+ * the digest of its result. The archive intercepts entries on their way from the log to the
+ * replica, without blocking either. Only taking a snapshot waits a few seconds for archiving to
+ * catch up, because the log may drop entries after a snapshot. Thread-safe.
  */
 public final class Archive implements AutoCloseable {
   private static final long SNAPSHOT_WAITS_MILLIS = 10_000;
@@ -149,8 +150,9 @@ public final class Archive implements AutoCloseable {
 
               @Override
               public CommittedEntry next() {
-                // A replica that is known to be wrong applies nothing, so drain all entries in that
-                // case to keep the queue from growing.
+                // Archive the entries that have been applied so far. A replica whose database is
+                // known to be incorrect applies nothing, so in that case archive all queued entries
+                // to keep the queue from growing.
                 archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
                 CommittedEntry entry = batch.next();
                 applying.add(entry);
@@ -173,7 +175,10 @@ public final class Archive implements AutoCloseable {
       }
     }
 
-    /** Replays from the last archived entry, because archiving may have lagged before a crash. */
+    /**
+     * Returns the index from which the log must replay entries after a restart. The index is no
+     * later than the last archived entry, because archiving may have lagged behind before a crash.
+     */
     @Override
     public long resumeIndex() {
       return Math.max(0, Math.min(replica.resumeIndex(), entries.archived()));

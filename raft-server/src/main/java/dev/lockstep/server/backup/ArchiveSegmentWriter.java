@@ -47,7 +47,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
 
   private static ArchiveSegmentWriter create(Path file, String cluster, String database)
       throws IOException {
-    // An empty file may be left from an attempt on a full disk.
+    // Overwrite any existing file: an earlier attempt on a full disk may have left an empty one.
     FileChannel channel =
         FileChannel.open(
             file,
@@ -136,7 +136,8 @@ final class ArchiveSegmentWriter implements AutoCloseable {
   /** Writes entries and forces them to the disk: all of them, or none. */
   void append(List<ArchiveSegment.Entry> entries) throws IOException {
     if (!Files.exists(file)) {
-      // Writes to a deleted file would succeed, and be lost.
+      // Fail explicitly: writes through the open channel would succeed on a deleted file, and the
+      // entries would be lost.
       throw new IOException(file + " was removed while it was written");
     }
     ByteBuffer buffer =
@@ -161,7 +162,8 @@ final class ArchiveSegmentWriter implements AutoCloseable {
       }
       channel.force(false);
     } catch (IOException e) {
-      // Remove the unsynced bytes, which readers would take for durable.
+      // Truncate the partly written bytes. They were not fsynced, but a reader of the file would
+      // assume that they are durable.
       try {
         channel.truncate(bytes);
       } catch (IOException again) {

@@ -55,7 +55,10 @@ final class BaseBackups implements AutoCloseable {
   /** Index of the last command that was applied when the node was started. */
   private final long startIndex;
 
-  /** Operator-skipped entries that have no gap marker yet. Confined to the backup thread. */
+  /**
+   * The indexes of log entries that an operator marked to be skipped, and for which no {@link
+   * GapMarkers} file has been written yet. Confined to the backup thread.
+   */
   private Set<Long> skipped;
 
   // The log index that the newest base backup must reach. This field and the following fields are
@@ -93,7 +96,8 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Requests a base backup at or after this index, without which later entries cannot be restored.
+   * Requests a base backup at or after the given log index. Used after a gap in the archive,
+   * because entries after a gap can be restored only from such a backup.
    */
   synchronized void require(long index) {
     indexMin = Math.max(indexMin, index);
@@ -160,9 +164,9 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Forces a new base backup after the rebuild if the local database is known to be wrong, since
-   * the newest backup may be wrong too. The request is stored as a gap marker, which survives a
-   * crash.
+   * If this node's database is known to be incorrect, requests a new base backup for when the
+   * database has been replaced, since the newest backup may be incorrect too. The request is stored
+   * as a {@link GapMarkers} file, which survives a crash.
    */
   private void distrust() throws IOException {
     if (!replica.isTrusted()) {
@@ -172,7 +176,10 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** Forces a base backup after the skipped entries, which a restore would otherwise run. */
+  /**
+   * Requests a base backup after each log entry that an operator marked to be skipped. A restore
+   * from an earlier backup would execute those entries.
+   */
   private void markSkipped() throws IOException {
     for (long index : skipped) {
       GapMarkers.put(directory, index);
@@ -197,8 +204,9 @@ final class BaseBackups implements AutoCloseable {
         && replica.appliedIndex() >= Math.max(1, indexMin)
         && (newest == null
             || newest.state().index() < indexMin
-            // Require progress since startup. A removed or abandoned node gets no new entries, and
-            // a restore would mistake its stale backup for the newest.
+            // Replace an outdated backup only if entries have been applied since startup. A removed
+            // or abandoned node gets no new entries, and a restore would mistake a fresh backup of
+            // its stale data for the newest state.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
                 && isOutdated(newest)));
   }
@@ -267,7 +275,10 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** Waits before a retry. Throws if the node needs the disk space, or its state proves wrong. */
+  /**
+   * Waits before retrying the upload of a base backup. Throws to abandon the upload if the node
+   * runs out of disk space, or if its database turns out to be incorrect.
+   */
   private void awaitRetry() throws IOException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     while (!isClosed() && System.nanoTime() - end < 0) {
@@ -321,7 +332,8 @@ final class BaseBackups implements AutoCloseable {
     int removed = tooOld(bases.stream().map(BackupManifest::time).toList(), Instant.now(), options);
     long oldest = bases.get(removed).state().index();
     String oldestName = ArchiveDirectory.baseName(oldest);
-    // Deletes each database file before its manifest, and orphans of either kind.
+    // Delete all older backup files, even a database file or manifest whose counterpart is missing.
+    // The names are sorted, so each database file is deleted before its manifest.
     for (String name : names) {
       if ((ArchiveDirectory.isBase(name) || ArchiveDirectory.isManifest(name))
           && name.compareTo(oldestName) < 0) {
@@ -340,9 +352,10 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Returns how many of the oldest base backups have expired. Age counts as well as number, so that
-   * extra backups after gaps do not displace regular ones. A backup dated in the future gets the
-   * age of its successor.
+   * Returns how many of the oldest base backups may be deleted. A backup expires only if at least
+   * {@code keep} newer backups exist and it is at least {@code keep} backup intervals old. Extra
+   * backups made after gaps in the archive therefore do not displace regular ones. A backup dated
+   * in the future gets the age of its successor.
    */
   static int tooOld(List<Instant> times, Instant now, ArchiveOptions options) {
     int count = 0;

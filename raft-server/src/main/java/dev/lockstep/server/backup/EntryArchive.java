@@ -36,7 +36,10 @@ final class EntryArchive implements AutoCloseable {
   private static final long QUEUE_BYTES_MAX = 32L << 20;
   private static final long APPEND_BYTES_MAX = 4L << 20;
 
-  /** Space left free on top of the node's reserve, so that archiving stops before writes do. */
+  /**
+   * The disk space that archiving leaves free in addition to the node's own reserve. As the disk
+   * fills up, archiving thus stops before client writes are refused.
+   */
   static final long ROOM_BYTES_LEFT = 128L << 20;
 
   private final Path directory;
@@ -80,8 +83,9 @@ final class EntryArchive implements AutoCloseable {
     /** The directory is the archive's final location. */
     ARCHIVE(16L << 20, Long.MAX_VALUE),
     /**
-     * A staging area for uploads. Files are small, since a growing file is uploaded repeatedly. The
-     * total is limited, since the node's data shares the disk.
+     * The directory holds files until they are uploaded to an object store. Files are kept small,
+     * because a growing file is uploaded repeatedly. Their total size is limited, because the
+     * node's data is on the same disk.
      */
     SPOOL(4L << 20, 1L << 30);
 
@@ -222,7 +226,7 @@ final class EntryArchive implements AutoCloseable {
     return given > Math.max(archived, copied) ? Math.max(1, millisSince(givenNanos)) : 0;
   }
 
-  /** How long the oldest entry in the queue waits. */
+  /** Returns how many milliseconds the oldest queued entry has been waiting. */
   private long waitedMillis() {
     return millisSince(queue.element().sinceNanos());
   }

@@ -325,11 +325,11 @@ public final class PointInTime {
   }
 
   /**
-   * Looks for a clock reset after the clock jumped ahead at index {@code leap}. If the corrected
-   * time is not after the target, all entries up to the reset precede the target, despite their
-   * timestamps.
+   * Handles a leader's clock that jumped ahead at index {@code leap} and was later reset. If the
+   * time set by the reset is not after the restore's target time, all entries up to the reset
+   * really precede the target, despite their timestamps.
    *
-   * @return the index of such a reset, or 0
+   * @return the log index of such a reset, or 0 if there is none
    */
   private long correctionAfter(Path directory, long leap) {
     try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {

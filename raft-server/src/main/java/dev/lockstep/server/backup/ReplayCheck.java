@@ -24,7 +24,7 @@ final class ReplayCheck {
   private final Verification verification;
   private final String sqliteVersion;
 
-  /** The results up to this index are known to be the archived ones. */
+  /** The log index up to which the replayed results are known to match the archived results. */
   private long verifiedIndex;
 
   /** Whether a difference was found and ignored. All later digests differ as well. */

@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads archive segments from the local spool to an object store, on a background thread.
- * Thread-safe.
+ * Uploads archive segments from a local staging directory (the spool) to an object store, on a
+ * background thread. Thread-safe.
  *
- * <p>Objects cannot be appended to, so new entries form a new object. It is merged with preceding
- * objects that are no larger, which are then deleted. That keeps objects few and uploads each entry
- * only a few times, which matters in versioned stores. An object's name determines its content, so
- * delayed requests are harmless. A restart needs only the names and the spool.
+ * <p>Objects cannot be appended to, so new entries are uploaded as a new object. The new object
+ * also absorbs preceding objects that are no larger, and those are then deleted. This keeps the
+ * number of objects small while uploading each entry only a few times, which matters in versioned
+ * stores. An object's name determines its content, so delayed requests are harmless. After a
+ * restart, the object names and the spool are enough to resume.
  */
 final class SegmentUpload implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentUpload.class);
@@ -119,7 +120,8 @@ final class SegmentUpload implements AutoCloseable {
       Path file = files.get(i);
       long bytes = Files.size(file);
       if (carried.getOrDefault(file, -1L) != bytes && carry(file)) {
-        // Keep the newest non-empty file: after a restart it gives the last archived index.
+        // Delete the older local files, which have been uploaded. Keep the newest non-empty file,
+        // because a restarted node reads the last archived index from it.
         for (Path older : files.subList(0, i)) {
           Files.deleteIfExists(older);
           carried.remove(older);
@@ -152,7 +154,10 @@ final class SegmentUpload implements AutoCloseable {
     }
   }
 
-  /** Uploads the file's new entries, merged with preceding objects that are no larger. */
+  /**
+   * Uploads the entries of a segment file that are not in the store yet. Preceding objects that are
+   * no larger than the new data are merged into the new object and then deleted.
+   */
   private void put(Path file, long previous, long last) throws IOException {
     List<String> parts =
         stored.stream().filter(name -> ArchiveSegment.lastOf(name) > previous).toList();

@@ -99,7 +99,10 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     }
   }
 
-  /** Downloads an object. If a running node has since merged that segment, reads the merged one. */
+  /**
+   * Downloads an object. If it is an archive segment that a running node has since merged into a
+   * larger object, downloads that object instead and extracts the entries.
+   */
   private void get(String name, Path part) throws IOException {
     String there = name;
     while (true) {

@@ -2,9 +2,15 @@ package dev.lockstep.server.backup;
 
 /** How strictly a restore checks that replayed entries give the same results as on the cluster. */
 public enum Verification {
-  /** All digests match, and entries without one were archived with this version of SQLite. */
+  /**
+   * Every archived result digest must match the replay. Entries without a digest are accepted only
+   * if they were archived with the SQLite version that is running now.
+   */
   STRICT,
-  /** All digests match. Entries without one are replayed with any version of SQLite. */
+  /**
+   * Every archived result digest must match the replay. Entries without a digest are accepted even
+   * if they were archived with another SQLite version.
+   */
   ALLOW_OTHER_SQLITE,
   /** The replay's results are accepted even if their digests differ from the archived digests. */
   IGNORE_DIGESTS

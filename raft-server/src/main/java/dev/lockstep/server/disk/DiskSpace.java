@@ -140,7 +140,8 @@ public final class DiskSpace {
         continue;
       }
       long reserve = reserveOf(total);
-      // Hysteresis: require extra space to recover, so that the state does not flap.
+      // Once space has run low, require 25% more than the reserve before accepting writes again, so
+      // that the node does not keep switching back and forth.
       long wanted = was ? reserve + reserve / 4 : reserve;
       if (free < wanted) {
         found =

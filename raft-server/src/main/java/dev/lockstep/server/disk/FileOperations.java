@@ -22,7 +22,8 @@ public class FileOperations {
   }
 
   /**
-   * Copies a file at a limited rate with regular fsyncs. One large fsync would stall the log.
+   * Copies a file at a limited rate, and fsyncs the copy at regular intervals. A single large fsync
+   * at the end would stall the Raft log's writes.
    *
    * @param to the destination, which must not exist
    */

@@ -64,8 +64,8 @@ public final class NativeLibraries {
   }
 
   /**
-   * For commands without a data directory: unpacks SQLite's library in the first usable one of
-   * these directories if the system's temporary directory is unusable.
+   * If the system's temporary directory is unusable, makes SQLite unpack its native library into
+   * the first usable one of the given directories. Meant for commands that have no data directory.
    */
   public static synchronized void avoidUnusableDirectory(List<Path> others) {
     if (!isChosen() && !mayRunFrom(system())) {

@@ -22,9 +22,9 @@ public final class TransferThrottle {
   }
 
   /**
-   * Waits until the rate limit has covered the bytes of earlier calls. The given bytes delay only
-   * the next call, so that sender and receiver do not both wait for the same bytes. Preserves the
-   * interrupt status.
+   * Blocks as needed to keep the transfer within the rate limit. A call waits only for the bytes of
+   * earlier calls, and its own bytes delay the next call, so that sender and receiver do not both
+   * wait for the same bytes. Preserves the interrupt status.
    *
    * @throws IOException if {@link #end} has been called
    */

@@ -16,7 +16,7 @@ public interface Measurements {
     READ,
     /** An autocommit write. */
     WRITE,
-    /** A request within a transaction, with its waits for locks. */
+    /** A request within a transaction. Its latency includes the time spent waiting for locks. */
     STEP,
     COMMIT,
     /** A request for more rows of an open result. */

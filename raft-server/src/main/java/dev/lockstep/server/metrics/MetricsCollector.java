@@ -20,7 +20,10 @@ public interface MetricsCollector extends Measurements, AutoCloseable {
   /** Sets the node status to export along with the measurements. */
   void of(Supplier<Map<String, String>> status);
 
-  /** All metrics as of now, in Prometheus' text format 0.0.4. Asks the node for its status. */
+  /**
+   * Returns all current metrics, including values from the node's status, in Prometheus' text
+   * format 0.0.4.
+   */
   String text();
 
   @Override

@@ -13,7 +13,10 @@ public final class RecentOutput {
 
   private static final byte[] RING = new byte[BYTES_MAX];
 
-  /** Bytes that were ever written; guarded by {@link #RING}. */
+  /**
+   * The total number of bytes captured so far, including those since overwritten. Guarded by {@link
+   * #RING}.
+   */
   private static long written;
 
   private static boolean keeping;

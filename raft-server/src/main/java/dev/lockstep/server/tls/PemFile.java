@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A file in the form of RFC 7468: blocks with labels, and text between them. */
+/**
+ * A PEM file (RFC 7468), which holds labelled blocks such as {@code -----BEGIN CERTIFICATE-----},
+ * with optional text between them.
+ */
 record PemFile(Path path, String text) {
   private static final long BYTES_MAX = 1 << 20;
   private static final String BEGIN = "-----BEGIN ";

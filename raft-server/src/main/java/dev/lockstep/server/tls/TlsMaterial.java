@@ -157,7 +157,7 @@ record TlsMaterial(
         return;
       }
     } catch (GeneralSecurityException e) {
-      // Treated as a mismatch below.
+      // Fall through to the exception below, which reports that key and certificate do not match.
     }
     throw new TlsException(keyFile, "is not the key of the certificate " + certificateFile);
   }

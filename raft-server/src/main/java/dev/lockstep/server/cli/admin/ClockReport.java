@@ -12,7 +12,9 @@ final class ClockReport {
   private static final long MILLIS_MAX = 2_000;
 
   /**
-   * The larger tolerance for a single node, which can only be compared with this machine's clock.
+   * The clock difference that is tolerated if only one node responds. It is larger than usual,
+   * because that node's clock can only be compared with the clock of the machine running this
+   * command.
    */
   private static final long ALONE_MILLIS_MAX = 300_000;
 

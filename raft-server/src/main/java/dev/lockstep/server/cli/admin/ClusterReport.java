@@ -18,7 +18,10 @@ public record ClusterReport(List<Member> members) {
   /** The status key that marks a member that is running but refused to report its status. */
   static final String RUNS = "runs";
 
-  /** The tolerated lag. A busy cluster may apply this many entries between two members' answers. */
+  /**
+   * How many log entries a member may lag behind before the report flags it. A busy cluster may
+   * apply this many entries between the status responses of two members.
+   */
   private static final long BEHIND_MAX = 10_000;
 
   private static final long MB = 1_000_000;
@@ -140,7 +143,10 @@ public record ClusterReport(List<Member> members) {
     return Math.max(0, most - member.number("applied.index"));
   }
 
-  /** The name of the cluster and its database, as a member tells them. */
+  /**
+   * Returns a heading such as {@code Cluster demo, database shop}, with the names that the first
+   * responding member reports.
+   */
   String name() {
     return members.stream()
         .filter(Member::answers)

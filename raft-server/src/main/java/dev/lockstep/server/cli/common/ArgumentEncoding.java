@@ -35,7 +35,8 @@ public final class ArgumentEncoding {
     try {
       given = Files.readAllBytes(COMMAND_LINE);
     } catch (IOException e) {
-      // Without /proc, every argument with U+FFFD is rejected.
+      // Without /proc the raw bytes are unavailable, so every argument that contains the
+      // replacement character U+FFFD is treated as misdecoded.
     }
     return misread(given, args);
   }

@@ -93,7 +93,7 @@ final class StartCheck {
     try {
       file = Files.createTempFile(temporary, name, "");
     } catch (IOException e) {
-      // Only a warning, since a node does not need the temporary directory.
+      // Report only a warning: this check needs the temporary directory, but a node does not.
       findings.warning(
           "archive",
           "not examined: no file can be made in " + temporary,

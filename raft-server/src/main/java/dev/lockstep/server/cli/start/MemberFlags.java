@@ -117,7 +117,10 @@ final class MemberFlags {
     return joined;
   }
 
-  /** Checks a given name against the cluster being joined, to catch a wrong address. */
+  /**
+   * Checks that the name given with {@code --cluster} or {@code --database} matches the cluster
+   * being joined. A mismatch suggests a wrong {@code --join} address.
+   */
   private static void checkJoined(String option, String given, String found) {
     if (given != null && !given.equals(found)) {
       throw new IllegalArgumentException(

@@ -18,9 +18,9 @@ import org.rocksdb.StringAppendOperator;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * A log of format 1, as SOFAJRaft's {@code RocksDBLogStorage} keeps it. Keys are indexes, and
- * values are encoded entries. A second column family has the configurations again, and the first
- * index.
+ * Reads and writes a Raft log in format 1, the layout of SOFAJRaft's {@code RocksDBLogStorage}.
+ * Keys are log indexes, and values are encoded entries. A second column family holds a copy of each
+ * Raft configuration entry, and the log's first index.
  */
 public final class RocksDbLog implements AutoCloseable {
   private static final byte[] CONFIGURATIONS = "Configuration".getBytes(StandardCharsets.UTF_8);

@@ -28,7 +28,7 @@ final class WriteAheadLog {
   private static final int HEADER_BYTES = 7;
   private static final int CRC_MASK_DELTA = 0xa282ead8;
 
-  /** Types of records with which a write begins: those that are whole, and first fragments. */
+  /** The RocksDB record types that start a write: unfragmented records and first fragments. */
   private static final Set<Byte> BEGINNINGS = Set.of((byte) 1, (byte) 2, (byte) 5, (byte) 6);
 
   private final byte[] block = new byte[BLOCK_BYTES];

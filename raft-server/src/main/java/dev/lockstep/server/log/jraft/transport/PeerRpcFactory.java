@@ -11,7 +11,7 @@ import com.alipay.sofa.jraft.util.SPI;
 public final class PeerRpcFactory implements RaftRpcFactory {
   @Override
   public void registerProtobufSerializer(String className, Object... arguments) {
-    // PeerMessage already lists all message types.
+    // Nothing needs registering, because PeerMessage already lists all message types.
   }
 
   @Override

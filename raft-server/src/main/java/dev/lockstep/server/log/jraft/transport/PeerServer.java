@@ -66,7 +66,10 @@ public final class PeerServer {
   private static final long THREAD_IDLE_SECONDS = 30;
   private static final int CONNECTIONS_MAX = 1_024;
 
-  /** The error message with which either side rejects the other's proof. */
+  /**
+   * The error message for a peer that fails to prove that it knows the cluster secret. Both sides
+   * of a connection use this message.
+   */
   static final String NO_SECRET =
       "it does not know the cluster's secret; all nodes need the same --cluster-secret-file";
 
@@ -312,7 +315,10 @@ public final class PeerServer {
     return false;
   }
 
-  /** Returns the timeout extension. All groups share it, as they share threads and JVM pauses. */
+  /**
+   * Returns the object that extends Raft timeouts while a large entry is in flight. All Raft groups
+   * on this server share one instance, because they also share threads and JVM pauses.
+   */
   AdaptiveTimeout patience() {
     return patience;
   }
@@ -342,7 +348,10 @@ public final class PeerServer {
     return group != null && group.secret() != null;
   }
 
-  /** Verifies the caller's proof, and returns this member's proof, or "" on a mismatch. */
+  /**
+   * Verifies the connecting peer's proof that it knows the cluster secret. Returns this member's
+   * own proof to send back, or an empty string if the peer's proof is wrong.
+   */
   String proofFor(PeerGreeting greeting, String challenge, PeerGreeting.Reply reply) {
     Group group = groups.get(greeting.group());
     PeerSecret.Meeting meeting =

@@ -53,7 +53,7 @@ public final class Peers {
     return self;
   }
 
-  /** Place of this member in the list of the members, from 0 on. */
+  /** Returns this member's zero-based position in the member list. */
   public int position() {
     return Math.max(0, names.places.indexOf(self));
   }

@@ -148,8 +148,8 @@ public final class RaftRpcClient implements RpcClient {
   }
 
   private void sendEntries(PeerConnection connection, AppendEntriesRequest request, PeerCall call) {
-    // Ask for longer timeouts again if the request is large. A lagging follower receives entries
-    // long after their original announcement.
+    // If the request is large, ask the members again to extend their timeouts. They were asked when
+    // the entry was proposed, but a lagging follower may receive it much later.
     announce(request.getData().size());
     call.firstIndex(request.getPrevLogIndex() + 1);
     connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));

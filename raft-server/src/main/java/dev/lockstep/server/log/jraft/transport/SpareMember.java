@@ -6,9 +6,10 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Under load, delays the entries for one follower that the quorum does not need, so that it
- * receives many with one message and one fsync. If the other followers stall, commits wait {@link
- * #GATHER_NANOS} longer once, and the delay ends. Thread-safe.
+ * Under load, delays sending entries to one follower that is not needed for the majority, so that
+ * this follower receives many entries with one message and one fsync. If the other followers stall,
+ * commits take up to {@link #GATHER_NANOS} longer once, and the follower is then no longer delayed.
+ * Thread-safe.
  */
 final class SpareMember {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
@@ -37,7 +38,8 @@ final class SpareMember {
   synchronized long delayNanos(AppendEntriesRequest request, LongPredicate owesAnswerFor) {
     long committed = request.getCommittedIndex();
     if (request.getPrevLogIndex() + request.getEntriesCount() <= committed) {
-      // The follower is catching up.
+      // All entries in the request are already committed, so the follower is catching up. Do not
+      // delay it.
       return 0;
     }
     long now = nanoTime.getAsLong();
