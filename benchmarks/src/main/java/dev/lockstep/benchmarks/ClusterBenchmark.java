@@ -3,7 +3,10 @@ package dev.lockstep.benchmarks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -100,6 +103,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
       description = "Property of the clients' connections; may be given several times.")
   private Properties urlProperties = new Properties();
 
+  @Option(names = "--feed", description = "Capture all changes in a feed.")
+  private boolean feed;
+
   @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to this file.")
   private Path json;
 
@@ -126,6 +132,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
     try (BenchmarkCluster cluster = new BenchmarkCluster(base, port, nodeOptions)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
+      if (feed) {
+        createFeed(cluster.url());
+      }
       System.out.println("Three nodes, data in " + base + ", " + cluster.url());
       System.out.println();
       System.out.print(header());
@@ -151,6 +160,13 @@ public final class ClusterBenchmark implements Callable<Integer> {
       Files.writeString(json, JsonText.of(all), StandardCharsets.UTF_8);
     }
     return failed ? 1 : 0;
+  }
+
+  private static void createFeed(String url) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE FEED IF NOT EXISTS bench_feed ON ALL TABLES KEEP 1 HOUR");
+    }
   }
 
   private static String now() {

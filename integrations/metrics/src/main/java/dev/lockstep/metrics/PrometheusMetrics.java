@@ -65,6 +65,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final StatusValues status = new StatusValues();
+  private final FeedMetrics feeds = new FeedMetrics(registry);
   private final JvmGcMetrics garbage = new JvmGcMetrics();
   private final Map<RequestKind, Timer> requests = new EnumMap<>(RequestKind.class);
   private final Map<String, Counter> failures = new ConcurrentHashMap<>();
@@ -140,6 +141,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   @Override
   public String text() {
     status.refresh();
+    feeds.refresh(status);
     return UNKNOWN.matcher(registry.scrape()).replaceAll("");
   }
 

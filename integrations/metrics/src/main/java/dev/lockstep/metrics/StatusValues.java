@@ -1,5 +1,6 @@
 package dev.lockstep.metrics;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -29,6 +30,14 @@ final class StatusValues {
       LOG.debug("the node's status is not available", e);
       values = Map.of();
     }
+  }
+
+  /** Returns the rest of each name that begins with the prefix. */
+  List<String> suffixesOf(String prefix) {
+    return values.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .toList();
   }
 
   /** Returns a status value, or null if the snapshot lacks it. */

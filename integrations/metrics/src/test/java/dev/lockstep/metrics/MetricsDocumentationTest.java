@@ -39,6 +39,7 @@ final class MetricsDocumentationTest {
     metrics = new PrometheusMetrics();
     // Counted by SQLSTATE, so there only after the first.
     metrics.failed("40001");
+    metrics.of(() -> Map.of("feed.bytes.f", "1", "feed.oldestSeconds.f", "1"));
     String text = metrics.text();
     shown =
         TYPE.matcher(text)
@@ -78,6 +79,16 @@ final class MetricsDocumentationTest {
             .collect(Collectors.toSet());
     assertThat(explained)
         .containsAll(shown.keySet().stream().filter(name -> name.startsWith("lockstep_")).toList());
+  }
+
+  @Test
+  void samplesOfFeedsFollowTheStatus() {
+    try (PrometheusMetrics own = new PrometheusMetrics()) {
+      own.of(() -> Map.of("feed.changes.a", "1", "feed.changes.b", "2"));
+      assertThat(own.text()).contains("lockstep_feed_changes{feed=\"b\"} 2");
+      own.of(() -> Map.of("feed.changes.a", "3"));
+      assertThat(own.text()).contains("{feed=\"a\"} 3").doesNotContain("{feed=\"b\"}");
+    }
   }
 
   @Test

@@ -57,6 +57,7 @@ final class BatchApplier {
   private long lastChangeIndex;
   private Users users;
   private DatabaseSettings settings;
+  private boolean hasFeeds;
   private MemberList members;
   private int format;
 
@@ -92,6 +93,7 @@ final class BatchApplier {
     this.deferringTables = connection.schema().deferringTables();
     this.fullTextWrites = new FullTextWrites(connection);
     this.schemaVersion = connection.writer().schemaVersion();
+    this.hasFeeds = !connection.feeds().feeds().isEmpty();
     this.users = connection.cluster().readUsers();
     this.settings = DatabaseSettings.read(connection.writer().connection());
     this.members = connection.cluster().readMembers();
@@ -142,6 +144,10 @@ final class BatchApplier {
   /** Users and rights as of the last commit. */
   Users users() {
     return users;
+  }
+
+  boolean hasFeeds() {
+    return hasFeeds;
   }
 
   /** The settings as of the last commit. */
@@ -258,6 +264,7 @@ final class BatchApplier {
       settings = DatabaseSettings.read(connection.writer().connection());
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
+      hasFeeds = !connection.feeds().feeds().isEmpty();
       fullTextWrites.schemaChanged();
       applier.readSchema();
     }

@@ -37,6 +37,7 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.feed.FeedStorage;
 import java.sql.SQLException;
 
 /**
@@ -145,6 +146,10 @@ final class CommandApplier {
       case RAISE_FORMAT -> {
         RaiseFormat raise = (RaiseFormat) command;
         connection.raiseFormat(raise.agreed(), raise.randomKey());
+        yield Done.INSTANCE;
+      }
+      case RESTART_FEEDS -> {
+        FeedStorage.restartAll(connection.writer().connection(), clock);
         yield Done.INSTANCE;
       }
       case TRIM_FEED -> {

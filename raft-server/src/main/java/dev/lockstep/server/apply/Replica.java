@@ -232,6 +232,11 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.feedProgress();
   }
 
+  /** Whether the database has a change feed, as of the last commit. */
+  public boolean hasFeeds() {
+    return writer.hasFeeds();
+  }
+
   /** The settings of the database, as of the last commit. */
   public DatabaseSettings settings() {
     return writer.settings();

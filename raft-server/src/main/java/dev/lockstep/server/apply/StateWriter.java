@@ -59,6 +59,7 @@ final class StateWriter {
 
   private volatile Users users = Users.NONE;
   private volatile DatabaseSettings settings;
+  private volatile boolean hasFeeds;
 
   /**
    * The index of the last applied entry that may have changed the database. Checkpoint entries do
@@ -121,6 +122,10 @@ final class StateWriter {
     return users;
   }
 
+  boolean hasFeeds() {
+    return hasFeeds;
+  }
+
   DatabaseSettings settings() {
     return settings;
   }
@@ -172,6 +177,7 @@ final class StateWriter {
   private void seeApplied() {
     users = applier.users();
     settings = applier.settings();
+    hasFeeds = applier.hasFeeds();
     members = applier.members();
     if (applied != null && applier.format() > format) {
       LOG.info("the cluster has agreed on format {}", applier.format());

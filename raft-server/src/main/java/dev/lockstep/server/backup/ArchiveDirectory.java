@@ -194,7 +194,14 @@ final class ArchiveDirectory {
   /** Whether the entry has a session id. Other entries can be identical in unrelated logs. */
   private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
-      case CHECKPOINT, FIX_CONTENT, SET_MEMBERS, RAISE_FORMAT, SET_CLOCK, TRIM_FEED -> false;
+      case CHECKPOINT,
+          FIX_CONTENT,
+          SET_MEMBERS,
+          RAISE_FORMAT,
+          SET_CLOCK,
+          TRIM_FEED,
+          RESTART_FEEDS ->
+          false;
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION -> true;
     };
   }

@@ -29,6 +29,7 @@ import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.write.AutoAnalyze;
+import dev.lockstep.server.write.FeedRetention;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.error.SqlState;
@@ -58,6 +59,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final ReaderPool readers;
   private final Writes writes;
   private final AutoAnalyze autoAnalyze;
+  private final FeedRetention feeds;
   private final SlowStatements slow;
   private final Conversations conversations = new Conversations();
   private final SharedParts shared;
@@ -96,6 +98,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
     this.writes = new Writes(database, freshness, size, others, measurements);
     this.autoAnalyze = new AutoAnalyze(database);
+    this.feeds = new FeedRetention(database, readers, workers);
     this.slow =
         new SlowStatements(
             database, workers, limits.slowStatementMillis(), limits.slowStatementParameters());
@@ -254,6 +257,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     conversations.describe(values);
     shared.answered().describe(values);
     writes.describe(values);
+    feeds.describe(values);
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(
         "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");
@@ -292,6 +296,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       readers.sweep(now);
       writes.sweep(now);
       autoAnalyze.sweep(now);
+      feeds.sweep(now);
       // The slow-statement log is rate-limited per second, so reset its limit on every other sweep.
       secondHalf = !secondHalf;
       if (secondHalf) {

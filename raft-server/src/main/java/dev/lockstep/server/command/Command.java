@@ -20,7 +20,8 @@ public sealed interface Command
         SetMembers,
         RaiseFormat,
         SetClock,
-        TrimFeed {
+        TrimFeed,
+        RestartFeeds {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -134,6 +135,7 @@ public sealed interface Command
           case RAISE_FORMAT -> RaiseFormat.decode(database, in);
           case SET_CLOCK -> SetClock.decode(database, in);
           case TRIM_FEED -> TrimFeed.decode(database, in);
+          case RESTART_FEEDS -> RestartFeeds.decode(database, in);
         };
     in.expectEnd();
     return command;

@@ -14,7 +14,8 @@ public enum CommandType {
   SET_MEMBERS(8),
   RAISE_FORMAT(9),
   SET_CLOCK(10),
-  TRIM_FEED(11);
+  TRIM_FEED(11),
+  RESTART_FEEDS(12);
 
   private static final CommandType[] VALUES = values();
 

@@ -372,6 +372,8 @@ public final class ScriptRunner {
     connection.defining();
     if (reconciliation == null) {
       reconciliation = connection.feeds().beforeDefinition(sql);
+    } else {
+      reconciliation.continueWith(sql);
     }
     StatementResult result =
         FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : define(statement, run);

@@ -14,6 +14,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.StepCost;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.PairwiseCalls;
 import dev.lockstep.sql.program.StatementCost.Loops;
@@ -184,8 +185,14 @@ public record Plan(
    * rejected because of the database's size.
    */
   public boolean mayGrow() {
-    return writes
-        && statements.stream().anyMatch(statement -> GROWING.contains(verb(statement.analyzed())));
+    return writes && statements.stream().anyMatch(statement -> mayGrow(statement.analyzed()));
+  }
+
+  /** ALTER FEED is exempt, because a shorter retention is a way to free space. */
+  private static boolean mayGrow(AnalyzedStatement statement) {
+    String verb = verb(statement);
+    return GROWING.contains(verb)
+        && !(verb.equals("ALTER") && FeedStatement.isMeantBy(statement.sql()));
   }
 
   /** Whether a single uninterruptible SQLite operation of the plan may take hours. */

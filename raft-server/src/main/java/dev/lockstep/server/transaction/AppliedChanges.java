@@ -2,8 +2,11 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.RestartFeeds;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TrimFeed;
+import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -65,12 +68,20 @@ final class AppliedChanges {
    *     this leader
    */
   void add(long index, Command command, int entryBytes, Captured captured) {
+    if (command instanceof RestartFeeds) {
+      forget(index);
+      return;
+    }
     List<StatementCommand> writes = writesOf(command);
     synchronized (this) {
-      if (writes.isEmpty() || index <= lastIndex) {
+      if ((writes.isEmpty() && !(command instanceof TrimFeed)) || index <= lastIndex) {
         return;
       }
-      entries.add(new Entry(index, entryBytes, writes, captured));
+      Entry entry = new Entry(index, entryBytes, writes, captured);
+      if (command instanceof TrimFeed trim) {
+        entry.changes = List.of(KeyRange.wholeTable(Feed.storageOf(trim.feed())));
+      }
+      entries.add(entry);
       bytes += entryBytes;
       lastIndex = index;
       while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {

@@ -3,14 +3,12 @@ package dev.lockstep.server.write;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.CloseSession;
-import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
-import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
@@ -148,22 +146,24 @@ public final class AutoAnalyze implements AutoCloseable {
     String name = database.name();
     long term = database.log().status().term();
     long now = database.clockMillis();
-    Background write =
-        new Background(
-            new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, definitions)
-                .encode());
-    database.log().propose(term, new Background(new OpenSession(name, session, now).encode()));
+    BackgroundProposal write =
+        new BackgroundProposal(
+            new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, definitions));
+    database.log().propose(term, new BackgroundProposal(new OpenSession(name, session, now)));
     database.log().propose(term, write);
-    database.log().propose(term, new Background(new CloseSession(name, session, now).encode()));
-    return write.outcome.whenComplete(
-        (outcome, never) -> {
-          if (outcome instanceof CommandResult.Executed) {
-            LOG.info("table {} has new statistics", statistics.table());
-          } else {
-            LOG.info("the statistics of table {} were not stored: {}", statistics.table(), outcome);
-            roundIndex = -1;
-          }
-        });
+    database.log().propose(term, new BackgroundProposal(new CloseSession(name, session, now)));
+    return write
+        .outcome()
+        .whenComplete(
+            (outcome, never) -> {
+              if (outcome instanceof CommandResult.Executed) {
+                LOG.info("table {} has new statistics", statistics.table());
+              } else {
+                LOG.info(
+                    "the statistics of table {} were not stored: {}", statistics.table(), outcome);
+                roundIndex = -1;
+              }
+            });
   }
 
   /** Interrupts the measuring, and waits a few seconds at most for its end. Idempotent. */
@@ -190,38 +190,6 @@ public final class AutoAnalyze implements AutoCloseable {
   private synchronized void interrupt() throws SQLException {
     if (measuring != null) {
       measuring.interrupt();
-    }
-  }
-
-  /** An entry for which no client waits. */
-  private static final class Background implements CommandProposal {
-    private final byte[] entry;
-
-    /** Completes with the entry's {@link CommandResult} or a {@link LogFailure}. */
-    private final CompletableFuture<Object> outcome = new CompletableFuture<>();
-
-    Background(byte[] entry) {
-      this.entry = entry;
-    }
-
-    @Override
-    public byte[] command() {
-      return entry;
-    }
-
-    @Override
-    public boolean isBackground() {
-      return true;
-    }
-
-    @Override
-    public void applied(long index, CommandResult result) {
-      outcome.complete(result);
-    }
-
-    @Override
-    public void failed(LogFailure failure) {
-      outcome.complete(failure);
     }
   }
 }

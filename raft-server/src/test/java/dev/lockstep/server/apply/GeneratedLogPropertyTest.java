@@ -36,9 +36,18 @@ final class GeneratedLogPropertyTest {
 
   @Test
   void replicasAreAlikeWhateverHappensToThem() throws Exception {
+    runCases(2_000, false);
+  }
+
+  @Test
+  void feedsGiveTheTablesAndAreAlikeOnAllReplicas() throws Exception {
+    runCases(100, true);
+  }
+
+  private void runCases(long defaultCases, boolean withFeeds) throws Exception {
     Long only = Long.getLong("lockstep.generator.seed");
     long first = only != null ? only : Long.getLong("lockstep.generator.first", 0);
-    long cases = only != null ? 1 : Long.getLong("lockstep.generator.cases", 2_000);
+    long cases = only != null ? 1 : Long.getLong("lockstep.generator.cases", defaultCases);
     int failuresMax = Integer.getInteger("lockstep.generator.failures", 1);
     Path memory = Path.of("/dev/shm");
     Path place =
@@ -56,7 +65,7 @@ final class GeneratedLogPropertyTest {
                   long seed;
                   while ((seed = next.getAndIncrement()) < first + cases
                       && failureCount() < failuresMax) {
-                    run(seed, place.resolve(Long.toString(seed)));
+                    run(seed, place.resolve(Long.toString(seed)), withFeeds);
                   }
                   return null;
                 }));
@@ -88,13 +97,16 @@ final class GeneratedLogPropertyTest {
     failures.add(failure);
   }
 
-  private void run(long seed, Path place) throws IOException, SQLException {
+  private void run(long seed, Path place, boolean withFeeds) throws IOException, SQLException {
     Files.createDirectory(place);
     GeneratedDice dice = new GeneratedDice(seed);
     int entries = dice.between(8, dice.percent(3) ? 150 : 32);
     GeneratedLog log;
     try {
-      log = LogGenerator.generate(place, dice.split(), entries, counts);
+      log =
+          withFeeds
+              ? LogGenerator.generateWithFeeds(place, dice.split(), entries + 15, counts)
+              : LogGenerator.generate(place, dice.split(), entries, counts);
     } catch (RuntimeException | AssertionError e) {
       failed(new AssertionError("seed " + seed + ": the leader failed", e));
       e.printStackTrace(System.out);

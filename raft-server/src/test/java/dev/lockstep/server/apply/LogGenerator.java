@@ -11,8 +11,10 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RestartFeeds;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
@@ -23,6 +25,9 @@ import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.feed.FeedStorage;
+import dev.lockstep.sql.feed.Feeds;
 import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
@@ -66,6 +71,10 @@ final class LogGenerator implements AutoCloseable {
   private final GeneratorCounts counts;
   private GeneratedCatalog catalog =
       new GeneratedCatalog(List.of(), List.of(), List.of(), List.of());
+
+  /** Null in a log without feeds. */
+  private GeneratedFeeds feeds;
+
   private boolean catalogIsOld = true;
   private long clockMillis = 1_700_000_000_000L;
 
@@ -99,11 +108,28 @@ final class LogGenerator implements AutoCloseable {
     }
   }
 
+  /** A log with feeds, which a {@link FeedReplay} checks after each write. */
+  static GeneratedLog generateWithFeeds(
+      Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
+      throws SQLException, IOException {
+    try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
+      generator.feeds = new GeneratedFeeds(dice);
+      try {
+        return generator.run(entries);
+      } catch (AssertionError e) {
+        throw new AssertionError(GeneratedLog.print(generator.leader.finish().commands()), e);
+      }
+    }
+  }
+
   private GeneratedLog run(int entries) throws SQLException, IOException {
     for (SessionId session : SESSIONS) {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
     }
-    if (dice.percent(70)) {
+    if (feeds != null) {
+      raiseFormat(Feed.FORMAT);
+      execute(GeneratedFeeds.SCHEMA, List.of());
+    } else if (dice.percent(70)) {
       raiseFormat();
     }
     for (int i = dice.between(2, 4); i > 0; i--) {
@@ -113,9 +139,15 @@ final class LogGenerator implements AutoCloseable {
     if (applicationPercent > 0) {
       execute(GeneratedApplication.SCHEMA, List.of());
     }
+    FeedReplay replay = new FeedReplay(reader.connection(), counts);
     int attempts = 3 * entries;
     while (leader.entries().size() < entries && attempts-- > 0) {
-      next();
+      if (feeds == null) {
+        next();
+      } else {
+        nextWithFeeds();
+        replay.check();
+      }
       leader.maybeKeepState(dice);
     }
     return leader.finish();
@@ -124,6 +156,21 @@ final class LogGenerator implements AutoCloseable {
   private long tick() {
     clockMillis += dice.percent(2) ? DAY_MILLIS + dice.below(100_000) : dice.below(3_000);
     return clockMillis;
+  }
+
+  private void nextWithFeeds() throws SQLException {
+    if (dice.percent(4)) {
+      for (Feed feed : Feeds.read(reader.connection())) {
+        long end = new FeedStorage(reader.connection(), feed).extent().end();
+        leader.apply(new TrimFeed(DATABASE, feed.name(), end - dice.below(5)).encode());
+      }
+    } else if (dice.percent(1)) {
+      leader.apply(new RestartFeeds(DATABASE, tick()).encode());
+    } else if (dice.percent(40)) {
+      execute(List.of(feeds.any()), List.of());
+    } else {
+      next();
+    }
   }
 
   private void next() throws SQLException {
@@ -179,7 +226,10 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void raiseFormat() {
-    int format = dice.between(2, Command.FORMAT_VERSION);
+    raiseFormat(dice.between(2, Command.FORMAT_VERSION));
+  }
+
+  private void raiseFormat(int format) {
     leader.apply(
         new RaiseFormat(DATABASE, format, new RandomKey(dice.bytes(RandomKey.BYTES))).encode());
   }
@@ -440,6 +490,10 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private Call randomCall() throws SQLException {
+    if (feeds != null && dice.percent(50)) {
+      return new Call(
+          dice.percent(30) ? dice.pick("SAVEPOINT s", "ROLLBACK TO s") : feeds.any(), List.of());
+    }
     List<Object> parameters = new ArrayList<>();
     GeneratedCatalog now = catalog();
     if (dice.percent(8)) {

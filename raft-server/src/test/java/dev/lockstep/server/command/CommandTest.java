@@ -117,6 +117,8 @@ final class CommandTest {
   @Test
   void commandsOfFormat2HaveFixedBytes() {
     check(new SetClock("shop", 1_000), "02 0a 04 73686f70 e807");
+    check(new TrimFeed("shop", "f", 1_000), "03 0b 04 73686f70 01 66 e807");
+    check(new RestartFeeds("shop", 1_000), "03 0c 04 73686f70 e807");
     check(
         EXECUTE.withOperationsMax(300),
         "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 05 ac02 01 " + INSERT_HEX);

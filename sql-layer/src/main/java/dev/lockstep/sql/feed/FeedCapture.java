@@ -25,6 +25,9 @@ public final class FeedCapture {
   /** The feeds in the current schema; null if they have not been read. */
   private List<Feed> feeds;
 
+  /** Whether recursive triggers may be on. Turning them off can fail for lack of memory. */
+  private boolean recursive;
+
   private FeedCapture(SqliteWriter writer) {
     this.writer = writer;
     this.connection = writer.connection();
@@ -74,6 +77,9 @@ public final class FeedCapture {
    * @throws StatementException if those rows cannot be captured
    */
   public boolean beginReplace(String sql) throws SQLException, StatementException {
+    if (recursive) {
+      endReplace();
+    }
     if (feeds().isEmpty()) {
       return false;
     }
@@ -82,7 +88,9 @@ public final class FeedCapture {
       rule = new ReplaceRule(connection);
       replaceRules.put(writer.enforcesForeignKeys(), rule);
     }
-    boolean recursive = rule.needsRecursion(sql);
+    // The rule turns recursion on for a moment, and may throw.
+    recursive = true;
+    recursive = rule.needsRecursion(sql);
     if (recursive) {
       ReplaceRule.setRecursion(connection, true);
     }
@@ -91,6 +99,7 @@ public final class FeedCapture {
 
   public void endReplace() throws SQLException {
     ReplaceRule.setRecursion(connection, false);
+    recursive = false;
   }
 
   /** Removes a feed's changes up to a position. Does nothing if the feed or position is gone. */

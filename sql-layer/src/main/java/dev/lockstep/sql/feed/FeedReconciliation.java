@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Compares the fed tables before and after one definition, renews their triggers, and writes the
@@ -57,6 +58,20 @@ public final class FeedReconciliation {
       CaptureTriggers.remove(writer.connection(), reconciliation.altered);
     }
     return reconciliation;
+  }
+
+  /** Call before each further statement of an edit of {@code sqlite_schema}. */
+  public void continueWith(String sql) throws SQLException {
+    if (endsWith(sql)) {
+      // SQLite would not load the triggers of a table that the edit has renamed, and so could
+      // never drop them.
+      Set<String> remaining = Set.copyOf(Feeds.ordinaryTables(connection));
+      for (String table : tablesBefore.keySet()) {
+        if (!remaining.contains(table)) {
+          CaptureTriggers.remove(connection, table);
+        }
+      }
+    }
   }
 
   /** Whether the definition is complete once this statement has run. */

@@ -2,12 +2,15 @@ package dev.lockstep.sql.feed;
 
 import dev.lockstep.sql.standard.SequenceUpdate;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Finds the feeds of a database, and the tables that feeds can cover. */
 public final class Feeds {
@@ -41,15 +44,37 @@ public final class Feeds {
    * internal tables.
    */
   static List<String> ordinaryTables(Connection connection) throws SQLException {
-    return texts(
-        connection,
+    Set<String> shadows = shadowNames(connection);
+    String sql =
         "SELECT name FROM main.sqlite_schema WHERE type = 'table' AND rootpage > 0"
             + " AND name NOT GLOB 'sqlite_*' AND NOT ("
             + SequenceUpdate.IS_SEQUENCE
-            // Listing the shadow tables compiles all views, so list them only if there can be any.
-            + ") AND iif(EXISTS (SELECT 1 FROM main.sqlite_schema WHERE type = 'table'"
-            + " AND rootpage = 0), name NOT IN (SELECT name FROM temp.pragma_table_list"
-            + " WHERE schema = 'main' AND type = 'shadow'), 1) ORDER BY name");
+            + ") ORDER BY name";
+    return texts(connection, sql).stream()
+        .filter(name -> !shadows.contains(SqlNames.lower(name)))
+        .toList();
+  }
+
+  /**
+   * Returns the lower-case names that virtual tables reserve for their shadow tables. SQLite's own
+   * list depends on when a connection loaded the schema, so replicas could disagree about it.
+   */
+  private static Set<String> shadowNames(Connection connection) throws SQLException {
+    Set<String> names = new HashSet<>();
+    String sql = "SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage = 0";
+    for (String definition : texts(connection, sql)) {
+      // SQLite stores every definition as CREATE VIRTUAL TABLE name USING module.
+      StatementShape shape = StatementShape.of(SqlNames.lower(definition));
+      List<String> endings =
+          switch (shape.text(5)) {
+            case "fts5" -> List.of("config", "content", "data", "docsize", "idx");
+            case "fts3", "fts4" -> List.of("content", "docsize", "segdir", "segments", "stat");
+            case "rtree", "rtree_i32" -> List.of("node", "parent", "rowid");
+            default -> List.of();
+          };
+      endings.forEach(ending -> names.add(shape.text(3) + "_" + ending));
+    }
+    return names;
   }
 
   /** Returns the first column of a query's rows. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.statement;
 
+import dev.lockstep.sql.feed.Feed;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,13 +22,19 @@ public final class ResultColumns {
               List<ColumnInfo> columns = new ArrayList<>(count);
               for (int i = 0; i < count; i++) {
                 columns.add(
-                    new ColumnInfo(
+                    column(
                         text(database.column_name(pointer, i)),
                         text(database.column_table_name(pointer, i)),
                         text(database.column_decltype(pointer, i))));
               }
               return columns;
             });
+  }
+
+  /** Declares a feed's position as BIGINT. As a rowid, it has to be an INTEGER in the schema. */
+  private static ColumnInfo column(String label, String table, String type) {
+    return new ColumnInfo(
+        label, table, Feed.isStorage(table) && type.equals("INTEGER") ? "BIGINT" : type);
   }
 
   private static String text(String nullable) {

@@ -6,6 +6,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RestartFeeds;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
@@ -64,6 +65,11 @@ public final class MembershipProposer {
     long term = termToWrite();
     List<ClusterMember> members = change.of(replica.members());
     if (members != null) {
+      String formerId = replica.members().clusterId();
+      if (replica.hasFeeds() && !formerId.isEmpty() && !formerId.equals(clusterId)) {
+        // A new id means a recovery from quorum loss. A crash before the id is stored repeats this.
+        write(term, new RestartFeeds(database, System.currentTimeMillis()));
+      }
       write(term, new SetMembers(database, clusterId, members));
     }
   }

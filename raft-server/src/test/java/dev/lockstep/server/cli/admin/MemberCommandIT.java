@@ -3,6 +3,7 @@ package dev.lockstep.server.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.cli.CommandRun;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
@@ -197,6 +198,41 @@ final class MemberCommandIT {
       assertThat(run.exitCode()).isEqualTo(2);
     }
     assertThat(data).doesNotExist();
+  }
+
+  @Test
+  void recoveryRestartsFeeds() throws Exception {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              try (ProtocolClient client = ProtocolClient.connect(first.clientPort(), database())) {
+                client.openSession();
+                client.execute("CREATE FEED f ON ALL TABLES KEEP 1 DAY; CREATE TABLE t (a)");
+              }
+              return operationsInFeed().size() == 2;
+            });
+    nodes.forEach(LockstepNode::kill);
+    Path data = directory.resolve("n1");
+
+    CommandRun.of("recover", "--data", data.toString(), "--lose-what-the-others-had");
+    nodes.add(LockstepNode.start(KnownCluster.stored(data)));
+
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> operationsInFeed().equals(List.of(List.of("start"))));
+  }
+
+  private String database() {
+    return new NodeConfig("shops", "n1", List.of(first), directory).database();
+  }
+
+  private List<List<Object>> operationsInFeed() throws IOException {
+    try (ProtocolClient client = ProtocolClient.connect(first.clientPort(), database())) {
+      return client.query("SELECT op FROM f");
+    }
   }
 
   @Test

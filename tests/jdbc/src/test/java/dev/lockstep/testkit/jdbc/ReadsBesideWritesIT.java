@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Linearizable reads at a node that has committed writes in hand and does not get them applied. */
 final class ReadsBesideWritesIT {
@@ -43,7 +44,7 @@ final class ReadsBesideWritesIT {
       """
       DROP VIEW IF EXISTS shown; DROP TABLE IF EXISTS child; DROP TABLE IF EXISTS large;
       DROP TABLE IF EXISTS other; DROP TABLE IF EXISTS audit; DROP TABLE IF EXISTS notes;
-      DROP TABLE IF EXISTS counted; DROP SEQUENCE IF EXISTS numbers;
+      DROP TABLE IF EXISTS counted; DROP SEQUENCE IF EXISTS numbers; DROP FEED IF EXISTS audits;
       CREATE TABLE large (id INTEGER PRIMARY KEY, n INTEGER);
       CREATE TABLE child (id INTEGER REFERENCES large ON DELETE CASCADE);
       CREATE TABLE other (n INTEGER);
@@ -51,6 +52,7 @@ final class ReadsBesideWritesIT {
       CREATE TABLE counted (id INTEGER PRIMARY KEY AUTOINCREMENT);
       CREATE VIRTUAL TABLE notes USING fts5(body);
       CREATE SEQUENCE numbers;
+      CREATE FEED audits ON audit KEEP 1 DAY;
       CREATE VIEW shown AS SELECT n FROM large;
       CREATE TRIGGER noted AFTER UPDATE ON large BEGIN INSERT INTO audit VALUES (new.n); END;
       INSERT INTO large VALUES (1, 1); INSERT INTO child VALUES (1); INSERT INTO other VALUES (7)
@@ -201,6 +203,15 @@ final class ReadsBesideWritesIT {
     write("UPDATE other SET n = 8");
 
     assertWaits("SELECT n FROM other", 8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {SLOW_WRITE, "UPDATE large SET n = 2", "CREATE INDEX i ON audit (n)"})
+  void readOfFeedWaitsForWriteToFedTable(String write) throws Exception {
+    stall(follower);
+    write(write);
+
+    assertWaits("SELECT count(*) FROM audits WHERE op <> 'start'", 1);
   }
 
   @Test

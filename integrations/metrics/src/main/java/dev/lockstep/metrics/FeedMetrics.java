@@ -1,0 +1,50 @@
+package dev.lockstep.metrics;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Gauges with one sample for each change feed in the node's status. Thread-safe. */
+final class FeedMetrics {
+  /** The gauges, by the text that precedes a feed's name in the status. */
+  private final Map<String, MultiGauge> gauges;
+
+  FeedMetrics(MeterRegistry registry) {
+    gauges =
+        Map.of(
+            "feed.changes.",
+                MultiGauge.builder("lockstep.feed.changes")
+                    .description("Changes that a feed keeps")
+                    .register(registry),
+            "feed.bytes.",
+                MultiGauge.builder("lockstep.feed.size")
+                    .baseUnit("bytes")
+                    .description("Estimated size of a feed")
+                    .register(registry),
+            "feed.oldestSeconds.",
+                MultiGauge.builder("lockstep.feed.oldest.age")
+                    .baseUnit("seconds")
+                    .description("Age of a feed's oldest change; 0 if it has none")
+                    .register(registry));
+  }
+
+  /** Replaces all samples, so that those of dropped feeds disappear. */
+  synchronized void refresh(StatusValues status) {
+    gauges.forEach(
+        (prefix, gauge) -> {
+          List<MultiGauge.Row<?>> rows = new ArrayList<>();
+          for (String feed : status.suffixesOf(prefix)) {
+            rows.add(
+                MultiGauge.Row.of(Tags.of("feed", feed), () -> number(status.get(prefix + feed))));
+          }
+          gauge.register(rows);
+        });
+  }
+
+  private static double number(String text) {
+    return text == null ? Double.NaN : Double.parseDouble(text);
+  }
+}
