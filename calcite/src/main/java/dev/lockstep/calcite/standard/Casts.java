@@ -93,7 +93,7 @@ final class Casts {
     }
   }
 
-  /** The value of a text literal, or null for another node. */
+  /** Returns the value of a text literal, or null for another node. */
   static String textOf(SqlNode node) {
     return node instanceof SqlCharStringLiteral text ? text.getValueAs(String.class) : null;
   }

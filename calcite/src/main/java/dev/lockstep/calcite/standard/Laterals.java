@@ -67,7 +67,10 @@ final class Laterals {
     return lateral(from) != null;
   }
 
-  /** The query of {@code LATERAL (query) AS name}, or null. */
+  /**
+   * Returns the subquery of a FROM item of the form {@code LATERAL (query) AS name}, or null for
+   * any other item.
+   */
   private static SqlNode lateral(SqlNode source) {
     if (source.getKind() == SqlKind.AS) {
       return lateral(((SqlCall) source).operand(0));

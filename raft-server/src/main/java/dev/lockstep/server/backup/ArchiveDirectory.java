@@ -23,7 +23,10 @@ final class ArchiveDirectory {
   private static final String BASE_FILE = "base-[0-9]{19}\\.db";
   private static final String MANIFEST_FILE = "base-[0-9]{19}\\.db\\.manifest";
 
-  /** The search depth: archive, cluster, node and files. */
+  /**
+   * How many directory levels are searched for archive files, which are stored as {@code
+   * archive/cluster/node/file}.
+   */
   private static final int DEPTH_MAX = 4;
 
   private ArchiveDirectory() {}
@@ -51,7 +54,7 @@ final class ArchiveDirectory {
   }
 
   /**
-   * The complete base backups, the oldest first.
+   * Returns the complete base backups, the oldest first.
    *
    * @throws BackupException if a manifest is missing or damaged
    */
@@ -141,7 +144,7 @@ final class ArchiveDirectory {
     return nodes;
   }
 
-  /** Index of the last archived entry that can be read; 0 if there is none. */
+  /** Returns the log index of the last archived entry that can be read; 0 if there is none. */
   static long lastIndexIn(Path directory, FileFetcher fetcher) throws IOException {
     List<Path> segments = segments(directory);
     if (segments.isEmpty()) {

@@ -170,7 +170,7 @@ final class ArchiveSegmentReader implements AutoCloseable {
     return position;
   }
 
-  /** Entries read so far. */
+  /** Returns the number of entries read so far. */
   int count() {
     return count;
   }

@@ -80,7 +80,7 @@ final class ArchivedEntries implements AutoCloseable {
     }
   }
 
-  /** Index of the last entry that was read. */
+  /** Returns the log index of the last entry that was read. */
   long last() {
     return last;
   }

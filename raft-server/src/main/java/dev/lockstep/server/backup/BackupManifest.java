@@ -62,7 +62,7 @@ public record BackupManifest(
     return file.resolveSibling(nameFor(file.getFileName().toString()));
   }
 
-  /** The name of the manifest that is beside a database file of this name. */
+  /** Returns the file name of the manifest that belongs to the named database file. */
   public static String nameFor(String fileName) {
     return fileName + SUFFIX;
   }

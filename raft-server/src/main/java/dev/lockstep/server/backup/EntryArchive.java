@@ -235,12 +235,12 @@ final class EntryArchive implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 
-  /** Index of the last entry on the disk; -1 if that is not known yet. */
+  /** Returns the log index of the last entry on the disk; -1 if that is not known yet. */
   synchronized long archived() {
     return archived;
   }
 
-  /** Why nothing can be archived at the moment; empty if it can. */
+  /** Returns the error that currently prevents archiving, or an empty string if there is none. */
   synchronized String failure() {
     return failure;
   }

@@ -78,7 +78,7 @@ final class SegmentUpload implements AutoCloseable {
     thread.start();
   }
 
-  /** Index of the last entry in the store; -1 if that is not known yet. */
+  /** Returns the log index of the last entry in the store; -1 if that is not known yet. */
   synchronized long uploaded() {
     return uploaded;
   }

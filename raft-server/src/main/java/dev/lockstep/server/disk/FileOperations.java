@@ -50,7 +50,7 @@ public class FileOperations {
     }
   }
 
-  /** Bytes that may still be written to the disk of a directory. */
+  /** Returns the number of bytes that can still be written to the directory's disk. */
   public long usableBytes(Path directory) throws IOException {
     // File.getUsableSpace is cheap, but returns 0 both for an error and for a full disk. Only then
     // ask the FileStore, which tells the two apart but has to read the mount table.

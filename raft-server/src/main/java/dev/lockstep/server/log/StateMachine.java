@@ -106,7 +106,7 @@ public interface StateMachine {
     return Optional.empty();
   }
 
-  /** Index of the last entry in the stored state; 0 if it has none. */
+  /** Returns the log index of the last entry in the stored state; 0 if it has none. */
   default long appliedIndex() {
     return 0;
   }

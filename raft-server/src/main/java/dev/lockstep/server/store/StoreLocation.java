@@ -114,7 +114,7 @@ public record StoreLocation(
     return at(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
   }
 
-  /** The last part of the path; empty for the whole bucket. */
+  /** Returns the last part of the path; empty for the whole bucket. */
   public String name() {
     return path.substring(path.lastIndexOf('/') + 1);
   }

@@ -118,13 +118,13 @@ public final class NodeTls {
     }
   }
 
-  /** The certificate that this node has shown in a session. */
+  /** Returns the certificate that this node presented in the given TLS session. */
   public Certificate ownCertificate(SSLSession session) {
     Certificate[] shown = session.getLocalCertificates();
     return shown != null && shown.length > 0 ? shown[0] : material.own();
   }
 
-  /** This node's certificate. */
+  /** Returns this node's certificate. */
   public X509Certificate certificate() {
     return material.own();
   }

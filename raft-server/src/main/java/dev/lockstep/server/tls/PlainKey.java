@@ -26,7 +26,9 @@ final class PlainKey {
     return der(SEQUENCE, VERSION_0, kind(publicKey), der(OCTET_STRING, key));
   }
 
-  /** The AlgorithmIdentifier, which is the first part of an encoded public key (RFC 5280). */
+  /**
+   * Returns the AlgorithmIdentifier, which is the first part of an encoded public key (RFC 5280).
+   */
   private static byte[] kind(PublicKey publicKey) {
     ByteBuffer encoded = ByteBuffer.wrap(publicKey.getEncoded());
     enter(encoded);

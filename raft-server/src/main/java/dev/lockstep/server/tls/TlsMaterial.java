@@ -80,7 +80,7 @@ record TlsMaterial(
     }
   }
 
-  /** A server's context that asks for no client certificate. */
+  /** Creates a server TLS context that does not ask clients for a certificate. */
   static SslContext forBrowsers(Path certificateFile, Path keyFile) throws TlsException {
     List<X509Certificate> chain = unexpiredChain(certificateFile);
     PrivateKey key = PemFile.read(keyFile).key(chain.get(0).getPublicKey());

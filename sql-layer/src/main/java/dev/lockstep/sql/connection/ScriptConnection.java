@@ -57,7 +57,7 @@ public interface ScriptConnection {
   /** Sets only the result of {@code last_insert_rowid()}. */
   void setLastInsertRowid(long lastInsertRowid) throws SQLException;
 
-  /** The rowid of the last row that was inserted on this connection. */
+  /** Returns the rowid of the last row that was inserted on this connection. */
   long lastInsertRowid() throws SQLException;
 
   /** Returns the number of rows that the last INSERT, UPDATE or DELETE changed. */

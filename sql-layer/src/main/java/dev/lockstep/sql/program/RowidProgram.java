@@ -78,7 +78,7 @@ public final class RowidProgram {
     private boolean oncePicked;
     private boolean autoincrement;
 
-    /** The table's name. */
+    /** Returns the table's name. */
     public String name() {
       return name;
     }

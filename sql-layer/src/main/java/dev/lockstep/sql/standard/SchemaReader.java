@@ -60,7 +60,7 @@ public final class SchemaReader {
   }
 
   /**
-   * The labels of a query's columns.
+   * Returns the labels of a query's columns.
    *
    * @throws InvalidStatementException if SQLite refuses the query
    */
@@ -86,7 +86,7 @@ public final class SchemaReader {
     return new InvalidStatementException(failure.error().sqlState(), failure.error().message());
   }
 
-  /** All columns of a table or view in their order; empty if there is none of this name. */
+  /** Returns all columns of a table or view in their order; empty if there is none of this name. */
   public List<TableColumn> columns(String table) throws SQLException {
     List<TableColumn> columns = new ArrayList<>();
     try (PreparedStatement statement =
@@ -163,7 +163,10 @@ public final class SchemaReader {
     return definition;
   }
 
-  /** A table's own indexes, then its triggers, each in the order in which they were made. */
+  /**
+   * Returns a table's explicitly created indexes, followed by its triggers. Each group is in order
+   * of creation.
+   */
   List<SchemaObject> indexesAndTriggers(String table) throws SQLException {
     return rows(
             "SELECT upper(type), name, sql FROM sqlite_schema WHERE type IN ('index', 'trigger')"
@@ -174,7 +177,7 @@ public final class SchemaReader {
         .toList();
   }
 
-  /** The triggers of a table or view, in the order in which they were made. */
+  /** Returns the triggers of a table or view, in the order in which they were made. */
   List<SchemaObject> triggers(String table) throws SQLException {
     return indexesAndTriggers(table).stream()
         .filter(object -> object.type().equals("TRIGGER"))

@@ -33,7 +33,7 @@ public record TableDefinition(String name, String sql) {
         + sql.substring(close);
   }
 
-  /** Index of the parenthesis before the columns. */
+  /** Returns the token index of the parenthesis that opens the column list of a CREATE TABLE. */
   static int open(Words words) {
     int open = 0;
     while (!words.isSymbol(open, '(')) {
@@ -121,12 +121,12 @@ public record TableDefinition(String name, String sql) {
     return error("table " + name + " was altered meanwhile; try again");
   }
 
-  /** An expression that fails with a SQLSTATE and a message. */
+  /** Returns an SQL expression that raises an error with the given SQLSTATE and message. */
   static String error(String sqlState, String message) {
     return error(new InvalidValueException(sqlState, message).encoded());
   }
 
-  /** An expression that fails with a message. */
+  /** Returns an SQL expression that raises an error with the given message. */
   static String error(String message) {
     return "lockstep_error(" + Words.string(message) + ")";
   }

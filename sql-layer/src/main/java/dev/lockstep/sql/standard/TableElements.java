@@ -168,7 +168,7 @@ public final class TableElements {
     return collations;
   }
 
-  /** The name of the table. */
+  /** Returns the name of the table. */
   public String name() {
     return words.unquoted(TableDefinition.open(words) - 1);
   }
@@ -189,7 +189,10 @@ public final class TableElements {
     return words.contains(new Words.Range(0, close), "AUTOINCREMENT");
   }
 
-  /** The column that is an alias of the rowid, or null (sqlite.org/lang_createtable.html#rowid). */
+  /**
+   * Returns the column that is an alias of the rowid, or null
+   * (sqlite.org/lang_createtable.html#rowid).
+   */
   public String rowidAlias() {
     List<Clause> keys = clauses(Kind.PRIMARY_KEY);
     if (!hasRowid() || keys.isEmpty() || keys.get(0).columns().size() != 1) {

@@ -48,7 +48,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return index < tokens.size() && tokens.get(index).type() == type;
   }
 
-  /** The name or string at an index, without its quotes. */
+  /** Returns the text of the token at the index, without the quotes of a quoted name or string. */
   public String unquoted(int index) {
     return tokens.get(index).unquoted(sql);
   }

@@ -29,7 +29,7 @@ public final class EditedText {
     }
   }
 
-  /** The text of a span with the replacements inside it. */
+  /** Returns the SQL of a span, with all replacements inside the span applied. */
   public String current(Span span) {
     StringBuilder text = new StringBuilder();
     int position = span.start();
@@ -43,7 +43,7 @@ public final class EditedText {
     return text.toString();
   }
 
-  /** The whole text with all replacements. */
+  /** Returns the whole SQL string with all replacements applied. */
   public String current() {
     return replacements.isEmpty() ? original : current(new Span(0, original.length()));
   }

@@ -29,7 +29,7 @@ final class TokenCursor {
         : "";
   }
 
-  /** The {@link #keyword} of the next token. */
+  /** Returns the {@link #keyword} of the next token. */
   String peek() {
     return peek(0);
   }
@@ -38,7 +38,7 @@ final class TokenCursor {
     return position + ahead < keywords.length ? keywords[position + ahead] : "";
   }
 
-  /** The next token's type; null at the end. */
+  /** Returns the next token's type; null at the end. */
   SqlToken.Type type() {
     return atEnd() ? null : tokens.get(position).type();
   }
@@ -113,7 +113,7 @@ final class TokenCursor {
     return names;
   }
 
-  /** Where the next token begins. */
+  /** Returns the character offset of the next token, or the SQL's length if no token is left. */
   int start() {
     return atEnd() ? sql.length() : tokens.get(position).start();
   }

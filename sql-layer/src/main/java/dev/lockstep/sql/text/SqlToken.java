@@ -38,7 +38,7 @@ public record SqlToken(Type type, int start, int end) {
     return type == Type.WORD || type == Type.QUOTED;
   }
 
-  /** The name or string without its quotes. */
+  /** Returns this token's text, without the quotes of a quoted name or string. */
   public String unquoted(String text) {
     if (type == Type.QUOTED || (type == Type.STRING && text.charAt(start) == '\'')) {
       char open = text.charAt(start);

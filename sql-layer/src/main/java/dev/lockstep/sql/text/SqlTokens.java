@@ -30,7 +30,7 @@ public final class SqlTokens {
     return of(text.replace("::", "~~"));
   }
 
-  /** The next token, or null at the end of the text. */
+  /** Returns the next token, or null at the end of the text. */
   public SqlToken next() {
     skipBlanksAndComments();
     if (position >= text.length()) {

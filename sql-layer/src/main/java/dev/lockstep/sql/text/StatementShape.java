@@ -87,7 +87,10 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
     return index < tokens.size() && tokens.get(index).isSymbol(sql, symbol);
   }
 
-  /** The token's text without quotes; empty beyond the end. */
+  /**
+   * Returns the unquoted text of the token at the index, or an empty string if the index is past
+   * the end.
+   */
   public String text(int index) {
     return index < tokens.size() ? tokens.get(index).unquoted(sql) : "";
   }

@@ -72,9 +72,10 @@ public final class Decimals {
   }
 
   /**
-   * The Long or Double that SQLite stores for a decimal.
+   * Converts a decimal to the Long or Double that SQLite stores for it.
    *
-   * @throws InvalidValueException 22003 if neither keeps all its digits
+   * @throws InvalidValueException with SQLSTATE 22003 if neither type can hold all of the decimal's
+   *     digits
    */
   public static Object stored(BigDecimal decimal) throws InvalidValueException {
     BigDecimal stripped = decimal.stripTrailingZeros();

@@ -56,7 +56,7 @@ public record ClusterReport(List<Member> members) {
     members = List.copyOf(members);
   }
 
-  /** The member that leads in the latest term. */
+  /** Returns the member that leads in the latest term. */
   Optional<Member> leader() {
     return members.stream()
         .filter(member -> "LEADER".equals(member.text("role")))

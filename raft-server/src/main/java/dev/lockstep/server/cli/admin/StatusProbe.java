@@ -38,12 +38,12 @@ public final class StatusProbe implements AutoCloseable {
     this.timeoutMillis = timeoutMillis;
   }
 
-  /** The members of the cluster, as the node knew them when the connection was opened. */
+  /** Returns the members of the cluster, as the node knew them when the connection was opened. */
   public List<Topology.Member> members() throws IOException {
     return connection().welcome().topology().members();
   }
 
-  /** The values of the node's status, by name. */
+  /** Returns the values of the node's status, by name. */
   public Map<String, String> values() throws IOException {
     try {
       return connection()

@@ -31,7 +31,7 @@ final class Blocks {
     return block.getInt(CHECKSUM_AT) == checksum(block, CHECKSUM_AT);
   }
 
-  /** The CRC-32C of the first bytes of a buffer. */
+  /** Returns the CRC-32C of the first {@code length} bytes of the buffer. */
   static int checksum(ByteBuffer bytes, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.array(), bytes.arrayOffset(), length);

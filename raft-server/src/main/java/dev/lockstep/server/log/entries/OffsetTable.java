@@ -29,7 +29,7 @@ final class OffsetTable {
     return base;
   }
 
-  /** The index after the last entry. */
+  /** Returns the log index that follows this segment's last entry. */
   synchronized long next() {
     return base + count;
   }

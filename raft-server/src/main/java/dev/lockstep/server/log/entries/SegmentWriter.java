@@ -59,7 +59,7 @@ final class SegmentWriter implements AutoCloseable {
     return bytesNeeded(position, table, entries) <= segment.bytes();
   }
 
-  /** The size of the smallest segment that these entries fit into. */
+  /** Returns the size of the smallest segment that these entries fit into. */
   static int segmentBytesFor(List<Entry> entries) {
     return bytesNeeded(Blocks.BYTES, new OffsetTable(), entries);
   }

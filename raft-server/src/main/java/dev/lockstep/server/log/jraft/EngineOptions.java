@@ -40,7 +40,7 @@ final class EngineOptions {
 
   private EngineOptions() {}
 
-  /** Where the member keeps its snapshot. */
+  /** Returns the directory in which the member keeps its snapshots. */
   static Path snapshotsOf(LogOptions options) {
     return options.directory().resolve("snapshots");
   }

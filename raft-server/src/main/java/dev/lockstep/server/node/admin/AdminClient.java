@@ -135,7 +135,7 @@ public final class AdminClient implements Closeable {
     throw new IOException(where + " sent an unexpected answer to the greeting: " + answer.type());
   }
 
-  /** The certificate that the node has shown; empty without TLS. */
+  /** Returns the certificate that the node has shown; empty without TLS. */
   public Optional<X509Certificate> certificate() throws IOException {
     return stream instanceof SSLSocket tls
         ? Optional.of((X509Certificate) tls.getSession().getPeerCertificates()[0])

@@ -140,7 +140,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Where the process unpacks native libraries. */
+  /** Returns the directory into which the process unpacks native libraries. */
   public Path libraries() {
     return path.resolve(LIBRARIES);
   }

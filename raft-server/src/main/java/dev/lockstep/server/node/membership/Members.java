@@ -370,7 +370,9 @@ public final class Members implements ReplicaListener {
     return list;
   }
 
-  /** Why this node does not belong to the cluster any more; empty while it does. */
+  /**
+   * Returns a message saying that this node was removed from the cluster, or empty if it was not.
+   */
   Optional<String> removal() {
     return Optional.ofNullable(removal);
   }
@@ -433,7 +435,7 @@ public final class Members implements ReplicaListener {
     return new Member(self.id(), self.host(), self.raftPort(), clientPort);
   }
 
-  /** All nodes but this one. */
+  /** Returns all members except this node. */
   public List<Member> others() {
     return all().stream().filter(member -> !member.id().equals(config.node())).toList();
   }
@@ -442,7 +444,7 @@ public final class Members implements ReplicaListener {
     return others().isEmpty();
   }
 
-  /** All nodes with their addresses for clients. */
+  /** Returns all nodes with their addresses for clients. */
   List<Topology.Member> forClients() {
     return all().stream()
         .map(member -> new Topology.Member(member.id(), member.host(), member.clientPort()))

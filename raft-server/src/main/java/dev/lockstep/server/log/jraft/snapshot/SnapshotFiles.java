@@ -20,7 +20,7 @@ public final class SnapshotFiles {
 
   private SnapshotFiles() {}
 
-  /** All regular files below the directory. */
+  /** Returns all regular files below the directory. */
   public static List<Path> in(Path directory) throws IOException {
     try (Stream<Path> walk = Files.walk(directory)) {
       return walk.filter(Files::isRegularFile).sorted().toList();
