@@ -37,6 +37,11 @@ final class AutocommitExecute extends Write {
   }
 
   @Override
+  boolean waits() {
+    return request.hasWaitClause();
+  }
+
+  @Override
   void lost() {
     if (isAttempted()) {
       mayHaveArrived();

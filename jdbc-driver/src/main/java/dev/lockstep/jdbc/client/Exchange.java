@@ -58,7 +58,11 @@ final class Exchange {
       while (true) {
         Link link = link();
         preparation = preparation(link);
+        long sentNanos = System.nanoTime();
         ServerMessage answer = attempt(link);
+        if (!(answer instanceof Failure refusal && refusal.kind() == FailureKind.BUSY)) {
+          retry.attemptEnded(System.nanoTime() - sentNanos);
+        }
         if (answer instanceof Failure failure) {
           recover(link, failure);
         } else if (answer != null && preparation != null) {

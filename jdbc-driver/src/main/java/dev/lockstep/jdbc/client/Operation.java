@@ -83,6 +83,11 @@ abstract class Operation {
    */
   void sessionUnknown(Exception reason) throws SQLException {}
 
+  /** Whether a healthy node may keep the operation for a long time, because of a WAIT clause. */
+  boolean waits() {
+    return false;
+  }
+
   /** Whether something that was sent may have changed the database, or may do so later. */
   boolean mayBeApplied() {
     return false;

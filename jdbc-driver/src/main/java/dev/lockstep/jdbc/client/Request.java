@@ -35,6 +35,9 @@ public record Request(
           "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
           Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern WAIT_CLAUSE =
+      Pattern.compile("\\bWAIT\\s+\\S+\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
+
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
 
@@ -138,6 +141,10 @@ public record Request(
       }
     }
     return sql.substring(start).stripTrailing();
+  }
+
+  boolean hasWaitClause() {
+    return onlyReads() && WAIT_CLAUSE.matcher(text()).find();
   }
 
   /** Returns whether this request may acquire a named lock. */

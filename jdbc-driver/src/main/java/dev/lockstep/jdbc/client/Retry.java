@@ -19,6 +19,9 @@ final class Retry {
    */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** A node that kept a waiting query this long was in service, so the last failover had ended. */
+  private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
   private final Operation operation;
   private final long failoverNanos;
   private final int timeoutMillis;
@@ -102,6 +105,13 @@ final class Retry {
     }
     if (reason != null) {
       lastFailure = reason;
+    }
+  }
+
+  /** Gives a query that has waited at a node the whole failover timeout for its next failure. */
+  void attemptEnded(long attemptNanos) {
+    if (lastFailure != null && attemptNanos >= PARKED_NANOS_MIN && operation.waits()) {
+      failoverDeadline = System.nanoTime() + failoverNanos;
     }
   }
 

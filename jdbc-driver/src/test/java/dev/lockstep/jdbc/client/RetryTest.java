@@ -1,5 +1,9 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.Expectation;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,6 +32,21 @@ final class RetryTest {
     retry.failed(new IOException("lost"));
 
     assertThat(isOver()).isFalse();
+  }
+
+  @Test
+  void queryThatWaitedAtANodeHasTheWholeTimeForItsNextFailover() {
+    Request request = new Request(false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall("select 1 from job wait ? seconds")));
+    Retry waiting = new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
+    waiting.failed(new IOException("lost"));
+    long deadline = waiting.searchDeadline();
+    await().atMost(PATIENCE).until(() -> System.nanoTime() - deadline > 0);
+
+    waiting.attemptEnded(1_000);
+    assertThat(waiting.searchDeadline()).isEqualTo(deadline);
+
+    waiting.attemptEnded(Duration.ofMinutes(1).toNanos());
+    assertThat(waiting.searchDeadline() - deadline).isPositive();
   }
 
   @Test

@@ -45,6 +45,7 @@ import dev.lockstep.server.step.Steps;
 import dev.lockstep.server.step.Transactions;
 import dev.lockstep.server.step.WritingTransactions;
 import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.ClockReset;
 import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.Writes;
@@ -317,6 +318,10 @@ final class Calls {
       // Do not report the failure directly: an earlier attempt of this write may have been applied.
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
+    }
+    // A query that continues a lost cursor has already waited.
+    if (plan.waitClause() != null && execute.seen().count() == 0) {
+      return shared.waiting().execute(request, plan, new WaitingQueries.Client(permissions, statements, reads));
     }
     return reads.read(request, execute, plan);
   }

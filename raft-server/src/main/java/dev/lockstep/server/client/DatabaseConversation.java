@@ -34,8 +34,6 @@ final class DatabaseConversation implements Conversation {
   private static final Failure ENDED =
       Failures.statement(
           SqlState.ADMIN_SHUTDOWN, "terminating connection due to an operator's request");
-  private static final Failure TIMED_OUT =
-      Failures.statement(SqlState.QUERY_CANCELED, "canceling statement due to statement timeout");
 
   private final SharedParts shared;
   private final Calls calls;
@@ -249,7 +247,7 @@ final class DatabaseConversation implements Conversation {
           shared
               .database()
               .timer()
-              .schedule(() -> outcome.end(TIMED_OUT), millis, TimeUnit.MILLISECONDS));
+              .schedule(() -> outcome.end(Failures.TIMED_OUT), millis, TimeUnit.MILLISECONDS));
     }
   }
 

@@ -28,6 +28,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.AutoAnalyze;
 import dev.lockstep.server.write.FeedRetention;
 import dev.lockstep.server.write.SizeLimit;
@@ -103,6 +104,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         new SlowStatements(
             database, workers, limits.slowStatementMillis(), limits.slowStatementParameters());
     this.logins = new Logins(database, measurements, database.options().login());
+    WaitingQueries waiting = new WaitingQueries(database, workers);
+    replica.addListener(waiting);
     this.shared =
         new SharedParts(
             database,
@@ -114,6 +117,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             new SystemTables(
                 database, statistics, status::values, others, slow.latest(), conversations),
             writes,
+            waiting,
             conversations,
             new NodeReports(status),
             new Semaphore(STATE_COPIES_MAX),
@@ -256,6 +260,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   public void describe(Map<String, String> values) {
     conversations.describe(values);
     shared.answered().describe(values);
+    shared.waiting().describe(values);
     writes.describe(values);
     feeds.describe(values);
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
@@ -269,9 +274,10 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     database.transactions().describe(values);
   }
 
-  /** Answers new requests with UNAVAILABLE from now on; those that have begun go on. */
+  /** Answers new requests and waiting queries with UNAVAILABLE. Other requests continue. */
   public void refuseRequests() {
     database.stopping();
+    shared.waiting().abortIfUnavailable();
   }
 
   /** Returns the number of unanswered requests. */
@@ -303,6 +309,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         slow.sweep();
       }
       conversations.sweep(now);
+      shared.waiting().sweep();
       database.transactions().expire(now);
     } catch (RuntimeException e) {
       // Swallow the exception, because a periodic task that throws is never run again.

@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.StatementStatistics;
@@ -25,6 +26,7 @@ record SharedParts(
     StatementStatistics statistics,
     SystemContent system,
     Writes writes,
+    WaitingQueries waiting,
     Conversations conversations,
     NodeReports reports,
     Semaphore stateCopies,

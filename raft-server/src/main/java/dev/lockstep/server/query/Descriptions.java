@@ -1,5 +1,7 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.sql.statement.WaitClause;
+import java.util.stream.Collectors;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Limits;
@@ -41,7 +43,13 @@ public final class Descriptions {
     List<ValueInfo> parameters =
         described.types().parameters().stream()
             .map(parameter -> info(parameter.type(), parameter.nullability()))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    WaitClause clause = described.statement().waitClause();
+    while (parameters.size() < described.statement().clientParameterCount()) {
+      boolean isAmount = clause.amount().parameter() == parameters.size() + 1;
+      ValueType type = isAmount ? ValueType.BIGINT : ValueType.TEXT;
+      parameters.add(new ValueInfo(type.declaration(), Nullability.UNKNOWN));
+    }
     return new Described(described.statement().writes(), parameters, columns);
   }
 

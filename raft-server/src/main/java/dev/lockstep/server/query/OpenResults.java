@@ -79,6 +79,11 @@ public final class OpenResults implements AutoCloseable {
 
   /** Reads all remaining rows, up to the result size limit of a read-write transaction. */
   public List<StatementResult> whole() throws SQLException {
+    return whole(TransactionLimits.RESULT_BYTES_MAX);
+  }
+
+  /** Reads the remaining rows of each result until it has at least the given size. */
+  public List<StatementResult> whole(int bytes) throws SQLException {
     List<StatementResult> whole = new ArrayList<>(results.size());
     for (int i = 0; i < results.size(); i++) {
       StatementResult result = results.get(i);
@@ -86,7 +91,7 @@ public final class OpenResults implements AutoCloseable {
       if (rows != null) {
         RowBatch batch = rows.batch();
         while (!cursors.get(i).exhausted()
-            && batch.byteCount() < TransactionLimits.RESULT_BYTES_MAX) {
+            && batch.byteCount() < bytes) {
           batch = batch.followedBy(cursors.get(i).next(0, memory, true));
         }
         result =

@@ -25,9 +25,11 @@ import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Explanation;
 import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -299,6 +301,11 @@ public record Plan(
     return statements.size() == 1 && statements.get(0).analyzed().usesNamedLocks();
   }
 
+  /** Returns the WAIT clause of the plan's only query, or null. */
+  public WaitClause waitClause() {
+    return statements.size() == 1 ? statements.get(0).analyzed().waitClause() : null;
+  }
+
   /** Returns the row lock that the plan takes in a transaction, or null if it locks no rows. */
   public RowLock rowLock() {
     return statements.size() == 1 ? statements.get(0).analyzed().lock() : null;
@@ -316,7 +323,7 @@ public record Plan(
       refused = Failures.statement(explanation.refusal(), 0);
     } else {
       AnalyzedStatement inner = explanation.statement();
-      Object[] parameters = new Object[inner.parameterCount()];
+      Object[] parameters = new Object[inner.clientParameterCount()];
       try {
         check(
             execute,
@@ -358,6 +365,10 @@ public record Plan(
       // EXPLAIN LOCKSTEP does not use parameter values.
       return new StatementCall(statement.sql());
     }
+    if (statement.waitClause() != null) {
+      Object[] ofQuery = Arrays.copyOf(call.parameterRows().get(0), statement.parameterCount());
+      return new StatementCall(statement.sql(), List.<Object[]>of(ofQuery));
+    }
     return statement.sql().equals(call.sql())
         ? call
         : new StatementCall(statement.sql(), call.parameterRows());
@@ -391,6 +402,15 @@ public record Plan(
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(), "cannot VACUUM from within a transaction", index);
     }
+    if (statement.waitClause() != null && purpose == Purpose.TRANSACTION) {
+      throw refused(
+          SqlState.ACTIVE_TRANSACTION.code(),
+          "a transaction cannot WAIT for changes: wait before it, in autocommit mode",
+          index);
+    }
+    if (statement.waitClause() != null && execute.calls().size() > 1) {
+      throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
+    }
     if (statement.usesNamedLocks() && purpose == Purpose.TRANSACTION) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(),
@@ -413,11 +433,11 @@ public record Plan(
           "the connection is read-only: " + verb(statement),
           index);
     }
-    if (call.parameterCount() != statement.parameterCount() && statement.explanation() == null) {
+    if (call.parameterCount() != statement.clientParameterCount() && statement.explanation() == null) {
       throw refused(
           SqlState.WRONG_PARAMETER_COUNT.code(),
           "the statement has "
-              + statement.parameterCount()
+              + statement.clientParameterCount()
               + " parameters, but "
               + call.parameterCount()
               + " values were given",
@@ -431,6 +451,9 @@ public record Plan(
   private static void checkNotAlone(AnalyzedStatement statement) throws RefusedException {
     if (isVacuum(statement)) {
       throw refused(SqlState.ACTIVE_TRANSACTION.code(), "VACUUM must be the only statement", 0);
+    }
+    if (statement.waitClause() != null) {
+      throw refused(SqlState.NOT_SUPPORTED.code(), "a query with WAIT must be the only statement", 0);
     }
     if (statement.usesNamedLocks()) {
       throw refused(

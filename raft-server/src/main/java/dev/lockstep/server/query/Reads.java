@@ -55,15 +55,32 @@ public final class Reads {
     ServerMessage run(OpenResults results) throws SQLException, RefusedException;
   }
 
+  /** Examines a result while its cursors are open. */
+  public interface ResultFilter {
+    /** Returns the answer, or null to discard the result. */
+    ServerMessage apply(ServerMessage.Executed executed, OpenResults results)
+        throws SQLException, RefusedException;
+  }
+
   /** Runs queries in autocommit mode. Blocks. */
   public ServerMessage read(Request request, Execute execute, Plan plan) throws RefusedException {
-    long indexMin = freshness.await(request, execute, plan);
+    return read(request, execute, plan, true, (executed, results) -> executed);
+  }
+
+  /**
+   * Runs queries in autocommit mode, and returns what the filter makes of the result. Blocks.
+   *
+   * @param fresh whether to wait for the read's consistency; false if the request has done so before
+   */
+  public ServerMessage read(Request request, Execute execute, Plan plan, boolean fresh, ResultFilter filter)
+      throws RefusedException {
+    long indexMin = fresh ? freshness.await(request, execute, plan) : 0;
     ReaderPool.Lease lease = readers.take(request);
     try {
       // The client may have seen a commit whose index the replica has not published yet.
       lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
-          request, lease, results -> runner.run(execute, plan, lease, results, null, indexMin));
+          request, lease, results -> filter.apply(runner.run(execute, plan, lease, results, null, indexMin), results));
     } finally {
       lease.release();
     }

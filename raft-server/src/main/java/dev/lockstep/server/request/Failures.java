@@ -45,6 +45,9 @@ public final class Failures {
   public static final Failure UNANSWERED =
       outcomeUnknown("this node is short of memory", Topology.UNKNOWN);
 
+  public static final Failure TIMED_OUT =
+      statement(SqlState.QUERY_CANCELED, "canceling statement due to statement timeout");
+
   private Failures() {}
 
   public static Failure statement(String sqlState, String message) {

@@ -22,7 +22,7 @@ public abstract class Request implements RequestOutcome.Recipient {
 
   private final int id;
   private final ClientMessage message;
-  private final long arrivedNanos = System.nanoTime();
+  private long arrivedNanos = System.nanoTime();
   private final RequestOutcome outcome = new RequestOutcome(this);
 
   // When execution began. Setting the answer makes this field and the next visible to the event
@@ -175,6 +175,12 @@ public abstract class Request implements RequestOutcome.Recipient {
   }
 
   // ---- timings, by System.nanoTime
+
+  /** Counts the request as new, so that the time of a WAIT clause does not appear as latency. */
+  public final void restartTimings() {
+    arrivedNanos = System.nanoTime();
+    begun(arrivedNanos);
+  }
 
   /** Records when execution started after queueing. The last call before the answer counts. */
   public final void begun(long nanoTime) {

@@ -61,16 +61,24 @@ public final class RequestOutcome {
    */
   private final AtomicReference<Object> state = new AtomicReference<>(WAITING);
 
-  /** The timeout task. Set before the request is shared with other threads. */
-  private Future<?> limit;
+  /** The timeout task, or null. */
+  private volatile Future<?> limit;
 
   public RequestOutcome(Recipient recipient) {
     this.recipient = recipient;
   }
 
-  /** Sets the request's timeout task, which is cancelled when the request is answered. */
+  /** Replaces the timeout task, which is cancelled when the request is answered. Null for none. */
   public void limitedBy(Future<?> timer) {
+    cancelLimit();
     limit = timer;
+  }
+
+  private void cancelLimit() {
+    Future<?> timer = limit;
+    if (timer != null) {
+      timer.cancel(false);
+    }
   }
 
   // ---- for the executing thread
@@ -261,9 +269,7 @@ public final class RequestOutcome {
     if (!state.compareAndSet(now, answer)) {
       return false;
     }
-    if (limit != null) {
-      limit.cancel(false);
-    }
+    cancelLimit();
     recipient.settled();
     return true;
   }

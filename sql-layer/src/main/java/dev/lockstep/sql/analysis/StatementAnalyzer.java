@@ -208,6 +208,11 @@ public final class StatementAnalyzer implements AutoCloseable {
     return ranges;
   }
 
+  /** Returns the tables that a statement uses if cached, or null. Does not block. */
+  public TableUse tableUseIfKnown(String sql) {
+    return cache.tableUse(sql);
+  }
+
   /**
    * Returns and caches the tables that a statement uses in a schema version. May block on disk I/O.
    *

@@ -140,7 +140,12 @@ public final class StatementCompiler {
    * @return one result, or several if the statement expands to several SQLite statements
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
-    StatementShape shape = mode.prepare(StatementShape.of(sql));
+    StatementShape typed = StatementShape.of(sql);
+    WaitParser waiting = WaitParser.of(typed);
+    if (waiting != null) {
+      return List.of(waiting.analyze(this));
+    }
+    StatementShape shape = mode.prepare(typed);
     try {
       return analyzePrepared(shape);
     } catch (StatementException e) {

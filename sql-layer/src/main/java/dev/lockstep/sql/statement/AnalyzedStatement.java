@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
  * @param lock the row lock requested by FOR UPDATE, or null
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
+ * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
  */
 public record AnalyzedStatement(
     String sql,
@@ -50,7 +51,7 @@ public record AnalyzedStatement(
     AccessChange access,
     RowLock lock,
     StatementCost cost,
-    ModeEffects mode) {
+    ModeEffects mode, WaitClause waitClause) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
@@ -93,7 +94,7 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        ModeEffects.NONE);
+        ModeEffects.NONE, null);
   }
 
   /**
@@ -119,7 +120,7 @@ public record AnalyzedStatement(
         access,
         lock,
         cost,
-        effects);
+        effects, waitClause);
   }
 
   /** Returns a copy with the given cost. */
@@ -142,7 +143,7 @@ public record AnalyzedStatement(
         access,
         lock,
         newCost,
-        mode);
+        mode, waitClause);
   }
 
   /** Returns a copy with the given row lock. */
@@ -165,7 +166,17 @@ public record AnalyzedStatement(
         access,
         rows,
         cost,
-        mode);
+        mode, waitClause);
+  }
+
+  /** Returns a copy with the given WAIT clause. */
+  public AnalyzedStatement withWaitClause(WaitClause clause) {
+    return new AnalyzedStatement(sql, kind, writes, returnsRows, parameterCount, usesLastInsertRowid, usesChanges, dates, nodeValues, columns, returnsGeneratedKeys, insertTarget, systemRead, explanation, access, lock, cost, mode, clause);
+  }
+
+  /** Returns the number of values that the client binds, including those of a WAIT clause. */
+  public int clientParameterCount() {
+    return waitClause == null ? parameterCount : waitClause.parameterCount();
   }
 
   /** Returns a copy marked as reading system tables. */
@@ -188,7 +199,7 @@ public record AnalyzedStatement(
         null,
         null,
         cost,
-        mode);
+        mode, waitClause);
   }
 
   /**
@@ -215,7 +226,7 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        ModeEffects.NONE);
+        ModeEffects.NONE, null);
   }
 
   /** Creates one of the follow-up statements that translated DDL expands to. */
@@ -255,7 +266,7 @@ public record AnalyzedStatement(
         change,
         null,
         null,
-        ModeEffects.NONE);
+        ModeEffects.NONE, null);
   }
 
   /** Whether the result may differ between nodes with the same data. */

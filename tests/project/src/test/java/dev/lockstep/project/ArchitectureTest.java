@@ -138,6 +138,7 @@ final class ArchitectureTest {
       "metrics",
       "request",
       "query",
+      "waiting",
       "write",
       "step",
       "client",

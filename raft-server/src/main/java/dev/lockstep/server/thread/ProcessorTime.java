@@ -1,4 +1,4 @@
-package dev.lockstep.server.transaction;
+package dev.lockstep.server.thread;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -7,13 +7,13 @@ import java.lang.management.ThreadMXBean;
  * Measures the CPU time of the calling thread. Unlike elapsed time, CPU time does not grow when the
  * machine is busy.
  */
-final class ProcessorTime {
+public final class ProcessorTime {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
   private static final boolean SUPPORTED = THREADS.isCurrentThreadCpuTimeSupported();
 
   private ProcessorTime() {}
 
-  static long nanos() {
+  public static long nanos() {
     return SUPPORTED ? THREADS.getCurrentThreadCpuTime() : System.nanoTime();
   }
 }

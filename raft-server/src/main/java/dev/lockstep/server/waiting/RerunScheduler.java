@@ -1,0 +1,80 @@
+package dev.lockstep.server.waiting;
+
+import dev.lockstep.server.request.Workers;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs woken queries on the workers. Only one rerun at a time is in the workers' queue, so a write
+ * that wakes thousands of queries does not displace other requests. Thread-safe.
+ */
+final class RerunScheduler {
+  /** Reruns that find nothing may use one part in this many of a processor. */
+  private static final int PROCESSOR_PARTS = 4;
+
+  private static final long FULL_QUEUE_RETRY_MILLIS = 10;
+
+  private final Workers workers;
+  private final ScheduledExecutorService timer;
+
+  /** The reruns that are due. A worker has been requested for the first. Guarded by this. */
+  private final Queue<Runnable> due = new ArrayDeque<>();
+
+  RerunScheduler(Workers workers, ScheduledExecutorService timer) {
+    this.workers = workers;
+    this.timer = timer;
+  }
+
+  /**
+   * Returns the backoff after a rerun that found nothing. Each woken query gets an equal share of
+   * the processor time, so an expensive query does not delay a cheap one.
+   *
+   * @param costNanos the processor time of the rerun
+   * @param woken the number of queries that wait for a rerun, including this one
+   */
+  static long backoffNanos(long costNanos, int woken) {
+    return costNanos * ((long) PROCESSOR_PARTS * woken - 1);
+  }
+
+  /** Schedules a rerun without blocking. Returns its timer task, or null if it is due at once. */
+  Future<?> schedule(Runnable rerun, long delayNanos) {
+    if (delayNanos > 0) {
+      return timer.schedule(() -> enqueue(rerun), delayNanos, TimeUnit.NANOSECONDS);
+    }
+    enqueue(rerun);
+    return null;
+  }
+
+  private void enqueue(Runnable rerun) {
+    synchronized (this) {
+      due.add(rerun);
+      if (due.size() > 1) {
+        return;
+      }
+    }
+    requestWorker();
+  }
+
+  private void requestWorker() {
+    if (!workers.execute(this::runNext) && !timer.isShutdown()) {
+      var unused =
+          timer.schedule(this::requestWorker, FULL_QUEUE_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void runNext() {
+    Runnable rerun;
+    boolean more;
+    synchronized (this) {
+      rerun = due.remove();
+      more = !due.isEmpty();
+    }
+    if (more) {
+      requestWorker();
+    }
+    rerun.run();
+  }
+}

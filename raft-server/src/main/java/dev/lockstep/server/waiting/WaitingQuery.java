@@ -1,0 +1,250 @@
+package dev.lockstep.server.waiting;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.thread.ProcessorTime;
+import dev.lockstep.sql.error.SqlState;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One request with a WAIT clause. It holds a worker and a reader only while it runs. Thread-safe;
+ * at most one thread runs the query at a time.
+ */
+final class WaitingQuery {
+  private static final Logger LOG = LoggerFactory.getLogger(WaitingQuery.class);
+
+  /** A query cycles through the first three states, and can end in each of them. */
+  private enum State {
+    RUNNING,
+    PARKED,
+    WOKEN,
+    ENDED
+  }
+
+  private final WaitingQueries owner;
+  private final ServedDatabase database;
+  private final WaitingQueries.Client client;
+  private final Request request;
+  private final Execute execute;
+  private final WaitCondition condition;
+  private final long arrivedNanos;
+  private final long deadlineNanos;
+
+  /** Confined to the thread that runs the query. */
+  private Plan plan;
+
+  // The remaining fields are guarded by this.
+  private State state = State.RUNNING;
+  private boolean wokenWhileRunning;
+
+  /**
+   * Whether the next run must wait for the client's read consistency. Most reruns need not, because
+   * their snapshot is newer than that of the first run.
+   */
+  private boolean needsFreshness = true;
+
+  private long parkedNanos;
+
+  /** The processor time of the last rerun; 0 before the first. */
+  private long rerunCostNanos;
+
+  /** The task that wakes the query at its deadline; null until the query is first parked. */
+  private Future<?> expiry;
+
+  private Future<?> backoff;
+
+  WaitingQuery(
+      WaitingQueries owner,
+      ServedDatabase database,
+      WaitingQueries.Client client,
+      Request request,
+      Plan plan)
+      throws RefusedException {
+    this.owner = owner;
+    this.database = database;
+    this.client = client;
+    this.request = request;
+    this.execute = (Execute) request.message();
+    this.plan = plan;
+    this.condition =
+        new WaitCondition(plan.waitClause(), execute.calls().get(0).parameterRows().get(0));
+    this.arrivedNanos = request.arrivedNanos();
+    this.deadlineNanos = arrivedNanos + condition.nanos();
+  }
+
+  /** Runs the query once. Returns the answer, or null after parking the request. */
+  ServerMessage run() throws RefusedException {
+    boolean parked = false;
+    try {
+      long startNanos = ProcessorTime.nanos();
+      ServerMessage answer = read();
+      if (answer == null) {
+        updateTimeout(false);
+        request.leaveSending();
+        request.park(this::aborted);
+        park(ProcessorTime.nanos() - startNanos);
+        parked = true;
+      }
+      return answer;
+    } finally {
+      if (!parked) {
+        end();
+      }
+    }
+  }
+
+  private ServerMessage read() throws RefusedException {
+    if (plan.schemaVersion() != database.analyzer().schemaVersion()) {
+      plan = client.statements().plan(request, execute, Plan.Purpose.AUTOCOMMIT);
+    }
+    boolean expired = System.nanoTime() - deadlineNanos >= 0;
+    if (!expired) {
+      owner.watch(this, plan);
+    }
+    RefusedException.throwIfAny(client.permissions().refusal(execute));
+    // "Nothing has happened" must not be the answer of a node that is cut off.
+    boolean fresh = takeNeedsFreshness() || expired;
+    return client
+        .reads()
+        .read(
+            request,
+            execute,
+            plan,
+            fresh,
+            (executed, results) -> condition.answer(executed, results, expired));
+  }
+
+  private synchronized boolean takeNeedsFreshness() {
+    boolean needed = needsFreshness;
+    needsFreshness = false;
+    return needed;
+  }
+
+  private synchronized void park(long costNanos) {
+    if (state == State.ENDED) {
+      return;
+    }
+    state = State.PARKED;
+    parkedNanos = System.nanoTime();
+    if (expiry == null) {
+      expiry =
+          database.timer().schedule(this::wake, deadlineNanos - parkedNanos, TimeUnit.NANOSECONDS);
+    } else {
+      rerunCostNanos = costNanos;
+    }
+    if (wokenWhileRunning) {
+      wokenWhileRunning = false;
+      wake();
+    }
+  }
+
+  /** Makes the query run again. Does not block. */
+  synchronized void wake() {
+    if (state == State.RUNNING) {
+      wokenWhileRunning = true;
+    } else if (state == State.PARKED) {
+      state = State.WOKEN;
+      long dueNanos = parkedNanos + RerunScheduler.backoffNanos(rerunCostNanos, owner.enterWoken());
+      long now = System.nanoTime();
+      backoff = owner.schedule(this::rerun, Math.min(dueNanos - now, deadlineNanos - now));
+    }
+  }
+
+  /** Makes the query run again as a new read, which fails if this node has been cut off. */
+  synchronized void checkFreshness() {
+    needsFreshness = true;
+    wake();
+  }
+
+  private void rerun() {
+    if (!request.start()) {
+      end();
+      return;
+    }
+    try {
+      moveTo(State.RUNNING);
+      request.restartTimings();
+      updateTimeout(true);
+      ServerMessage answer = run();
+      if (answer != null) {
+        request.answer(answer);
+      }
+    } catch (RefusedException e) {
+      request.answer(e.failure());
+    } catch (OutOfMemoryError e) {
+      failed(Failures.MEMORY_LOST, e);
+    } catch (RuntimeException | Error e) {
+      failed(Failures.statement(SqlState.INTERNAL_ERROR, "internal error: " + e), e);
+    }
+  }
+
+  private void failed(Failure why, Throwable cause) {
+    end();
+    request.answer(why);
+    LOG.error("a waiting query failed", cause);
+  }
+
+  /** The client's timeout limits the whole request, but the node's timeout only each run. */
+  private void updateTimeout(boolean running) {
+    int nodeMillis = database.limits().statementMillisMax();
+    if (nodeMillis == 0) {
+      return;
+    }
+    long millis = running ? nodeMillis : Long.MAX_VALUE;
+    if (execute.timeoutMillis() > 0) {
+      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivedNanos);
+      millis = Math.min(millis, execute.timeoutMillis() - elapsedMillis);
+    }
+    Runnable timeOut = () -> abort(Failures.TIMED_OUT);
+    request
+        .outcome()
+        .limitedBy(
+            millis == Long.MAX_VALUE
+                ? null
+                : database.timer().schedule(timeOut, millis, TimeUnit.MILLISECONDS));
+  }
+
+  void abort(Failure why) {
+    request.outcome().end(why);
+  }
+
+  /** Handles a cancel, a timeout or a disconnect while no thread runs the query. */
+  private void aborted(Failure why) {
+    end();
+    request.restartTimings();
+    request.outcome().decide(why);
+  }
+
+  /** Whether the query is between two runs. */
+  synchronized boolean isParked() {
+    return state == State.PARKED || state == State.WOKEN;
+  }
+
+  /** Releases the watch and the timer tasks. Idempotent. */
+  private synchronized void end() {
+    moveTo(State.ENDED);
+    owner.remove(this);
+    if (expiry != null) {
+      expiry.cancel(false);
+    }
+    if (backoff != null) {
+      backoff.cancel(false);
+    }
+  }
+
+  private synchronized void moveTo(State next) {
+    if (state == State.WOKEN) {
+      owner.leaveWoken();
+    }
+    state = next;
+  }
+}

@@ -1,0 +1,2 @@
+/** Queries with a WAIT clause: parks them, and runs them again when their tables are written. */
+package dev.lockstep.server.waiting;
