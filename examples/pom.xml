@@ -21,6 +21,7 @@
     <module>failover</module>
     <module>flyway</module>
     <module>jobs</module>
+    <module>outbox</module>
     <module>spring-boot</module>
   </modules>
 

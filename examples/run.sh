@@ -13,11 +13,12 @@ case $name in
   flyway) main=dev.lockstep.examples.flyway.Migrations ;;
   failover) main=dev.lockstep.examples.failover.Failover ;;
   jobs) main=dev.lockstep.examples.jobs.Jobs ;;
+  outbox) main=dev.lockstep.examples.outbox.Outbox ;;
   spring-boot) main=dev.lockstep.examples.spring.MusicShop ;;
-  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|spring-boot [URL]" ;;
+  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|outbox|spring-boot [URL]" ;;
 esac
 case $name in
-  failover | jobs)
+  failover | jobs | outbox)
     own_nodes=yes
     [ -z "$url" ] || fail "$name kills nodes: it starts its own ones and takes no URL."
     ;;
@@ -36,7 +37,7 @@ fi
 addresses=""
 run=("$java" -cp "examples/$name/target/classes:examples/$name/target/lib/*" "$main")
 case $name in
-  failover | jobs) "${run[@]}" "$data" ;;
+  failover | jobs | outbox) "${run[@]}" "$data" ;;
   spring-boot)
     for instance in 1 2 3; do
       find_port

@@ -36,6 +36,7 @@ final class DocumentationTest {
           "examples/failover/README.md",
           "examples/flyway/README.md",
           "examples/jobs/README.md",
+          "examples/outbox/README.md",
           "examples/spring-boot/README.md");
   private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
   private static final Pattern OPTION = Pattern.compile("(?<=\\s)--[a-z][a-z-]*");
