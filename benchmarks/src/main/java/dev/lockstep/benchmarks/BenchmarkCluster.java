@@ -60,6 +60,10 @@ final class BenchmarkCluster implements AutoCloseable {
     return CpuClock.ofThisAnd(processes());
   }
 
+  CpuClock cpuOfNodes() {
+    return CpuClock.of(processes());
+  }
+
   private List<Process> processes() {
     return Lists.transform(nodes, ProcessNode::process);
   }

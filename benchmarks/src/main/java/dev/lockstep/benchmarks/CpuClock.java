@@ -15,6 +15,10 @@ final class CpuClock {
     this.processes = List.copyOf(processes);
   }
 
+  static CpuClock of(List<Process> processes) {
+    return new CpuClock(processes.stream().map(Process::toHandle).toList());
+  }
+
   /** Returns a clock for this process, which runs the clients, and the given processes. */
   static CpuClock ofThisAnd(List<Process> others) {
     return new CpuClock(
