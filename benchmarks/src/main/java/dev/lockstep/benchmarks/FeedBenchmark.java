@@ -1,10 +1,9 @@
 package dev.lockstep.benchmarks;
 
-import java.util.Collections;
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -12,15 +11,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,33 +29,65 @@ import picocli.CommandLine.Option;
 @Command(
     name = "benchmarks/run-feeds.sh",
     sortOptions = false,
-    description = {"Starts three nodes, consumes a feed, and writes beside waiting queries; prints a table.", ""})
+    description = {
+      "Starts three nodes, consumes a feed, and writes beside waiting queries; prints a table.",
+      ""
+    })
 public final class FeedBenchmark implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String FEED = "bench_feed";
-  private static final String COLUMNS = " (id INTEGER PRIMARY KEY, owner INTEGER, amount REAL, state TEXT, note TEXT)";
+  private static final String COLUMNS =
+      " (id INTEGER PRIMARY KEY, owner INTEGER, amount REAL, state TEXT, note TEXT)";
   private static final int BATCH_ROWS = 1_000;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "5", description = "Length of one measurement. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Length of one measurement. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "How often to measure each, after as many rounds of warm-up. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description =
+          "How often to measure each, after as many rounds of warm-up. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
-  @Option(names = "--backlog", paramLabel = "N", defaultValue = "200000", description = "Changes to catch up on. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--backlog",
+      paramLabel = "N",
+      defaultValue = "200000",
+      description = "Changes to catch up on. Default: ${DEFAULT-VALUE}.")
   private int backlog;
 
-  @Option(names = "--waiting", paramLabel = "N", defaultValue = "1000", description = "Queries that wait on another table. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--waiting",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description = "Queries that wait on another table. Default: ${DEFAULT-VALUE}.")
   private int waiting;
 
-  @Option(names = "--writers", paramLabel = "N", defaultValue = "16", description = "Threads that insert beside these queries. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--writers",
+      paramLabel = "N",
+      defaultValue = "16",
+      description = "Threads that insert beside these queries. Default: ${DEFAULT-VALUE}.")
   private int writers;
 
-  @Option(names = "--port", paramLabel = "PORT", defaultValue = "7501", description = "Client port of the first node. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = "7501",
+      description = "Client port of the first node. Default: ${DEFAULT-VALUE}.")
   private int port;
 
   @SuppressWarnings("unused") // Read by picocli.
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Print this and end.")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Print this and end.")
   private boolean help;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -75,7 +107,9 @@ public final class FeedBenchmark implements Callable<Integer> {
     }
     Path target = Files.createDirectories(Path.of("benchmarks", "target").toAbsolutePath());
     List<String> flags = List.of("--connections-max", String.valueOf(2 * waiting + writers + 100));
-    try (BenchmarkCluster cluster = new BenchmarkCluster(Files.createTempDirectory(target, "feeds-"), port, List.of("-Xmx1g"), flags)) {
+    try (BenchmarkCluster cluster =
+        new BenchmarkCluster(
+            Files.createTempDirectory(target, "feeds-"), port, List.of("-Xmx1g"), flags)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
       try (Connection writer = DriverManager.getConnection(cluster.url());
@@ -96,8 +130,11 @@ public final class FeedBenchmark implements Callable<Integer> {
     return 0;
   }
 
-  private static PreparedStatement insertInto(String table, Connection connection) throws SQLException {
-    PreparedStatement insert = connection.prepareStatement("INSERT INTO " + table + " VALUES (NULL, 4711, 19.99, 'new', ?)");
+  private static PreparedStatement insertInto(String table, Connection connection)
+      throws SQLException {
+    PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO " + table + " VALUES (NULL, 4711, 19.99, 'new', ?)");
     insert.setString(1, "x".repeat(100));
     return insert;
   }
@@ -118,7 +155,8 @@ public final class FeedBenchmark implements Callable<Integer> {
       for (int round = 0; round < 2 * rounds; round++) {
         alone.add(microsPerWrite(cluster));
         String sql = "SELECT 1 FROM bench_signal WHERE round = " + round + " WAIT 1 HOUR";
-        List<Future<Boolean>> queries = connections.stream().map(each -> threads.submit(() -> execute(each, sql))).toList();
+        List<Future<Boolean>> queries =
+            connections.stream().map(each -> threads.submit(() -> execute(each, sql))).toList();
         percentMore.add(100 * (microsPerWrite(cluster) / alone.get(round) - 1));
         statement.execute("INSERT INTO bench_signal VALUES (" + round + ")");
         for (Future<Boolean> query : queries) {
@@ -150,7 +188,8 @@ public final class FeedBenchmark implements Callable<Integer> {
   }
 
   private long insertUntil(String url, long deadline) throws Exception {
-    Callable<Long> writer = () -> {
+    Callable<Long> writer =
+        () -> {
           try (Connection connection = DriverManager.getConnection(url);
               PreparedStatement insert = insertInto("bench_plain", connection)) {
             long count = 0;
@@ -232,6 +271,12 @@ public final class FeedBenchmark implements Callable<Integer> {
   /** Prints a row of the table. The first half of the values is the warm-up. */
   private static void print(String label, List<Double> values) {
     List<Double> sorted = values.stream().skip(values.size() / 2).sorted().toList();
-    System.out.printf(Locale.ROOT, "| %s | %,.1f | %,.1f | %,.1f |%n", label, sorted.get(sorted.size() / 2), sorted.get(0), sorted.get(sorted.size() - 1));
+    System.out.printf(
+        Locale.ROOT,
+        "| %s | %,.1f | %,.1f | %,.1f |%n",
+        label,
+        sorted.get(sorted.size() / 2),
+        sorted.get(0),
+        sorted.get(sorted.size() - 1));
   }
 }

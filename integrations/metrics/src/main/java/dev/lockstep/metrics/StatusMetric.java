@@ -137,8 +137,10 @@ enum StatusMetric {
       "",
       "readers.waiting",
       "Reads that wait for a connection to the database's file"),
-  WAITS_PARKED("lockstep.waits.parked", Kind.GAUGE, "", "waits.parked", "Queries that WAIT for a write"),
-  WAIT_RERUNS("lockstep.waits.reruns", Kind.COUNTER, "", "waits.reruns", "Wakeups of queries that WAIT"),
+  WAITS_PARKED(
+      "lockstep.waits.parked", Kind.GAUGE, "", "waits.parked", "Queries that WAIT for a write"),
+  WAIT_RERUNS(
+      "lockstep.waits.reruns", Kind.COUNTER, "", "waits.reruns", "Wakeups of queries that WAIT"),
   CURSORS("lockstep.cursors", Kind.GAUGE, "", "cursors", "Results that are partly read"),
 
   SESSIONS("lockstep.sessions", Kind.GAUGE, "", "sessions", "Sessions in the replicated state"),

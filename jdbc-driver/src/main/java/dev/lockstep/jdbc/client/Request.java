@@ -36,7 +36,8 @@ public record Request(
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern WAIT_CLAUSE =
-      Pattern.compile("\\bWAIT\\s+\\S+\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "\\bWAIT\\s+\\S+\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
 
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');

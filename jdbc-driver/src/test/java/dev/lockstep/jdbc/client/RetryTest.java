@@ -1,15 +1,15 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.GeneratedKeys;
-import dev.lockstep.protocol.Expectation;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.StatementCall;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RetryTest {
@@ -36,8 +36,17 @@ final class RetryTest {
 
   @Test
   void queryThatWaitedAtANodeHasTheWholeTimeForItsNextFailover() {
-    Request request = new Request(false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall("select 1 from job wait ? seconds")));
-    Retry waiting = new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
+    Request request =
+        new Request(
+            false,
+            Expectation.ROWS,
+            GeneratedKeys.NONE,
+            0,
+            0,
+            0,
+            List.of(new StatementCall("select 1 from job wait ? seconds")));
+    Retry waiting =
+        new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
     waiting.failed(new IOException("lost"));
     long deadline = waiting.searchDeadline();
     await().atMost(PATIENCE).until(() -> System.nanoTime() - deadline > 0);

@@ -321,7 +321,9 @@ final class Calls {
     }
     // A query that continues a lost cursor has already waited.
     if (plan.waitClause() != null && execute.seen().count() == 0) {
-      return shared.waiting().execute(request, plan, new WaitingQueries.Client(permissions, statements, reads));
+      return shared
+          .waiting()
+          .execute(request, plan, new WaitingQueries.Client(permissions, statements, reads));
     }
     return reads.read(request, execute, plan);
   }

@@ -1,12 +1,12 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.system.SystemContent;
 import java.util.concurrent.Semaphore;

@@ -1,7 +1,5 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.sql.statement.WaitClause;
-import java.util.stream.Collectors;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Limits;
@@ -10,11 +8,13 @@ import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ValueInfo;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.ValueType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Converts statement descriptions to protocol messages. */
 public final class Descriptions {

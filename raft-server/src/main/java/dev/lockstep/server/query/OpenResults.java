@@ -90,8 +90,7 @@ public final class OpenResults implements AutoCloseable {
       StatementResult.RowSet rows = result.rows();
       if (rows != null) {
         RowBatch batch = rows.batch();
-        while (!cursors.get(i).exhausted()
-            && batch.byteCount() < bytes) {
+        while (!cursors.get(i).exhausted() && batch.byteCount() < bytes) {
           batch = batch.followedBy(cursors.get(i).next(0, memory, true));
         }
         result =

@@ -433,7 +433,8 @@ public record Plan(
           "the connection is read-only: " + verb(statement),
           index);
     }
-    if (call.parameterCount() != statement.clientParameterCount() && statement.explanation() == null) {
+    if (call.parameterCount() != statement.clientParameterCount()
+        && statement.explanation() == null) {
       throw refused(
           SqlState.WRONG_PARAMETER_COUNT.code(),
           "the statement has "
@@ -453,7 +454,8 @@ public record Plan(
       throw refused(SqlState.ACTIVE_TRANSACTION.code(), "VACUUM must be the only statement", 0);
     }
     if (statement.waitClause() != null) {
-      throw refused(SqlState.NOT_SUPPORTED.code(), "a query with WAIT must be the only statement", 0);
+      throw refused(
+          SqlState.NOT_SUPPORTED.code(), "a query with WAIT must be the only statement", 0);
     }
     if (statement.usesNamedLocks()) {
       throw refused(

@@ -70,9 +70,11 @@ public final class Reads {
   /**
    * Runs queries in autocommit mode, and returns what the filter makes of the result. Blocks.
    *
-   * @param fresh whether to wait for the read's consistency; false if the request has done so before
+   * @param fresh whether to wait for the read's consistency; false if the request has done so
+   *     before
    */
-  public ServerMessage read(Request request, Execute execute, Plan plan, boolean fresh, ResultFilter filter)
+  public ServerMessage read(
+      Request request, Execute execute, Plan plan, boolean fresh, ResultFilter filter)
       throws RefusedException {
     long indexMin = fresh ? freshness.await(request, execute, plan) : 0;
     ReaderPool.Lease lease = readers.take(request);
@@ -80,7 +82,10 @@ public final class Reads {
       // The client may have seen a commit whose index the replica has not published yet.
       lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
-          request, lease, results -> filter.apply(runner.run(execute, plan, lease, results, null, indexMin), results));
+          request,
+          lease,
+          results ->
+              filter.apply(runner.run(execute, plan, lease, results, null, indexMin), results));
     } finally {
       lease.release();
     }

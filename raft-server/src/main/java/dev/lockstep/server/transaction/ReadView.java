@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
@@ -10,6 +9,7 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.error.SqlErrors;

@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
@@ -14,6 +13,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.rows.ChangeCapture;

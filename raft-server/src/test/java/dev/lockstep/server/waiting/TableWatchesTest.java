@@ -1,6 +1,7 @@
 package dev.lockstep.server.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

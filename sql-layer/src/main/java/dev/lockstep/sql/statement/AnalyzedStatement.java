@@ -51,7 +51,8 @@ public record AnalyzedStatement(
     AccessChange access,
     RowLock lock,
     StatementCost cost,
-    ModeEffects mode, WaitClause waitClause) {
+    ModeEffects mode,
+    WaitClause waitClause) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
@@ -94,7 +95,8 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        ModeEffects.NONE, null);
+        ModeEffects.NONE,
+        null);
   }
 
   /**
@@ -120,7 +122,8 @@ public record AnalyzedStatement(
         access,
         lock,
         cost,
-        effects, waitClause);
+        effects,
+        waitClause);
   }
 
   /** Returns a copy with the given cost. */
@@ -143,7 +146,8 @@ public record AnalyzedStatement(
         access,
         lock,
         newCost,
-        mode, waitClause);
+        mode,
+        waitClause);
   }
 
   /** Returns a copy with the given row lock. */
@@ -166,12 +170,32 @@ public record AnalyzedStatement(
         access,
         rows,
         cost,
-        mode, waitClause);
+        mode,
+        waitClause);
   }
 
   /** Returns a copy with the given WAIT clause. */
   public AnalyzedStatement withWaitClause(WaitClause clause) {
-    return new AnalyzedStatement(sql, kind, writes, returnsRows, parameterCount, usesLastInsertRowid, usesChanges, dates, nodeValues, columns, returnsGeneratedKeys, insertTarget, systemRead, explanation, access, lock, cost, mode, clause);
+    return new AnalyzedStatement(
+        sql,
+        kind,
+        writes,
+        returnsRows,
+        parameterCount,
+        usesLastInsertRowid,
+        usesChanges,
+        dates,
+        nodeValues,
+        columns,
+        returnsGeneratedKeys,
+        insertTarget,
+        systemRead,
+        explanation,
+        access,
+        lock,
+        cost,
+        mode,
+        clause);
   }
 
   /** Returns the number of values that the client binds, including those of a WAIT clause. */
@@ -199,7 +223,8 @@ public record AnalyzedStatement(
         null,
         null,
         cost,
-        mode, waitClause);
+        mode,
+        waitClause);
   }
 
   /**
@@ -226,7 +251,8 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        ModeEffects.NONE, null);
+        ModeEffects.NONE,
+        null);
   }
 
   /** Creates one of the follow-up statements that translated DDL expands to. */
@@ -266,7 +292,8 @@ public record AnalyzedStatement(
         change,
         null,
         null,
-        ModeEffects.NONE, null);
+        ModeEffects.NONE,
+        null);
   }
 
   /** Whether the result may differ between nodes with the same data. */

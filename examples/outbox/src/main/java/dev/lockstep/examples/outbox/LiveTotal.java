@@ -14,7 +14,8 @@ final class LiveTotal {
   /** Watches until there are that many shipments, and describes the last result. */
   static String watch(String url, int shipments) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
-        LiveQuery total = LiveQuery.open(connection, "SELECT count(*), sum(amount) FROM shipment")) {
+        LiveQuery total =
+            LiveQuery.open(connection, "SELECT count(*), sum(amount) FROM shipment")) {
       int updates = 0;
       while (true) {
         ResultSet row = total.next(Duration.ofSeconds(30));

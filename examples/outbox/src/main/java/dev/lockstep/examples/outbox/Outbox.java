@@ -80,7 +80,9 @@ public final class Outbox {
   private static void order(Connection shop, int firstId, int count) throws SQLException {
     for (int i = 0; i < count; i++) {
       int id = firstId + i;
-      Transactions.run(shop, () -> {
+      Transactions.run(
+          shop,
+          () -> {
             Transactions.update(shop, "INSERT INTO orders VALUES (?, ?)", id, PRICE);
             Transactions.update(shop, "INSERT INTO outbox VALUES (?, ?)", id, PRICE);
             // The feed keeps the message, so the table needs no cleanup job.

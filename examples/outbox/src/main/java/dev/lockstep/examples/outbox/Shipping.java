@@ -25,7 +25,9 @@ final class Shipping {
       int handled = 0;
       while (handled < messages) {
         List<Change> inserts =
-            feed.poll(Duration.ofSeconds(30)).stream().filter(change -> change.operation() == Change.Operation.INSERT).toList();
+            feed.poll(Duration.ofSeconds(30)).stream()
+                .filter(change -> change.operation() == Change.Operation.INSERT)
+                .toList();
         Transactions.run(connection, () -> store(connection, inserts, feed.position()));
         handled += inserts.size();
       }
@@ -33,10 +35,14 @@ final class Shipping {
     }
   }
 
-  private static void store(Connection connection, List<Change> messages, long position) throws SQLException {
+  private static void store(Connection connection, List<Change> messages, long position)
+      throws SQLException {
     for (Change message : messages) {
-      Transactions.update(connection, "INSERT INTO shipment (order_id, amount) VALUES (?, ?)",
-          message.newRow().get("order_id", Long.class), message.newRow().get("amount", BigDecimal.class));
+      Transactions.update(
+          connection,
+          "INSERT INTO shipment (order_id, amount) VALUES (?, ?)",
+          message.newRow().get("order_id", Long.class),
+          message.newRow().get("amount", BigDecimal.class));
     }
     Transactions.update(connection, "UPDATE shipping_progress SET feed_position = ?", position);
   }

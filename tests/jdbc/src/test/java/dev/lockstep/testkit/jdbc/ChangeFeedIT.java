@@ -2,18 +2,19 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.ChangedRow;
 import dev.lockstep.jdbc.ChangesMissedException;
-import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
-import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.FreePorts;
+import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@link ChangeFeed} at one node in the standard SQL mode. */
 final class ChangeFeedIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String PROPERTIES = "?sqlMode=standard&failoverTimeout=300s&loginTimeout=300s";
+  private static final String PROPERTIES =
+      "?sqlMode=standard&failoverTimeout=300s&loginTimeout=300s";
   private static final String FEED = "item feed";
   private static final String CREATE_FEED = "CREATE FEED \"item feed\" ON item KEEP 1 HOUR";
 
@@ -60,7 +62,9 @@ final class ChangeFeedIT {
   void createFeed() throws SQLException {
     session = SqlSession.open(cluster.jdbcUrl() + PROPERTIES);
     connection = session.connection();
-    session.run("CREATE TABLE item (id BIGINT PRIMARY KEY, price DECIMAL(15, 2), day DATE, image BLOB)", CREATE_FEED);
+    session.run(
+        "CREATE TABLE item (id BIGINT PRIMARY KEY, price DECIMAL(15, 2), day DATE, image BLOB)",
+        CREATE_FEED);
     start = ChangeFeed.endPosition(connection, FEED);
   }
 
@@ -73,7 +77,8 @@ final class ChangeFeedIT {
   @ParameterizedTest
   @EnumSource
   void valuesArriveExactlyThroughAPool(TestedPool kind) throws Exception {
-    session.run("INSERT INTO item VALUES (9007199254740993, 1234567890123.45, '2026-02-28', x'00')");
+    session.run(
+        "INSERT INTO item VALUES (9007199254740993, 1234567890123.45, '2026-02-28', x'00')");
     try (TestedPool.Pool pool = kind.open(cluster.jdbcUrl() + PROPERTIES);
         Connection pooled = pool.source().getConnection();
         ChangeFeed feed = ChangeFeed.open(pooled, FEED, start)) {
@@ -95,7 +100,10 @@ final class ChangeFeedIT {
   void transactionEndsDoNotDependOnThePageSize(int pageSize) throws SQLException {
     session.run(
         "INSERT INTO item (id) VALUES (1), (2), (3)",
-        "BEGIN", "UPDATE item SET price = 1 WHERE id = 1", "DELETE FROM item WHERE id = 2", "COMMIT",
+        "BEGIN",
+        "UPDATE item SET price = 1 WHERE id = 1",
+        "DELETE FROM item WHERE id = 2",
+        "COMMIT",
         "ALTER TABLE item ADD COLUMN note TEXT",
         "DROP TABLE item");
     List<Change> changes = new ArrayList<>();
@@ -112,13 +120,16 @@ final class ChangeFeedIT {
     }
     assertThat(changes)
         .map(change -> change.operation() + (change.endsTransaction() ? ";" : ""))
-        .containsExactly("INSERT", "INSERT", "INSERT;", "UPDATE", "DELETE;", "SCHEMA;", "TRUNCATE;");
+        .containsExactly(
+            "INSERT", "INSERT", "INSERT;", "UPDATE", "DELETE;", "SCHEMA;", "TRUNCATE;");
   }
 
   @Test
   void largeRowsShortenThePageAndHugeValuesAreOmitted() throws SQLException {
     for (int id = 1; id <= 6; id++) {
-      session.run("INSERT INTO item (id, image) VALUES (%d, zeroblob(%d))".formatted(id, id < 6 ? 900_000 : 2_000_000));
+      session.run(
+          "INSERT INTO item (id, image) VALUES (%d, zeroblob(%d))"
+              .formatted(id, id < 6 ? 900_000 : 2_000_000));
     }
     try (ChangeFeed feed = ChangeFeed.open(connection, FEED, start)) {
       assertThat(feed.poll(PATIENCE).size()).isEqualTo(5);
@@ -131,7 +142,8 @@ final class ChangeFeedIT {
   void positionOutsideTheFeedIsRefused() throws SQLException {
     assertMissed(() -> ChangeFeed.open(connection, FEED, 0));
     assertMissed(() -> ChangeFeed.open(connection, FEED, start + 1));
-    assertThatThrownBy(() -> ChangeFeed.open(connection, "none", 0)).hasFieldOrPropertyWithValue("SQLState", "42P01");
+    assertThatThrownBy(() -> ChangeFeed.open(connection, "none", 0))
+        .hasFieldOrPropertyWithValue("SQLState", "42P01");
   }
 
   @Test
@@ -158,7 +170,8 @@ final class ChangeFeedIT {
     NewCluster.create(config, target -> Files.copy(backup, target));
 
     LockstepNode node = LockstepNode.start(config);
-    try (SqlSession after = SqlSession.open("jdbc:lockstep://127.0.0.1:" + ports.get(1) + "/shop" + PROPERTIES)) {
+    try (SqlSession after =
+        SqlSession.open("jdbc:lockstep://127.0.0.1:" + ports.get(1) + "/shop" + PROPERTIES)) {
       after.run("INSERT INTO item (id) VALUES (2), (3)");
 
       assertMissed(() -> ChangeFeed.open(after.connection(), FEED, lostPosition));
@@ -168,6 +181,8 @@ final class ChangeFeedIT {
   }
 
   private static void assertMissed(ThrowingCallable call) {
-    assertThatThrownBy(call).isInstanceOf(ChangesMissedException.class).hasFieldOrPropertyWithValue("SQLState", "72000");
+    assertThatThrownBy(call)
+        .isInstanceOf(ChangesMissedException.class)
+        .hasFieldOrPropertyWithValue("SQLState", "72000");
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.server.command.ExecuteCommand;
@@ -14,13 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,8 +54,13 @@ final class FeedFailoverIT {
   @BeforeAll
   static void startNodes() throws Exception {
     cluster = LocalCluster.start(directory, 3);
-    await().atMost(PATIENCE).until(() -> cluster.running().stream().map(id -> cluster.status(id).values())
-        .allMatch(status -> status.get("format").equals(status.get("format.agreed"))));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                cluster.running().stream()
+                    .map(id -> cluster.status(id).values())
+                    .allMatch(status -> status.get("format").equals(status.get("format.agreed"))));
   }
 
   @AfterAll
@@ -63,7 +69,8 @@ final class FeedFailoverIT {
   }
 
   private SqlSession connect(String url, String properties) throws SQLException {
-    SqlSession session = SqlSession.open(url + "?failoverTimeout=300s&loginTimeout=300s" + properties);
+    SqlSession session =
+        SqlSession.open(url + "?failoverTimeout=300s&loginTimeout=300s" + properties);
     sessions.add(session);
     return session;
   }
@@ -73,8 +80,17 @@ final class FeedFailoverIT {
     writer = connect(cluster.jdbcUrl(), "");
     writer.run("CREATE TABLE event (n INTEGER)", "CREATE FEED events ON event KEEP 1 DAY");
     start = ChangeFeed.endPosition(writer.connection(), FEED);
-    long created = cluster.running().stream().mapToLong(id -> cluster.status(id).appliedIndex()).max().orElseThrow();
-    await().atMost(PATIENCE).until(() -> cluster.running().stream().allMatch(id -> cluster.status(id).appliedIndex() >= created));
+    long created =
+        cluster.running().stream()
+            .mapToLong(id -> cluster.status(id).appliedIndex())
+            .max()
+            .orElseThrow();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                cluster.running().stream()
+                    .allMatch(id -> cluster.status(id).appliedIndex() >= created));
   }
 
   @AfterEach
@@ -105,7 +121,10 @@ final class FeedFailoverIT {
 
     for (int kill = 0; kill < KILLS && !writing.isDone(); kill++) {
       long before = written.get();
-      await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> written.get() > before + 30 || writing.isDone());
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> written.get() > before + 30 || writing.isDone());
       String leader = cluster.awaitLeader(PATIENCE);
       cluster.kill(leader);
       cluster.awaitLeader(PATIENCE);
@@ -155,10 +174,18 @@ final class FeedFailoverIT {
 
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, false"})
-  void waitContinuesElsewhereIfItsNodeStopsOrIsCutOff(boolean atLeader, boolean stops) throws Exception {
-    SqlSession reader = atLeader ? connect(cluster.jdbcUrl(), "") : connect(cluster.jdbcUrl(follower()), ANY_NODE);
-    Future<String> found = threads.submit(() -> reader.query("SELECT op FROM events WHERE position > ? WAIT 1 HOUR", start));
-    String node = await().atMost(PATIENCE).until(FeedFailoverIT::nodesWithWaits, ids -> !ids.isEmpty()).get(0);
+  void waitContinuesElsewhereIfItsNodeStopsOrIsCutOff(boolean atLeader, boolean stops)
+      throws Exception {
+    SqlSession reader =
+        atLeader ? connect(cluster.jdbcUrl(), "") : connect(cluster.jdbcUrl(follower()), ANY_NODE);
+    Future<String> found =
+        threads.submit(
+            () -> reader.query("SELECT op FROM events WHERE position > ? WAIT 1 HOUR", start));
+    String node =
+        await()
+            .atMost(PATIENCE)
+            .until(FeedFailoverIT::nodesWithWaits, ids -> !ids.isEmpty())
+            .get(0);
 
     if (stops) {
       cluster.stop(node);
@@ -177,7 +204,9 @@ final class FeedFailoverIT {
   }
 
   private static List<String> nodesWithWaits() {
-    return cluster.running().stream().filter(id -> !cluster.status(id).values().get("waits.parked").equals("0")).toList();
+    return cluster.running().stream()
+        .filter(id -> !cluster.status(id).values().get("waits.parked").equals("0"))
+        .toList();
   }
 
   private static String follower() {
@@ -193,15 +222,19 @@ final class FeedFailoverIT {
     assertThat(reader.query(sql, start)).isEmpty();
     CompletableFuture<Void> stalled = new CompletableFuture<>();
     CompletableFuture<Void> resume = new CompletableFuture<>();
-    cluster.tamper(follower, command -> {
-          if (command instanceof ExecuteCommand execute && execute.statements().get(0).call().sql().startsWith("INSERT INTO event")) {
+    cluster.tamper(
+        follower,
+        command -> {
+          if (command instanceof ExecuteCommand execute
+              && execute.statements().get(0).call().sql().startsWith("INSERT INTO event")) {
             stalled.complete(null);
             resume.join();
           }
           return command;
         });
     try {
-      Future<?> write = threads.submit(() -> writer.query("INSERT INTO event VALUES (1) RETURNING n"));
+      Future<?> write =
+          threads.submit(() -> writer.query("INSERT INTO event VALUES (1) RETURNING n"));
       result(stalled);
 
       // The write is committed. A read that passes it by mistake has half a second to do so.

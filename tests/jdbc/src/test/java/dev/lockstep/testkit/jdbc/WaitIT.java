@@ -3,6 +3,7 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import dev.lockstep.jdbc.LiveQuery;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.server.node.NodeLimits;
@@ -13,8 +14,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.SQLTimeoutException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +87,10 @@ final class WaitIT {
   }
 
   private static void awaitParked(LocalCluster in, int queries) {
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> status(in, "waits.parked") == queries);
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> status(in, "waits.parked") == queries);
   }
 
   private <T> Future<T> parked(Callable<T> query) {
@@ -100,7 +104,9 @@ final class WaitIT {
   }
 
   private static void assertFails(Future<?> future, String sqlState) {
-    assertThatThrownBy(() -> result(future)).cause().hasFieldOrPropertyWithValue("SQLState", sqlState);
+    assertThatThrownBy(() -> result(future))
+        .cause()
+        .hasFieldOrPropertyWithValue("SQLState", sqlState);
   }
 
   @Test
@@ -112,7 +118,9 @@ final class WaitIT {
     assertThat(reader.query("SELECT id FROM job WAIT 0.05 SECONDS FOR CHANGE")).isEqualTo("1");
     assertThat(reader.query("SELECT :a, ?3, :a WAIT :b SECONDS", 7, 8, 9, 1)).isEqualTo("7 9 7");
     assertThat(reader.query("SELECT wait - 1 seconds FROM (SELECT 5 wait) wait")).isEqualTo("4");
-    assertThat(reader.query("EXPLAIN LOCKSTEP SELECT * FROM job WAIT ? SECONDS", 1)).contains("job").doesNotContain("07001");
+    assertThat(reader.query("EXPLAIN LOCKSTEP SELECT * FROM job WAIT ? SECONDS", 1))
+        .contains("job")
+        .doesNotContain("07001");
   }
 
   @Test
@@ -137,9 +145,13 @@ final class WaitIT {
     reader.assertRefused("CREATE VIEW v AS SELECT 1 WAIT 1 SECOND", "0AL01", "only for queries");
     reader.assertRefused("SELECT * FROM job FOR UPDATE WAIT 1 SECOND", "0AL01", "FOR UPDATE");
     reader.assertRefused("SELECT 1; SELECT 1 WAIT 1 SECOND", "0AL01", "only statement");
-    reader.assertRefused("SELECT zeroblob(300000) FROM (VALUES (1), (2), (3), (4), (5)) WAIT 1 SECOND FOR CHANGE", "54000", "1 MiB");
+    reader.assertRefused(
+        "SELECT zeroblob(300000) FROM (VALUES (1), (2), (3), (4), (5)) WAIT 1 SECOND FOR CHANGE",
+        "54000",
+        "1 MiB");
     for (Object amount : Arrays.asList(null, -1, "soon", "NaN")) {
-      assertThatThrownBy(() -> reader.query("SELECT 1 WAIT ? SECONDS", amount)).hasFieldOrPropertyWithValue("SQLState", "22023");
+      assertThatThrownBy(() -> reader.query("SELECT 1 WAIT ? SECONDS", amount))
+          .hasFieldOrPropertyWithValue("SQLState", "22023");
     }
     for (boolean readOnly : List.of(false, true)) {
       reader.connection().setReadOnly(readOnly);
@@ -181,7 +193,10 @@ final class WaitIT {
     Future<String> job = parked(() -> reader.query(ANY_JOB));
 
     // The node needs a moment to learn which tables the INSERT writes.
-    await().atMost(PATIENCE).until(() -> {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
               long before = status(cluster, "waits.reruns");
               for (int i = 0; i < 20; i++) {
                 writer.run(insert);
@@ -214,14 +229,18 @@ final class WaitIT {
   void parkedQueriesHoldNoWorkerAndNoReader() throws Exception {
     List<Future<String>> results = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      results.add(threads.submit(() -> {
+      results.add(
+          threads.submit(
+              () -> {
                 try (SqlSession session = connect(cluster, "")) {
                   return session.query(ANY_JOB);
                 }
               }));
     }
     awaitParked(cluster, 20);
-    await().atMost(PATIENCE).until(() -> status(cluster, "readers.inUse") + status(cluster, "workers.active") == 0);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> status(cluster, "readers.inUse") + status(cluster, "workers.active") == 0);
 
     writer.run("INSERT INTO job VALUES (1, 'new')");
 
@@ -234,7 +253,11 @@ final class WaitIT {
   void cancelAndTimeoutEndTheWaitAndLeaveTheConnectionUsable() throws Exception {
     try (Statement statement = reader.connection().createStatement()) {
       Future<?> query = parked(() -> statement.execute(ANY_JOB));
-      await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .until(
+              () -> {
                 statement.cancel();
                 return query.isDone();
               });
@@ -286,11 +309,15 @@ final class WaitIT {
 
   @Test
   void timeoutOfTheNodeDoesNotCountTheWait(@TempDir Path own) throws Exception {
-    NodeLimits limits = NodeLimits.DEFAULT.withWork(new WorkLimits(500, 1 << 20, 8 << 20, 0, 0, false));
+    NodeLimits limits =
+        NodeLimits.DEFAULT.withWork(new WorkLimits(500, 1 << 20, 8 << 20, 0, 0, false));
     try (LocalCluster strict = LocalCluster.start(own, 1, config -> config.withLimits(limits));
         SqlSession session = connect(strict, "")) {
       // On a busy machine a single run can exceed the timeout too.
-      await().atMost(PATIENCE).ignoreExceptions().until(() -> session.query("SELECT 1 WHERE 0 WAIT 1 SECOND").isEmpty());
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .until(() -> session.query("SELECT 1 WHERE 0 WAIT 1 SECOND").isEmpty());
     }
   }
 
@@ -298,7 +325,8 @@ final class WaitIT {
   @EnumSource
   void liveQueryDeliversOnlyChangedResultsThroughAPool(TestedPool kind) throws Exception {
     String sql = "SELECT id FROM job WHERE state = ?; -- the open ones";
-    try (TestedPool.Pool pool = kind.open(cluster.jdbcUrl() + "?failoverTimeout=300s&connectTimeout=300s");
+    try (TestedPool.Pool pool =
+            kind.open(cluster.jdbcUrl() + "?failoverTimeout=300s&connectTimeout=300s");
         Connection connection = pool.source().getConnection()) {
       LiveQuery open = LiveQuery.open(connection, sql, "new");
       assertThat(open.next(PATIENCE).next()).isFalse();
@@ -332,7 +360,8 @@ final class WaitIT {
       RawResult rows = second.nextRaw(PATIENCE);
       assertThat(rows.next() && rows.next() && rows.next()).isTrue();
       assertThat(rows.row()).startsWith(3L, "done");
-      assertThatThrownBy(() -> second.resumeFrom("0")).hasFieldOrPropertyWithValue("SQLState", "22023");
+      assertThatThrownBy(() -> second.resumeFrom("0"))
+          .hasFieldOrPropertyWithValue("SQLState", "22023");
     }
   }
 }
