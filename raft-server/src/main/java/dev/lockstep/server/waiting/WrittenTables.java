@@ -4,7 +4,9 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.program.TableUse;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -42,6 +44,8 @@ final class WrittenTables {
         for (var step : transaction.steps()) {
           complete &= addWrites(step.statements(), tables);
         }
+      } else if (command instanceof TrimFeed trim) {
+        tables.add(Feed.storageOf(trim.feed()));
       } else {
         complete &= changesNoTable(command);
       }

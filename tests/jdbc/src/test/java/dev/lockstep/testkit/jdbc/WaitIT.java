@@ -358,7 +358,9 @@ final class WaitIT {
       writer.run("UPDATE job SET state = 'done' WHERE id = 3");
 
       RawResult rows = second.nextRaw(PATIENCE);
-      assertThat(rows.next() && rows.next() && rows.next()).isTrue();
+      for (int row = 0; row < 3; row++) {
+        assertThat(rows.next()).isTrue();
+      }
       assertThat(rows.row()).startsWith(3L, "done");
       assertThatThrownBy(() -> second.resumeFrom("0"))
           .hasFieldOrPropertyWithValue("SQLState", "22023");
