@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.cli.dev.DevCommand;
+import dev.lockstep.cli.feed.FeedCommand;
 import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.cli.shell.SqlCommand;
 import picocli.CommandLine;
@@ -11,7 +12,7 @@ public final class Main {
    * The subcommands that need the JDBC driver. They are added to the server module's subcommands.
    */
   private static final Object[] COMMANDS = {
-    DevCommand.class, new SqlCommand(), ImportCommand.class
+    DevCommand.class, new SqlCommand(), ImportCommand.class, FeedCommand.class
   };
 
   private Main() {}

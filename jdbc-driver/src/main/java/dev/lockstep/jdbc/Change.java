@@ -1,6 +1,8 @@
 package dev.lockstep.jdbc;
 
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Locale;
 
 /**
  * One change from a {@link ChangeFeed}.
@@ -24,6 +26,30 @@ public record Change(
     ChangedRow oldRow,
     ChangedRow newRow,
     boolean endsTransaction) {
+
+  /**
+   * Returns one line of JSON with the feed's columns and {@code ends_tx}. The position and the
+   * transaction are strings, because many JSON parsers round integers of 64 bits.
+   */
+  public String toJson() {
+    return ("{\"position\":\"" + position + "\",\"tx\":\"" + transaction)
+        + ("\",\"time\":\"" + time + "\",\"table_name\":\"" + escaped(table))
+        + ("\",\"op\":\"" + operation.name().toLowerCase(Locale.ROOT))
+        + ("\",\"old_row\":" + oldRow + ",\"new_row\":" + newRow)
+        + (",\"ends_tx\":" + endsTransaction + "}");
+  }
+
+  private static String escaped(String text) {
+    StringBuilder json = new StringBuilder();
+    for (char c : text.toCharArray()) {
+      if (c < ' ' || c == '"' || c == '\\') {
+        json.append("\\u").append(HexFormat.of().toHexDigits(c));
+      } else {
+        json.append(c);
+      }
+    }
+    return json.toString();
+  }
 
   /** The kinds of changes. */
   public enum Operation {

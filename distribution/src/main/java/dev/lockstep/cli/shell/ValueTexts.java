@@ -3,7 +3,7 @@ package dev.lockstep.cli.shell;
 import java.util.HexFormat;
 
 /** Formats SQL values as text. */
-final class ValueTexts {
+public final class ValueTexts {
   private static final int BLOB_SHOWN_BYTES_MAX = 32;
 
   private ValueTexts() {}
@@ -22,7 +22,7 @@ final class ValueTexts {
   /**
    * Formats a value for one terminal line, escaping control characters and truncating long blobs.
    */
-  static String shown(Object value) {
+  public static String shown(Object value) {
     if (value == null) {
       return "NULL";
     }
