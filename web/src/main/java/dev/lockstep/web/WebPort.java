@@ -3,8 +3,10 @@ package dev.lockstep.web;
 import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.server.web.WebProvider;
 import dev.lockstep.web.console.Console;
+import dev.lockstep.web.events.EventRoutes;
 import dev.lockstep.web.hrana.Hrana;
 import dev.lockstep.web.server.ClusterAddress;
+import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebLimits;
 import dev.lockstep.web.server.WebServer;
 import dev.lockstep.web.server.WebService;
@@ -14,8 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A running HTTP server (the web port) that serves the browser console and SQL over HTTP.
- * Thread-safe.
+ * A running HTTP server (the web port) that serves the browser console, SQL over HTTP and
+ * server-sent events. Thread-safe.
  */
 public final class WebPort implements WebProvider.OpenPort {
   private final WebServer server;
@@ -35,7 +37,9 @@ public final class WebPort implements WebProvider.OpenPort {
 
   static WebPort open(WebOptions options, ClusterAddress cluster, WebLimits limits)
       throws IOException {
-    List<WebService> services = List.of(new Hrana(limits), new Console(cluster));
+    WaitingConnections waiting = new WaitingConnections(limits);
+    List<WebService> services =
+        List.of(new Hrana(limits, waiting), new EventRoutes(waiting), new Console(cluster));
     return new WebPort(WebServer.start(options, limits, cluster, services));
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebLimits;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class ConnectionPool implements AutoCloseable {
   private record Idle(StreamConnection connection, String baton, long sinceNanoTime) {}
 
   private final WebLimits limits;
+  private final WaitingConnections waitingLimit;
 
   /** One permit for each connection that is lent or being opened. */
   private final Semaphore permits;
@@ -42,10 +44,15 @@ final class ConnectionPool implements AutoCloseable {
   private final Deque<Idle> idle = new ArrayDeque<>();
 
   private final Set<StreamConnection> open = new HashSet<>();
+
+  /** The lent connections that count towards {@link #waitingLimit} instead of holding a permit. */
+  private final Set<StreamConnection> waiting = new HashSet<>();
+
   private int opening;
   private boolean closed;
 
-  ConnectionPool(WebLimits limits) {
+  ConnectionPool(WebLimits limits, WaitingConnections waitingLimit) {
+    this.waitingLimit = waitingLimit;
     this.limits = limits;
     this.permits = new Semaphore(limits.connectionsMax(), true);
   }
@@ -99,7 +106,7 @@ final class ConnectionPool implements AutoCloseable {
       if (free != null) {
         return free;
       }
-      if (open.size() + opening >= limits.connectionsMax() && !idle.isEmpty()) {
+      if (open.size() - waiting.size() + opening >= limits.connectionsMax() && !idle.isEmpty()) {
         evicted = idle.removeLast().connection();
         if (evicted.account().equals(account)) {
           return evicted;
@@ -142,6 +149,15 @@ final class ConnectionPool implements AutoCloseable {
     return null;
   }
 
+  /** Counts a lent connection as waiting until it is given back, which makes room in the pool. */
+  synchronized void markWaiting(StreamConnection connection) throws SQLException {
+    if (!waiting.contains(connection)) {
+      waitingLimit.acquire();
+      waiting.add(connection);
+      permits.release();
+    }
+  }
+
   /**
    * Returns a connection to the pool, rolling back any open transaction.
    *
@@ -149,6 +165,10 @@ final class ConnectionPool implements AutoCloseable {
    *     ended
    */
   void giveBack(StreamConnection connection, String baton) {
+    boolean wasWaiting;
+    synchronized (this) {
+      wasWaiting = waiting.remove(connection);
+    }
     try {
       if (connection.reset()) {
         synchronized (this) {
@@ -159,7 +179,11 @@ final class ConnectionPool implements AutoCloseable {
         discard(connection);
       }
     } finally {
-      permits.release();
+      if (wasWaiting) {
+        waitingLimit.release();
+      } else {
+        permits.release();
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Json;
 import dev.lockstep.web.server.JsonContent;
 import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebExchange;
 import dev.lockstep.web.server.WebLimits;
 import dev.lockstep.web.server.WebService;
@@ -31,8 +32,8 @@ public final class Hrana implements WebService {
   private final ConnectionPool pool;
   private final Streams streams;
 
-  public Hrana(WebLimits limits) {
-    this.pool = new ConnectionPool(limits);
+  public Hrana(WebLimits limits, WaitingConnections waiting) {
+    this.pool = new ConnectionPool(limits, waiting);
     this.streams = new Streams(pool, limits);
   }
 

@@ -60,7 +60,7 @@ record HranaError(String message, String code, String sqlState) implements JsonC
     return switch (sqlStateOf(failure)) {
       case "08007" -> "OUTCOME_UNKNOWN";
       case APPLIED_RESULT_LOST -> "APPLIED_RESULT_LOST";
-      case "40001", "40P01", "55P03" -> "SQLITE_BUSY";
+      case "40001", "40P01", "53300", "55P03" -> "SQLITE_BUSY";
       case "25P02", "25P03", "25P04", "25L01", TERMINATED -> "SQLITE_ABORT";
       case "25006" -> "SQLITE_READONLY";
       case "28000", "28P01", "42501" -> "SQLITE_AUTH";

@@ -43,6 +43,11 @@ final class HranaStream {
     }
   }
 
+  /** Called before a query with WAIT, which may hold the connection for a long time. */
+  void markWaiting() throws SQLException {
+    pool.markWaiting(connection);
+  }
+
   StreamConnection connection() {
     return connection;
   }

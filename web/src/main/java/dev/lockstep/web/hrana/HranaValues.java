@@ -12,14 +12,14 @@ import java.util.Base64;
 import java.util.List;
 
 /** Converts SQLite values and column descriptions to and from the JSON of the Hrana protocol. */
-final class HranaValues {
+public final class HranaValues {
   /** Base64 without padding, because libSQL's Go client decodes a padded blob as nil. */
   private static final Base64Variant BASE64 =
       Base64Variants.MIME_NO_LINEFEEDS.withWritePadding(false);
 
   private HranaValues() {}
 
-  static Object parse(JsonObject value) throws HttpException {
+  public static Object parse(JsonObject value) throws HttpException {
     return switch (value.string("type")) {
       case "null" -> null;
       case "integer" -> parseInteger(value.string("value"));
@@ -59,7 +59,7 @@ final class HranaValues {
    * Throws if the row has a value that JSON cannot represent. Called before any part of the row is
    * written.
    */
-  static void checkRow(Object[] row) throws SQLException {
+  public static void checkRow(Object[] row) throws SQLException {
     for (Object value : row) {
       if (value instanceof Double real && !Double.isFinite(real)) {
         throw new SQLException(
@@ -69,7 +69,7 @@ final class HranaValues {
     }
   }
 
-  static void writeRow(JsonGenerator json, Object[] row) throws IOException {
+  public static void writeRow(JsonGenerator json, Object[] row) throws IOException {
     json.writeStartArray();
     for (Object value : row) {
       writeValue(json, value);
@@ -99,7 +99,8 @@ final class HranaValues {
   }
 
   /** Writes the field {@code cols}. */
-  static void writeColumns(JsonGenerator json, List<RawResult.Column> columns) throws IOException {
+  public static void writeColumns(JsonGenerator json, List<RawResult.Column> columns)
+      throws IOException {
     json.writeArrayFieldStart("cols");
     for (RawResult.Column column : columns) {
       json.writeStartObject();

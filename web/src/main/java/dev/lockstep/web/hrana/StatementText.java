@@ -44,6 +44,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     VALUES,
     /** An INSERT that may update rows instead. */
     UPSERT,
+    /** A query with the clause {@code WAIT n SECONDS}, in any unit. */
+    WAIT,
     FOREIGN_KEYS,
     NAMED_LOCK,
     LAST_INSERT_ROWID,
@@ -167,6 +169,9 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         traits.add(Trait.VALUES);
       } else if (verb == Verb.INSERT && word.equals("UPDATE")) {
         traits.add(Trait.UPSERT);
+      } else if (beforePrevious.equals("WAIT")
+          && word.matches("(MILLISECOND|SECOND|MINUTE|HOUR)S?")) {
+        traits.add(Trait.WAIT);
       }
     }
 

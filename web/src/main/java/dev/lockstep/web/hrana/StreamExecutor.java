@@ -92,6 +92,9 @@ final class StreamExecutor {
       StatementText text, Object[] values, boolean wantsRowid, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
     StreamConnection connection = stream.connection();
+    if (text.has(StatementText.Trait.WAIT) && stream.isAutocommit()) {
+      stream.markWaiting();
+    }
     if (text.verb() != StatementText.Verb.ROLLBACK) {
       cancellation.beginStatement(raw());
     }

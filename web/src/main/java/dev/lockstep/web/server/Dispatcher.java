@@ -63,7 +63,7 @@ final class Dispatcher {
     Routes.Route route = routes.find(exchange);
     switch (route.access()) {
       case PUBLIC -> {}
-      case TOKEN -> exchange.setAccount(authenticator.byToken(exchange));
+      case TOKEN -> exchange.logIn(authenticator);
       case TICKET -> exchange.setAccount(authenticator.byTicket(exchange));
     }
     if (crossOrigin && !isOpenToOtherSites(exchange)) {

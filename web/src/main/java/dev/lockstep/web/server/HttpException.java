@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /** Ends a request with an error status and a JSON body that has a message and a code. */
-public final class HttpException extends Exception {
+public final class HttpException extends Exception implements JsonContent {
   private static final long serialVersionUID = 1L;
 
   private final int status;
@@ -65,13 +65,15 @@ public final class HttpException extends Exception {
   }
 
   /** Converts an error from the cluster to an HTTP error, choosing the status from the SQLSTATE. */
-  static HttpException ofSqlState(String sqlState, String message) {
+  public static HttpException ofSqlState(String sqlState, String message) {
     String state = Objects.requireNonNullElse(sqlState, "HY000");
     HttpException kind;
     if (state.startsWith("08") || state.startsWith("53") || state.startsWith("57P")) {
       kind = unavailable(message);
     } else if (state.startsWith("28")) {
       kind = unauthorized(message);
+    } else if (state.equals("72000")) {
+      kind = new HttpException(410, "CHANGES_MISSED", message);
     } else {
       kind = state.equals("42501") ? forbidden(message) : badRequest(message);
     }
@@ -82,16 +84,21 @@ public final class HttpException extends Exception {
     return status;
   }
 
+  @Override
+  public void writeTo(JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("message", getMessage());
+    json.writeStringField("code", code);
+    if (sqlState != null) {
+      json.writeStringField("sqlstate", sqlState);
+    }
+    json.writeEndObject();
+  }
+
   byte[] body() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = Json.generator(bytes)) {
-      json.writeStartObject();
-      json.writeStringField("message", getMessage());
-      json.writeStringField("code", code);
-      if (sqlState != null) {
-        json.writeStringField("sqlstate", sqlState);
-      }
-      json.writeEndObject();
+      writeTo(json);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -108,7 +108,7 @@ final class ResponseStream extends OutputStream {
     }
   }
 
-  private void sendChunk() throws IOException {
+  void sendChunk() throws IOException {
     if (lastWrite == null) {
       HttpUtil.setTransferEncodingChunked(head, chunksAllowed);
       HttpUtil.setKeepAlive(head, chunksAllowed);

@@ -29,6 +29,7 @@ public final class WebExchange {
   private final ResponseStream response;
   private volatile Runnable disconnectListener;
   private Account account;
+  private Authenticator authenticator;
   private JsonObject json;
 
   WebExchange(
@@ -84,6 +85,14 @@ public final class WebExchange {
     return account;
   }
 
+  /**
+   * Checks the caller's token as for a new request. A response of unlimited duration calls this
+   * regularly, so that a changed password or a logout ends it.
+   */
+  public void checkLoginAgain() throws HttpException {
+    authenticator.byToken(this);
+  }
+
   /** The request's memory, which is released when the handler has returned. */
   public MemoryLease memory() {
     return memory;
@@ -127,6 +136,11 @@ public final class WebExchange {
     return response;
   }
 
+  /** Sends what has been written to the {@link #stream} so far. */
+  public void flush() throws IOException {
+    response.sendChunk();
+  }
+
   HttpMethod method() {
     return request.method();
   }
@@ -141,6 +155,11 @@ public final class WebExchange {
 
   Runnable disconnectListener() {
     return disconnectListener;
+  }
+
+  void logIn(Authenticator tokens) throws HttpException {
+    setAccount(tokens.byToken(this));
+    authenticator = tokens;
   }
 
   void setAccount(Account caller) {

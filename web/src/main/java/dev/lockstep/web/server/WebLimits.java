@@ -6,7 +6,8 @@ import java.time.Duration;
  * The resource limits and timeouts of the web server.
  *
  * @param socketsMax the maximum number of open HTTP connections
- * @param connectionsMax the maximum number of SQL connections to the cluster
+ * @param connectionsMax the maximum number of SQL connections to the cluster; event streams and
+ *     queries with WAIT may hold twice as many in addition
  * @param memoryBytes the memory budget for all request bodies and results together
  * @param headerTimeout how long an unauthenticated client may take to send its headers
  * @param connectionTimeout how long a request waits for a free connection to the cluster

@@ -202,6 +202,7 @@ public final class WebServer implements AutoCloseable {
     }
     timer.shutdown();
     workers.shutdown();
+    services.forEach(WebService::beginShutdown);
     try {
       workers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
       timer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);

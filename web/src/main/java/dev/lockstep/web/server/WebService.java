@@ -8,6 +8,9 @@ public interface WebService extends AutoCloseable {
   /** Releases what has been idle for too long. Called every second by a single thread. */
   default void expire(long nanoTime) {}
 
+  /** Ends requests that never finish by themselves, before the server waits for all requests. */
+  default void beginShutdown() {}
+
   @Override
   default void close() {}
 }

@@ -1,0 +1,74 @@
+package dev.lockstep.web.events;
+
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.WaitingConnections;
+import dev.lockstep.web.server.WebExchange;
+import dev.lockstep.web.server.WebService;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The endpoints below {@code /events}. Each stream has its own database connection as the caller.
+ * Nothing is kept between streams, so a client can resume at any web port. Thread-safe.
+ */
+public final class EventRoutes implements WebService {
+  private static final String FEEDS = "/events/feeds/";
+
+  private final WaitingConnections waiting;
+  private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
+  private volatile boolean closing;
+
+  public EventRoutes(WaitingConnections waiting) {
+    this.waiting = waiting;
+  }
+
+  @Override
+  public void addRoutes(Routes routes) {
+    routes.get(FEEDS + "*", this::feed);
+    routes.post("/events/query", this::query);
+  }
+
+  private void feed(WebExchange exchange) throws HttpException, IOException, SQLException {
+    // The header wins, because a client that reconnects repeats its first URL.
+    String after = lastEventId(exchange).or(() -> exchange.parameter("after")).orElse("end");
+    serve(exchange, FeedSubscription.opener(exchange.path().substring(FEEDS.length()), after));
+  }
+
+  private void query(WebExchange exchange) throws HttpException, IOException, SQLException {
+    serve(exchange, QuerySubscription.opener(exchange.json(), lastEventId(exchange).orElse(null)));
+  }
+
+  private static Optional<String> lastEventId(WebExchange exchange) {
+    return exchange.header("Last-Event-ID").filter(id -> !id.isEmpty());
+  }
+
+  private void serve(WebExchange exchange, Subscription.Opener opener)
+      throws HttpException, IOException, SQLException {
+    waiting.acquire();
+    try (Connection connection = exchange.account().connect()) {
+      EventStream stream = new EventStream(exchange, connection);
+      streams.add(stream);
+      try {
+        if (closing) {
+          stream.stop();
+        }
+        stream.serve(opener);
+      } finally {
+        streams.remove(stream);
+      }
+    } finally {
+      waiting.release();
+    }
+  }
+
+  @Override
+  public void beginShutdown() {
+    closing = true;
+    streams.forEach(EventStream::stop);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.lockstep.web.events;
+
+import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.jdbc.ChangedRow;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.MemoryLease;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sends an event for each change of a feed, with the change's position as its id. */
+final class FeedSubscription implements Subscription {
+  private static final int PAGE_SIZE_MAX = 1_000;
+
+  /** The intended size of a page. All streams may hold a page at once, in the heap of a node. */
+  private static final int PAGE_BYTES = 512 << 10;
+
+  /** The estimated heap of a change without its rows. */
+  private static final int CHANGE_BYTES = 256;
+
+  private final ChangeFeed feed;
+  private boolean readySent;
+  private int pageSize = 1;
+
+  private FeedSubscription(ChangeFeed feed) {
+    this.feed = feed;
+  }
+
+  /** Subscribes to the changes after a position, or after the feed's "start" or "end". */
+  static Opener opener(String feed, String after) {
+    return connection ->
+        new FeedSubscription(ChangeFeed.open(connection, feed, position(connection, feed, after)));
+  }
+
+  private static long position(Connection connection, String feed, String after)
+      throws SQLException, HttpException {
+    try {
+      return switch (after) {
+        case "start" -> ChangeFeed.startPosition(connection, feed);
+        case "end" -> ChangeFeed.endPosition(connection, feed);
+        default -> Long.parseLong(after);
+      };
+    } catch (NumberFormatException e) {
+      throw HttpException.badRequest("'after' and Last-Event-ID take a position, start or end");
+    }
+  }
+
+  @Override
+  public List<ServerSentEvent> next(Duration wait, MemoryLease memory)
+      throws SQLException, HttpException {
+    if (!readySent) {
+      readySent = true;
+      return List.of(ready());
+    }
+    List<ServerSentEvent> events = new ArrayList<>();
+    long largestBytes = CHANGE_BYTES;
+    feed.setPageSize(pageSize);
+    for (Change change : feed.poll(wait)) {
+      long bytes = CHANGE_BYTES + heapBytes(change.oldRow()) + heapBytes(change.newRow());
+      memory.take(bytes);
+      largestBytes = Math.max(largestBytes, bytes);
+      events.add(
+          new ServerSentEvent(
+              null, Long.toString(change.position()), json -> json.writeRaw(change.toJson())));
+    }
+    // At the feed's end the size of the next changes is unknown, so one is read as a sample.
+    pageSize = feed.hasMore() ? (int) Math.min(1 + PAGE_BYTES / largestBytes, PAGE_SIZE_MAX) : 1;
+    return events;
+  }
+
+  /** The first event, whose id lets a client reconnect without a gap before any change has come. */
+  private ServerSentEvent ready() {
+    return new ServerSentEvent(
+        "ready", Long.toString(feed.position()), json -> json.writeRaw("{}"));
+  }
+
+  private static long heapBytes(ChangedRow row) {
+    return row == null ? 0 : (long) Character.BYTES * row.json().length();
+  }
+}

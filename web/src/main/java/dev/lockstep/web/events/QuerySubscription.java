@@ -1,0 +1,78 @@
+package dev.lockstep.web.events;
+
+import dev.lockstep.jdbc.LiveQuery;
+import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.web.hrana.HranaValues;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.JsonContent;
+import dev.lockstep.web.server.JsonObject;
+import dev.lockstep.web.server.MemoryLease;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sends a query's whole result whenever it has changed, with its fingerprint as the id. */
+final class QuerySubscription implements Subscription {
+  /** The estimated heap of a decoded value, without its characters. */
+  private static final int VALUE_BYTES = 48;
+
+  private final LiveQuery query;
+
+  private QuerySubscription(LiveQuery query) {
+    this.query = query;
+  }
+
+  /**
+   * Parses a statement in Hrana's format.
+   *
+   * @param fingerprint identifies the result that the client has already; null for none
+   */
+  static Opener opener(JsonObject statement, String fingerprint) throws HttpException {
+    String sql = statement.string("sql");
+    List<Object> arguments = new ArrayList<>();
+    for (JsonObject value : statement.optionalObjects("args")) {
+      arguments.add(HranaValues.parse(value));
+    }
+    return connection -> {
+      LiveQuery query = LiveQuery.open(connection, sql, arguments.toArray());
+      if (fingerprint != null) {
+        query.resumeFrom(fingerprint);
+      }
+      return new QuerySubscription(query);
+    };
+  }
+
+  @Override
+  public List<ServerSentEvent> next(Duration wait, MemoryLease memory)
+      throws SQLException, HttpException {
+    try (RawResult result = query.nextRaw(wait)) {
+      return result == null
+          ? List.of()
+          : List.of(new ServerSentEvent(null, query.fingerprint(), read(result, memory)));
+    }
+  }
+
+  private static JsonContent read(RawResult result, MemoryLease memory)
+      throws SQLException, HttpException {
+    memory.take((long) Character.BYTES * result.bufferedBytes());
+    List<RawResult.Column> columns = result.columns();
+    List<Object[]> rows = new ArrayList<>();
+    while (result.next()) {
+      memory.take((long) VALUE_BYTES * columns.size());
+      Object[] row = result.row();
+      HranaValues.checkRow(row);
+      rows.add(row);
+    }
+    return json -> {
+      json.writeStartObject();
+      HranaValues.writeColumns(json, columns);
+      json.writeArrayFieldStart("rows");
+      for (Object[] row : rows) {
+        HranaValues.writeRow(json, row);
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    };
+  }
+}

@@ -1,0 +1,23 @@
+package dev.lockstep.web.events;
+
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.MemoryLease;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+/** The source of one client's events. A subscription ends when its connection is closed. */
+interface Subscription {
+  /**
+   * Returns the next events, or an empty list if there are none within the wait.
+   *
+   * @param memory charged for the events, and released when they have been sent
+   */
+  List<ServerSentEvent> next(Duration wait, MemoryLease memory) throws SQLException, HttpException;
+
+  /** A parsed request that still needs a connection. */
+  interface Opener {
+    Subscription open(Connection connection) throws SQLException, HttpException;
+  }
+}

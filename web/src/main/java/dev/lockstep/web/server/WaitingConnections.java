@@ -1,0 +1,33 @@
+package dev.lockstep.web.server;
+
+import java.sql.SQLException;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Limits the database connections that event streams and queries with WAIT hold. These connections
+ * are counted apart from the pool, so that they cannot starve other requests. Thread-safe.
+ */
+public final class WaitingConnections {
+  private static final String TOO_MANY_CONNECTIONS = "53300";
+
+  private final int max;
+  private final Semaphore permits;
+
+  public WaitingConnections(WebLimits limits) {
+    this.max = 2 * limits.connectionsMax();
+    this.permits = new Semaphore(max);
+  }
+
+  /** Counts one more connection, or fails at once. The caller must call {@link #release}. */
+  public void acquire() throws SQLException {
+    if (!permits.tryAcquire()) {
+      throw new SQLException(
+          "the web port already has " + max + " event streams and queries with WAIT",
+          TOO_MANY_CONNECTIONS);
+    }
+  }
+
+  public void release() {
+    permits.release();
+  }
+}
