@@ -4,8 +4,22 @@ import { test } from "node:test";
 import { checkpointsOf } from "../../main/resources/console/data/checkpoints.js";
 import { withoutTypeChecks } from "../../main/resources/console/data/definitions.js";
 import { errorRange } from "../../main/resources/console/data/error-range.js";
+import { readEvents } from "../../main/resources/console/data/feed.js";
 import { sampleBetween } from "../../main/resources/console/data/samples.js";
 import { displayText, toCsv } from "../../main/resources/console/data/values.js";
+
+test("events may be split anywhere, and an incomplete event is dropped", async () => {
+  const bytes = new TextEncoder().encode(':\n\nid: 1\ndata: "ä: \u2028"\n\nid: 2\ndata: "');
+  const body = new ReadableStream({
+    start(stream) {
+      bytes.forEach((byte) => stream.enqueue(Uint8Array.of(byte)));
+      stream.close();
+    },
+  });
+  const events = [];
+  for await (const event of readEvents(body)) events.push(event);
+  assert.deepEqual(events, [{ id: "1", data: '"ä: \u2028"' }]);
+});
 
 test("CSV keeps NULL apart from the empty text, and guards against formulas", () => {
   const texts = ["", "=1+1", "-1.5", 'a "b"', "x;=1"].map((value) => ({ type: "text", value }));

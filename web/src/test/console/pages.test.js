@@ -8,6 +8,7 @@ import { after, afterEach, test } from "node:test";
 import {
   card,
   click,
+  connect,
   launchBrowser,
   logIn,
   openConsole,
@@ -147,6 +148,23 @@ test("Statements shows totals and slow requests, with plans and without literals
   await card(page, "Slow requests").getByRole("button").first().dispatchEvent("click");
   await see(dialog, "Slow request of n");
   await page.keyboard.press("Escape");
+});
+
+test("Feeds shows earlier and new changes exactly, until the feed is dropped", async () => {
+  const run = connect(CONSOLE_URL, `admin:${PASSWORD}`);
+  await run(
+    "CREATE TABLE note (id INTEGER PRIMARY KEY, body TEXT)",
+    `CREATE FEED "of ${MARKUP}" ON note KEEP 1 DAY`,
+    "INSERT INTO note VALUES (9223372036854775807, 'draft')",
+  );
+  await visit(page, "Feeds");
+  const changes = card(page, `of ${MARKUP}`);
+  await see(changes, "id 9223372036854775807");
+  await run(`UPDATE note SET body = '${MARKUP}'`);
+  await see(changes.locator("ins"), MARKUP);
+  assert.deepEqual(await changes.locator("del").allTextContents(), ["'draft'"]);
+  await run(`DROP FEED "of ${MARKUP}"`);
+  await see(alert, MARKUP);
 });
 
 test("Equality shows equal checkpoints, and compares everything", async () => {

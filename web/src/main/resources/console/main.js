@@ -5,6 +5,7 @@ import { activityPage } from "./pages/activity.js";
 import { backupsPage } from "./pages/backups.js";
 import { clusterPage } from "./pages/cluster.js";
 import { equalityPage } from "./pages/equality.js";
+import { feedsPage } from "./pages/feeds.js";
 import { askForLogin } from "./pages/login.js";
 import { schemaPage } from "./pages/schema.js";
 import { sqlPage } from "./pages/sql.js";
@@ -27,6 +28,7 @@ const PAGES = /** @type {const} */ ([
   { name: "equality", title: "Equality", show: equalityPage },
   { name: "sql", title: "SQL", show: sqlPage },
   { name: "schema", title: "Schema", show: schemaPage },
+  { name: "feeds", title: "Feeds", show: feedsPage },
   { name: "activity", title: "Activity", show: activityPage },
   { name: "statements", title: "Statements", show: statementsPage },
   { name: "backups", title: "Backups", show: backupsPage },

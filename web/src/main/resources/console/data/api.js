@@ -7,6 +7,12 @@ export function currentSession() {
   return JSON.parse(sessionStorage.getItem("session") ?? "null");
 }
 
+/** @returns {Record<string, string>} the header that proves this tab's login, if there is one */
+export function authorization() {
+  const session = currentSession();
+  return session ? { Authorization: `Bearer ${session.token}` } : {};
+}
+
 /** Returns this tab's session, a new one if the cluster has no users, or else null. */
 export async function resumeSession() {
   return currentSession() ?? (await logIn("", "").catch(() => null));
@@ -52,7 +58,7 @@ export async function request(path, body, headers) {
     response = await fetch(path, {
       method: body ? "POST" : "GET",
       body: JSON.stringify(body),
-      headers: { ...headers, ...(session && { Authorization: `Bearer ${session.token}` }) },
+      headers: { ...headers, ...authorization() },
     });
     answer = await response.json();
   } catch (cause) {

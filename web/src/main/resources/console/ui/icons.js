@@ -6,6 +6,7 @@ const PATHS = {
   equality: "M12 3l8 3v6c0 4-3 7.5-8 9-5-1.5-8-5-8-9V6zM9 10h6M9 14h6",
   sql: "M3 4h18v16H3zM7 9l3 3-3 3M13 15h4",
   schema: "M3 4h18v16H3zM3 9h18M3 14.5h18M9 9v11",
+  feeds: "M4 4a16 16 0 0 1 16 16M4 11a9 9 0 0 1 9 9M5 18a1 1 0 1 0 .01 0z",
   activity: "M2 12h4l3-8 6 16 3-8h4",
   statements: "M4 5h16M4 10h12M4 15h8M4 20h4",
   backups: "M3 4h18v5H3zM5 9v11h14V9M10 13h4",
