@@ -53,6 +53,7 @@
     <module>distribution</module>
     <module>tests</module>
     <module>integrations/spring-boot</module>
+    <module>integrations/kafka</module>
     <module>benchmarks</module>
     <module>examples</module>
   </modules>
@@ -89,6 +90,7 @@
     <jooq.version>3.19.39</jooq.version>
     <joou.version>0.9.5</joou.version>
     <jraft.version>1.4.1</jraft.version>
+    <kafka.version>4.4.0</kafka.version>
     <!-- The last line under Apache-2.0: 5.x is under the FSL. -->
     <liquibase.version>4.33.0</liquibase.version>
     <logback.version>1.6.6</logback.version>
@@ -628,6 +630,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

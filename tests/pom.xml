@@ -39,6 +39,7 @@
     <profile>
       <id>library-versions</id>
       <modules>
+        <module>kafka</module>
         <module>libraries</module>
       </modules>
     </profile>

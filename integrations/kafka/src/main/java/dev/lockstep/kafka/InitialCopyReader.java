@@ -1,0 +1,88 @@
+package dev.lockstep.kafka;
+
+import dev.lockstep.jdbc.ChangeFeed;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/** Reads the existing rows of a feed's tables, and the feed's end, in one read-only transaction. */
+final class InitialCopyReader implements RecordReader {
+  /** A page ends early when its texts and BLOBs reach this total length. */
+  private static final long PAGE_LENGTH_MAX = 8 << 20;
+
+  private final SourceConfig config;
+  private final Statement statement;
+  private final SourceTables tables;
+  private final SourceOffset offset;
+  private final Iterator<String> remainingTables;
+  private TableTopic topic;
+  private ResultSet rows;
+  private long pageLength;
+
+  /**
+   * Begins the copy.
+   *
+   * @param interrupted the offset of an unfinished copy, or null. Its position is kept, because
+   *     rows that it has sent may have been deleted since
+   */
+  InitialCopyReader(SourceConfig config, Connection connection, SourceOffset interrupted)
+      throws SQLException {
+    // The URL may have overridden this property, and only read-only transactions have a snapshot.
+    connection.setReadOnly(true);
+    connection.setAutoCommit(false);
+    long end = ChangeFeed.endPosition(connection, config.feed());
+    this.config = config;
+    this.statement = connection.createStatement();
+    this.tables = SourceTables.read(connection, config.feed());
+    this.offset = interrupted != null ? interrupted : new SourceOffset(end, 0, true, tables);
+    this.remainingTables =
+        config.copiesRows() ? tables.names().iterator() : Collections.emptyIterator();
+  }
+
+  @Override
+  public RecordPage read() throws SQLException {
+    List<SourceRecord> records = new ArrayList<>();
+    SourceOffset reached = offset;
+    pageLength = 0;
+    while (reached.copying()
+        && records.size() < config.batchSize()
+        && pageLength < PAGE_LENGTH_MAX) {
+      if (nextRow()) {
+        records.add(topic.copied(this::value, offset.position()).toRecord(config, reached));
+      } else {
+        reached = new SourceOffset(offset.position(), 0, false, offset.tables());
+        records.add(
+            TopicMessage.notice(config, "ready", offset.position()).toRecord(config, reached));
+      }
+    }
+    return new RecordPage(records, records.get(records.size() - 1), reached);
+  }
+
+  private boolean nextRow() throws SQLException {
+    while (rows == null || !rows.next()) {
+      if (!remainingTables.hasNext()) {
+        return false;
+      }
+      String table = remainingTables.next();
+      topic = new TableTopic(config, table, tables.columns(table));
+      rows = statement.executeQuery("SELECT * FROM \"" + table.replace("\"", "\"\"") + "\"");
+    }
+    return true;
+  }
+
+  private <T> T value(String column, Class<T> type) throws SQLException {
+    T value = rows.getObject(column, type);
+    if (value instanceof String text) {
+      pageLength += text.length();
+    } else if (value instanceof byte[] blob) {
+      pageLength += blob.length;
+    }
+    return value;
+  }
+}

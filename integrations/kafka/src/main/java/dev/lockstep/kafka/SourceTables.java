@@ -1,0 +1,114 @@
+package dev.lockstep.kafka;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * The columns of a feed's tables at one position. They are part of the offset, because a table may
+ * be altered or dropped while the connector is stopped. Immutable.
+ */
+final class SourceTables {
+  private final Map<String, List<SourceColumn>> tables;
+  private final String encoded;
+
+  private SourceTables(Map<String, List<SourceColumn>> tables) {
+    this.tables = tables;
+    this.encoded = encode(tables);
+  }
+
+  /** Reads the tables that a feed covers now. */
+  static SourceTables read(Connection connection, String feed) throws SQLException {
+    Map<String, List<SourceColumn>> tables = new TreeMap<>();
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t WHERE f.name = ? COLLATE"
+                + " NOCASE")) {
+      statement.setString(1, feed);
+      try (ResultSet names = statement.executeQuery()) {
+        while (names.next()) {
+          tables.put(names.getString(1), SourceColumn.ofTable(connection, names.getString(1)));
+        }
+      }
+    }
+    return new SourceTables(tables);
+  }
+
+  List<String> names() {
+    return List.copyOf(tables.keySet());
+  }
+
+  List<SourceColumn> columns(String table) {
+    return Objects.requireNonNull(tables.get(table), () -> "the offset lacks the table " + table);
+  }
+
+  SourceTables with(String table, List<SourceColumn> columns) {
+    Map<String, List<SourceColumn>> changed = new TreeMap<>(tables);
+    changed.put(table, columns);
+    return new SourceTables(changed);
+  }
+
+  SourceTables without(String table) {
+    Map<String, List<SourceColumn>> changed = new TreeMap<>(tables);
+    changed.remove(table);
+    return new SourceTables(changed);
+  }
+
+  /** Returns the tables as compressed text, because each Kafka transaction stores an offset. */
+  String encoded() {
+    return encoded;
+  }
+
+  private static String encode(Map<String, List<SourceColumn>> tables) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(bytes))) {
+      out.writeInt(tables.size());
+      for (Map.Entry<String, List<SourceColumn>> table : tables.entrySet()) {
+        out.writeUTF(table.getKey());
+        out.writeInt(table.getValue().size());
+        for (SourceColumn column : table.getValue()) {
+          out.writeUTF(column.name());
+          out.writeUTF(column.type());
+          out.writeInt(column.keyIndex());
+        }
+      }
+    } catch (IOException e) {
+      throw new ConnectException("a name in the schema is too long for an offset", e);
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  static SourceTables decode(String encoded) {
+    Map<String, List<SourceColumn>> tables = new TreeMap<>();
+    try (DataInputStream in =
+        new DataInputStream(
+            new InflaterInputStream(
+                new ByteArrayInputStream(Base64.getDecoder().decode(encoded))))) {
+      for (int tablesLeft = in.readInt(); tablesLeft > 0; tablesLeft--) {
+        List<SourceColumn> columns = new ArrayList<>();
+        tables.put(in.readUTF(), columns);
+        for (int columnsLeft = in.readInt(); columnsLeft > 0; columnsLeft--) {
+          columns.add(new SourceColumn(in.readUTF(), in.readUTF(), in.readInt()));
+        }
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      throw new ConnectException("the tables in the stored offset are damaged", e);
+    }
+    return new SourceTables(tables);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.lockstep.kafka;
+
+import dev.lockstep.jdbc.Change;
+import java.util.Locale;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/**
+ * A Kafka record that still lacks its offset.
+ *
+ * @param key null for a table without a primary key, and for a truncation
+ * @param value null for a tombstone
+ */
+record TopicMessage(String topic, Struct key, Struct value) {
+  private static final Schema NOTICE_KEY =
+      SchemaBuilder.struct()
+          .name("dev.lockstep.kafka.NoticeKey")
+          .field("feed", Schema.STRING_SCHEMA)
+          .build();
+  private static final Schema NOTICE =
+      SchemaBuilder.struct()
+          .name("dev.lockstep.kafka.Notice")
+          .field("type", Schema.STRING_SCHEMA)
+          .field("position", Schema.INT64_SCHEMA)
+          .field("table", Schema.OPTIONAL_STRING_SCHEMA)
+          .field("definition", Schema.OPTIONAL_STRING_SCHEMA)
+          .build();
+
+  /**
+   * Reports progress that changes no row. Kafka Connect stores an offset only with a record, and an
+   * offset that stayed behind would expire with the feed's old changes.
+   */
+  static TopicMessage notice(SourceConfig config, String type, long position) {
+    return new TopicMessage(
+        config.topicPrefix(),
+        new Struct(NOTICE_KEY).put("feed", config.feed()),
+        new Struct(NOTICE).put("type", type).put("position", position));
+  }
+
+  /** Reports a schema change or a truncation. */
+  static TopicMessage notice(SourceConfig config, Change change) {
+    TopicMessage notice =
+        notice(config, change.operation().name().toLowerCase(Locale.ROOT), change.position());
+    notice.value.put("table", change.table());
+    notice.value.put("definition", change.newRow() == null ? null : change.newRow().json());
+    return notice;
+  }
+
+  SourceRecord toRecord(SourceConfig config, SourceOffset offset) {
+    return new SourceRecord(
+        config.sourcePartition(),
+        offset.toMap(),
+        topic,
+        schemaOf(key),
+        key,
+        schemaOf(value),
+        value);
+  }
+
+  private static Schema schemaOf(Struct struct) {
+    return struct == null ? null : struct.schema();
+  }
+}

@@ -1,0 +1,314 @@
+package dev.lockstep.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.ChangesMissedException;
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.Secret;
+import dev.lockstep.testkit.LocalCluster;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The task's records and offsets, with a real node but without Kafka. */
+final class LockstepSourceTaskIT {
+  private static LocalCluster cluster;
+  private static String url;
+  private static Connection connection;
+
+  private final Map<String, String> settings =
+      new HashMap<>(
+          Map.of(
+              "database.url",
+              url,
+              "database.user",
+              "kafka",
+              "database.password",
+              "k",
+              "feed",
+              "f",
+              "topic.prefix",
+              "p",
+              "heartbeat.interval.ms",
+              "86400000"));
+  private final LockstepSourceTask task = new LockstepSourceTask();
+
+  @BeforeAll
+  static void startNode(@TempDir Path directory) throws Exception {
+    NodeSecurity users =
+        new NodeSecurity(null, new Secret("the-secret-of-the-nodes"), new Secret("a"), true);
+    cluster = LocalCluster.start(directory, 1, node -> node.withSecurity(users));
+    url = cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s";
+    // Logins fail until the first leader has created the administrator.
+    connection =
+        await()
+            .atMost(Duration.ofMinutes(5))
+            .ignoreExceptions()
+            .until(() -> DriverManager.getConnection(url, "admin", "a"), Objects::nonNull);
+    execute("CREATE USER kafka PASSWORD 'k'");
+  }
+
+  @AfterAll
+  static void stopNode() throws SQLException {
+    connection.close();
+    cluster.close();
+  }
+
+  @AfterEach
+  void dropTable() throws SQLException {
+    task.stop();
+    execute("DROP FEED IF EXISTS f", "DROP TABLE IF EXISTS T");
+  }
+
+  @Test
+  void taskContinuesExactlyAfterEveryRecordAlthoughTheTableIsGone() throws Exception {
+    createTable("id INTEGER PRIMARY KEY, a TEXT");
+    List<SourceRecord> records = startAndRead(null, 1);
+    execute(
+        "INSERT INTO T VALUES (1, 'x')",
+        "UPDATE T SET a = 'y'",
+        "UPDATE T SET id = 2",
+        "ALTER TABLE T RENAME COLUMN a TO b",
+        "DELETE FROM T",
+        "DROP TABLE T");
+    records.addAll(read(9));
+
+    assertThat(summaries(records))
+        .containsExactly(
+            "ready",
+            "{id=1} c null {id=1,a=x}",
+            "{id=1} u {id=1,a=x} {id=1,a=y}",
+            "{id=1} d {id=1,a=y} null",
+            "{id=1} tombstone",
+            "{id=2} c null {id=2,a=y}",
+            "schema",
+            "{id=2} d {id=2,b=y} null",
+            "{id=2} tombstone",
+            "null t null null");
+    for (int i = 1; i < records.size(); i++) {
+      List<SourceRecord> rest = records.subList(i, records.size());
+      assertThat(summaries(startAndRead(records.get(i - 1), rest.size())))
+          .isEqualTo(summaries(rest));
+    }
+  }
+
+  @Test
+  void interruptedCopyLosesNoDelete() throws Exception {
+    settings.put("max.batch.size", "1");
+    createTable("id INTEGER PRIMARY KEY");
+    execute("INSERT INTO T VALUES (1), (2)");
+    SourceRecord first = startAndRead(null, 1).get(0);
+    execute("DELETE FROM T WHERE id = 1");
+
+    assertThat(summaries(startAndRead(first, 4)))
+        .containsExactly(
+            "{id=2} r null {id=2}", "ready", "{id=1} d {id=1} null", "{id=1} tombstone");
+  }
+
+  @Test
+  void copyAndFeedGiveTheSameTypedValues() throws Exception {
+    createTable(
+        "a INT, b BOOLEAN, c DECIMAL(10,2), d NUMERIC, e REAL, f DATE, g TIME, h TIMESTAMP, i BLOB,"
+            + " j JSON, k INT, l DECIMAL(10,2)");
+    String insert =
+        "INSERT INTO T VALUES (9223372036854775807, 1, 19.9, 0.125, 0.1, '1970-01-03',"
+            + " '00:00:01.5', '9999-12-31 23:59:59.123456', x'00ff', '7', NULL, 0.3 - 0.1)";
+    execute(insert);
+    SourceRecord copied = startAndRead(null, 2).get(0);
+    execute(insert);
+
+    for (SourceRecord record : List.of(copied, read(1).get(0))) {
+      Struct row = ((Struct) record.value()).getStruct("after");
+      assertThat(record.topic()).isEqualTo("p.T");
+      assertThat(row.schema().fields().stream().map(row::get))
+          .containsExactly(
+              Long.MAX_VALUE,
+              true,
+              new BigDecimal("19.90"),
+              "0.125",
+              0.1,
+              2,
+              1_500_000_000L,
+              "9999-12-31T23:59:59.123456Z",
+              new byte[] {0, -1},
+              "7",
+              null,
+              new BigDecimal("0.20"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "INT|1.5",
+        "INT|'many'",
+        "REAL|'many'",
+        "BOOLEAN|'maybe'",
+        "DECIMAL(5,2)|0.125",
+        "DATE|'soon'",
+        "TEXT|x'ff'"
+      })
+  void valueThatDoesNotFitStopsTheTaskUntilItsColumnIsExcluded(String type, String value)
+      throws Exception {
+    createTable("id INTEGER PRIMARY KEY, odd " + type);
+    SourceRecord ready = startAndRead(null, 1).get(0);
+    execute("INSERT INTO T VALUES (1, " + value + ")");
+
+    assertThatThrownBy(() -> read(1)).hasMessageContaining("T.odd");
+    assertThatThrownBy(() -> startAndRead(null, 1)).hasMessageContaining("T.odd");
+    settings.put("column.exclude.list", "t.odd");
+    assertThat(summaries(startAndRead(ready, 1))).containsExactly("{id=1} c null {id=1}");
+  }
+
+  @Test
+  void pageInsideATransactionHasNoCommitPoint() throws Exception {
+    settings.put("max.batch.size", "2");
+    createTable("id INT");
+    startAndRead(null, 1);
+    execute("INSERT INTO T VALUES (1), (2), (3)", "INSERT INTO T VALUES (4), (5)");
+
+    assertThat(nextRecords().commitPoint()).isNull();
+    assertThat(summary(nextRecords().commitPoint())).isEqualTo("null c null {id=3}");
+  }
+
+  @Test
+  void rowsAndTruncationsCanBeLeftOutAndAHeartbeatRepeatsTheOffset() throws Exception {
+    settings.putAll(
+        Map.of(
+            "snapshot.mode", "no_data", "skipped.operations", "t", "heartbeat.interval.ms", "1"));
+    createTable("id INT");
+    execute("INSERT INTO T VALUES (1)");
+    List<SourceRecord> records = startAndRead(null, 1);
+    execute("DROP TABLE T");
+    records.addAll(read(2));
+
+    assertThat(summaries(records)).containsExactly("ready", "truncate", "heartbeat");
+    assertThat(records.get(2).sourceOffset()).isEqualTo(records.get(1).sourceOffset());
+  }
+
+  @Test
+  void taskOutlastsAClusterThatIsDown() throws Exception {
+    createTable("id INT");
+    SourceRecord ready = startAndRead(null, 1).get(0);
+    settings.put("database.url", cluster.jdbcUrl() + "?loginTimeout=5s&failoverTimeout=2s");
+    execute("INSERT INTO T VALUES (1)");
+    startAndRead(ready, 1);
+    execute("INSERT INTO T VALUES (2)");
+
+    cluster.stop("n1");
+    try {
+      assertThat(task.nextPage().records()).isEmpty();
+    } finally {
+      cluster.start("n1");
+    }
+
+    assertThat(summaries(read(1))).containsExactly("null c null {id=2}");
+  }
+
+  @Test
+  void offsetOfAnEarlierFeedStopsTheTask() throws Exception {
+    createTable("id INT");
+    SourceRecord ready = startAndRead(null, 1).get(0);
+    execute("DROP FEED f", "CREATE FEED f ON t KEEP 1 DAY");
+
+    assertThatThrownBy(() -> startAndRead(ready, 1))
+        .hasCauseInstanceOf(ChangesMissedException.class)
+        .hasMessageContaining("reset");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"database.url,db1:7400", "feed,''", "topic.prefix,a b", "column.exclude.list,("})
+  void wrongSettingIsNamed(String name, String value) {
+    settings.put(name, value);
+
+    assertThatThrownBy(() -> task.start(settings, null))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(name);
+  }
+
+  @Test
+  void charactersThatKafkaForbidsAreEscapedInTopics() {
+    TableTopic topic = new TableTopic(new SourceConfig(settings), "grüne Ware", List.of());
+    Change truncation =
+        new Change(1, 1, Instant.EPOCH, "", Change.Operation.TRUNCATE, null, null, true);
+
+    assertThat(topic.changed(truncation).get(0).topic()).isEqualTo("p.gr_u00fcne_u0020Ware");
+  }
+
+  private List<SourceRecord> startAndRead(SourceRecord after, int count)
+      throws InterruptedException {
+    task.stop();
+    task.start(settings, after == null ? null : after.sourceOffset());
+    return read(count);
+  }
+
+  private List<SourceRecord> read(int count) throws InterruptedException {
+    List<SourceRecord> records = new ArrayList<>();
+    while (records.size() < count) {
+      records.addAll(nextRecords().records());
+    }
+    return records;
+  }
+
+  private RecordReader.RecordPage nextRecords() throws InterruptedException {
+    RecordReader.RecordPage page;
+    do {
+      page = task.nextPage();
+    } while (page.records().isEmpty());
+    return page;
+  }
+
+  private static List<String> summaries(List<SourceRecord> records) {
+    return records.stream().map(LockstepSourceTaskIT::summary).toList();
+  }
+
+  private static String summary(SourceRecord record) {
+    Struct value = (Struct) record.value();
+    if (record.topic().equals("p")) {
+      return value.getString("type");
+    }
+    String change =
+        value == null
+            ? "tombstone"
+            : value.get("op") + " " + value.get("before") + " " + value.get("after");
+    return (record.key() + " " + change).replace("Struct", "");
+  }
+
+  private static void createTable(String columns) throws SQLException {
+    execute("CREATE TABLE T (" + columns + ")", "CREATE FEED f ON t KEEP 1 DAY");
+    execute("GRANT SELECT ON T TO kafka", "GRANT SELECT ON f TO kafka");
+  }
+
+  private static void execute(String... statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
+  }
+}
