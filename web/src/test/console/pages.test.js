@@ -155,11 +155,11 @@ test("Feeds shows earlier and new changes exactly, until the feed is dropped", a
   await run(
     "CREATE TABLE note (id INTEGER PRIMARY KEY, body TEXT)",
     `CREATE FEED "of ${MARKUP}" ON note KEEP 1 DAY`,
-    "INSERT INTO note VALUES (9223372036854775807, 'draft')",
+    "INSERT INTO note VALUES (9007199254740993, 'draft')",
   );
   await visit(page, "Feeds");
   const changes = card(page, `of ${MARKUP}`);
-  await see(changes, "id 9223372036854775807");
+  await see(changes, "id 9007199254740993");
   await run(`UPDATE note SET body = '${MARKUP}'`);
   await see(changes.locator("ins"), MARKUP);
   assert.deepEqual(await changes.locator("del").allTextContents(), ["'draft'"]);
@@ -178,7 +178,11 @@ test("Backups shows the archive, and downloads a backup", async () => {
   await visit(page, "Backups");
   await see(card(page, "Archive"), "archiving");
   await see(card(page, "Restore"), "lockstep restore --archive");
-  const file = await download("Download a backup");
+  const outcome = card(page, "Backup").locator(".notice").textContent();
+  const [file] = await Promise.all([
+    download("Download a backup"),
+    outcome.then((text) => assert.match(text, /has the database/)),
+  ]);
   assert.match(file.suggestedFilename(), /^shop-\d+\.zip$/);
   await file.saveAs(BACKUP_FILE);
 });
