@@ -127,6 +127,36 @@ class ImportedValuesIT {
   }
 
   @Test
+  void literalsMeanWhatPostgresqlMakesOfThem() throws Exception {
+    String dump =
+        """
+        CREATE TABLE public.t (a timestamp, b timestamptz, c time, d text DEFAULT FALSE);
+        INSERT INTO t (a, b, c) VALUES ('2026-03-01 10:00+02', '2026-03-01 10:00+02', '10:00+02');
+        """;
+
+    assertThat(succeeded(load("a.sql", dump))).contains("offsets are ignored", "t.a", "t.c");
+
+    assertAnswer(
+        "SELECT concat_ws(', ', a, b, c, d) FROM t",
+        "2026-03-01 10:00:00, 2026-03-01 08:00:00, 10:00:00, false");
+  }
+
+  @Test
+  void literalsMeanWhatMySqlMakesOfThem() throws Exception {
+    String dump =
+        """
+        SET time_zone = '+01:00';
+        CREATE TABLE t (a datetime, b varchar(1), c text, d blob);
+        INSERT INTO t VALUES ('2026-03-01 10:00:00+02:00', TRUE, 'TRUE', false);
+        """;
+
+    succeeded(load("a.sql", dump, "--dialect", "mysql"));
+
+    assertAnswer(
+        "SELECT concat_ws(', ', a, b, c, hex(d)) FROM t", "2026-03-01 09:00:00, 1, TRUE, 30");
+  }
+
+  @Test
   void lossStopsTheImportUnlessItIsAccepted() throws Exception {
     cluster.execute("CREATE TABLE t (n NUMERIC)");
     String dump = "COPY public.t (n) FROM stdin;\r\n1\r\nNaN\r\n\\.\r\n";

@@ -39,13 +39,22 @@ public final class ImportedTimes {
    * @return null if the text is no such value, or if a date column would lose a time of day
    */
   public static Temporal parse(String text, ColumnKind kind) {
+    return parse(text, kind, true);
+  }
+
+  /** Like {@link #parse(String, ColumnKind)}, but returns the date and time as they are written. */
+  public static Temporal parseIgnoringOffset(String text, ColumnKind kind) {
+    return parse(text, kind, false);
+  }
+
+  private static Temporal parse(String text, ColumnKind kind, boolean withOffset) {
     Matcher parts = (kind == ColumnKind.TIME ? TIME : DATE_AND_TIME).matcher(text);
     if (!parts.matches()) {
       return null;
     }
     try {
       LocalTime time = time(parts);
-      String offset = parts.group("offset");
+      String offset = withOffset ? parts.group("offset") : null;
       if (kind == ColumnKind.TIME) {
         return offset == null ? time : time.atOffset(ZoneOffset.of(offset));
       }

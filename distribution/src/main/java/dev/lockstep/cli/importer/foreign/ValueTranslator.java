@@ -18,7 +18,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
@@ -127,7 +129,7 @@ final class ValueTranslator {
 
   private Object value(DumpToken literal, DumpType type, String column) throws ImportException {
     ColumnKind kind = type.kind();
-    String text = literal.text();
+    String text = textOf(literal);
     boolean mayBeObject =
         type.notation() == Notation.UNKNOWN && kind == ColumnKind.BLOB && !context.isMySql();
     if (type.notation() == Notation.LARGE_OBJECT || mayBeObject && text.matches("\\d+")) {
@@ -149,6 +151,15 @@ final class ValueTranslator {
     return isUntyped && (literal.type() == Type.NUMBER || literal.type() == Type.WORD)
         ? number(literal, type, column)
         : text;
+  }
+
+  /** Returns a literal as the source database stores it in a text column. */
+  private String textOf(DumpToken literal) {
+    if (!literal.is("TRUE") && !literal.is("FALSE")) {
+      return literal.text();
+    }
+    boolean truth = literal.is("TRUE");
+    return context.isMySql() ? (truth ? "1" : "0") : String.valueOf(truth);
   }
 
   private Object largeObject(String number, DumpType type, String column) throws ImportException {
@@ -225,6 +236,9 @@ final class ValueTranslator {
     ZoneId dumpZone = type.notation() == Notation.INSTANT ? session.zone() : null;
     if (dumpZone != null && value instanceof LocalDateTime local) {
       value = local.atZone(dumpZone).toInstant();
+    } else if (type.notation() == Notation.PLAIN
+        && (value instanceof Instant || value instanceof OffsetTime)) {
+      value = withoutZone(value, text, type.kind(), column);
     }
     String stored = value == null ? null : ImportedTimes.storedText(value, context.target().zone());
     if (stored == null && !context.target().isStandardMode()) {
@@ -233,6 +247,20 @@ final class ValueTranslator {
           column);
     }
     return stored == null ? text : stored;
+  }
+
+  /**
+   * Returns what a column without a time zone stores for a value with an offset. MySQL converts the
+   * value to the session's zone, and PostgreSQL ignores the offset.
+   */
+  private Temporal withoutZone(Temporal value, String text, ColumnKind kind, String column) {
+    if (context.isMySql()) {
+      return value instanceof Instant instant && session.zone() != null
+          ? LocalDateTime.ofInstant(instant, session.zone())
+          : value;
+    }
+    report.changed("offsets are ignored in columns without a time zone, as in PostgreSQL", column);
+    return ImportedTimes.parseIgnoringOffset(text, kind);
   }
 
   /** Decodes PostgreSQL's {@code bytea} from its hex format or its escape format. */
