@@ -28,6 +28,7 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.List;
 
@@ -38,6 +39,9 @@ import java.util.List;
 final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
+
+  /** The largest scale at which a decimal is spelled without an exponent. */
+  private static final int PLAIN_SCALE_MAX = 1000;
 
   private final String sql;
   private final GeneratedKeys keys;
@@ -50,6 +54,9 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    * DependentValue} first needs them.
    */
   private ComparedColumns comparedColumns;
+
+  /** The result of {@link TextParameters#of}; null until it is needed. */
+  private BitSet textParameters;
 
   /** Whether a parameter was ever set to a {@link DependentValue}. */
   private boolean dependent;
@@ -274,14 +281,31 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   }
 
   /**
-   * Sets a parameter that may be a decimal. In the standard SQL mode, a decimal without a fraction
-   * is sent as a REAL where possible, so that 1 / 2.0 does not become an integer division.
+   * Sets a parameter that may be a decimal or a boolean, for which the protocol has no types. In
+   * the standard SQL mode, a decimal without a fraction is sent as a REAL where possible, so that 1
+   * / 2.0 does not become an integer division.
+   *
+   * @param given the application's value
+   * @param value the value in SQLite's form
    */
-  private void set(int index, Object value, boolean isDecimal) throws SQLException {
-    boolean standard = isDecimal && lockstepConnection().isStandardMode();
-    set(
-        index,
-        standard && value instanceof Long whole ? LongDecimal.forStandardMode(whole) : value);
+  private void set(int index, Object given, Object value, boolean isDecimal) throws SQLException {
+    set(index, value);
+    if (!(isDecimal || given instanceof Boolean) || !lockstepConnection().isStandardMode()) {
+      return;
+    }
+    if (textParameters == null) {
+      textParameters = TextParameters.of(sql);
+    }
+    if (textParameters.get(index) && given instanceof Boolean) {
+      values[index - 1] = given.toString();
+    } else if (textParameters.get(index) && given instanceof BigDecimal decimal) {
+      values[index - 1] =
+          Math.abs((long) decimal.scale()) <= PLAIN_SCALE_MAX
+              ? decimal.toPlainString()
+              : decimal.toString();
+    } else if (isDecimal && value instanceof Long whole) {
+      values[index - 1] = LongDecimal.forStandardMode(whole);
+    }
   }
 
   private MomentFormat moments() {
@@ -300,7 +324,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setBoolean(int index, boolean value) throws SQLException {
-    set(index, value ? 1L : 0L);
+    set(index, value, value ? 1L : 0L, false);
   }
 
   @Override
@@ -335,7 +359,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setBigDecimal(int index, BigDecimal value) throws SQLException {
-    set(index, Parameters.ofDecimal(value), true);
+    set(index, value, Parameters.ofDecimal(value), true);
   }
 
   @Override
@@ -395,7 +419,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setObject(int index, Object value) throws SQLException {
-    set(index, Parameters.of(value, moments()), value instanceof BigDecimal);
+    set(index, value, Parameters.of(value, moments()), value instanceof BigDecimal);
   }
 
   @Override
@@ -405,10 +429,11 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setObject(int index, Object value, int jdbcType, int scale) throws SQLException {
-    set(
-        index,
-        Parameters.of(value, jdbcType, scale, moments()),
-        jdbcType == Types.DECIMAL || jdbcType == Types.NUMERIC);
+    boolean isDecimal = jdbcType == Types.DECIMAL || jdbcType == Types.NUMERIC;
+    boolean keepsType =
+        value instanceof Boolean ? jdbcType == Types.BOOLEAN || jdbcType == Types.BIT : scale < 0;
+    Object converted = Parameters.of(value, jdbcType, scale, moments());
+    set(index, keepsType ? value : converted, converted, isDecimal);
   }
 
   @Override

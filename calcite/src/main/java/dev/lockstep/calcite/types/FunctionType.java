@@ -177,7 +177,7 @@ record FunctionType(
     // Lockstep's functions for conversions and the standard mode. Most are typed ANY, because their
     // result type depends on the value of an argument.
     fixed(TEXT, List.of(TEXT), "lockstep_upper", "lockstep_lower", "lockstep_glob");
-    fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_ilike");
+    fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_json_quoted", "lockstep_ilike");
     fixed(ANY, List.of(ANY), "lockstep_as", "lockstep_cast", "lockstep_comparand", "lockstep_fits");
     fixed(ANY, List.of(ANY), "lockstep_sum", "lockstep_avg", "lockstep_digits", "lockstep_trunc");
     fixed(ANY, List.of(ANY), "lockstep_datetime", "lockstep_field", "lockstep_date_trunc");

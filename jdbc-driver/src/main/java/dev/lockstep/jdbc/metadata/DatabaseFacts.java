@@ -181,16 +181,6 @@ abstract class DatabaseFacts implements DatabaseMetaData {
   // What SQLite's SQL can do.
 
   @Override
-  public final boolean nullsAreSortedHigh() {
-    return false;
-  }
-
-  @Override
-  public final boolean nullsAreSortedLow() {
-    return true;
-  }
-
-  @Override
   public final boolean nullsAreSortedAtStart() {
     return false;
   }

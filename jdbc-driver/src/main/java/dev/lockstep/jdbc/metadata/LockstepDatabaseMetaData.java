@@ -49,6 +49,16 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
     return source.connection().isReadOnly();
   }
 
+  @Override
+  public boolean nullsAreSortedHigh() throws SQLException {
+    return "standard".equals(source.connection().getClientInfo("sqlMode"));
+  }
+
+  @Override
+  public boolean nullsAreSortedLow() throws SQLException {
+    return !nullsAreSortedHigh();
+  }
+
   /** Returns "SQLite" by default, since clients choose their SQL dialect by this name. */
   @Override
   public String getDatabaseProductName() {

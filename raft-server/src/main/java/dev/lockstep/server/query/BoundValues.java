@@ -6,9 +6,10 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
-import java.util.List;
 
 /**
  * Converts bound parameter values to the types that a statement expects in the standard SQL mode.
@@ -24,23 +25,25 @@ final class BoundValues {
    */
   static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index)
       throws RefusedException {
-    List<ParameterCoercion> coercions = statement.mode().parameters();
-    if (coercions.isEmpty()) {
+    ModeEffects mode = statement.mode();
+    if (mode.parameters().isEmpty() && mode.checks().isEmpty()) {
       return call;
     }
     try {
-      return call.mapRows((row, number) -> converted(row, coercions, index, number));
+      return call.mapRows((row, number) -> converted(row, mode, index, number));
     } catch (ProtocolException e) {
       throw new RefusedException(Failures.entryTooLarge(e.getMessage()));
     }
   }
 
-  private static Object[] converted(
-      Object[] row, List<ParameterCoercion> coercions, int statement, int rowNumber)
+  private static Object[] converted(Object[] row, ModeEffects mode, int statement, int rowNumber)
       throws RefusedException {
     Object[] result = row.clone();
     try {
-      for (ParameterCoercion coercion : coercions) {
+      for (ParameterCheck check : mode.checks()) {
+        check.check(row);
+      }
+      for (ParameterCoercion coercion : mode.parameters()) {
         result[coercion.number() - 1] = coercion.convert(row[coercion.number() - 1]);
       }
     } catch (InvalidValueException e) {

@@ -176,7 +176,9 @@ final class ModeCompiler {
       }
     }
     return compiled.withMode(
-        new ModeEffects(original.sql(), rewritten.parameters(), rewritten.warnings()), columns);
+        new ModeEffects(
+            original.sql(), rewritten.parameters(), rewritten.checks(), rewritten.warnings()),
+        columns);
   }
 
   private AnalyzedStatement recompile(AnalyzedStatement original, String sql)
@@ -208,7 +210,8 @@ final class ModeCompiler {
         };
     return warning == null
         ? compiled
-        : compiled.withMode(new ModeEffects(null, List.of(), List.of(warning)), compiled.columns());
+        : compiled.withMode(
+            new ModeEffects(null, List.of(), List.of(), List.of(warning)), compiled.columns());
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.compute;
 
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -12,6 +14,9 @@ import java.util.List;
  * <p>A letter takes the next argument: {@code i} as an integer, {@code d} as a decimal, {@code q}
  * as a decimal that may be a rounded quotient, {@code f} as a floating-point number, and {@code x}
  * as what its value is. A constant with a point is a decimal.
+ *
+ * <p>A quotient is rounded to 15 digits unless the last step is {@code digits}, which returns all
+ * digits as a text, or {@code comparand}, which returns a number for an exact comparison.
  */
 final class Formula {
   private static final int CHARACTERS_MAX = 4000;
@@ -27,7 +32,11 @@ final class Formula {
     }
     List<TypedNumber> stack = new ArrayList<>();
     int next = 1;
-    for (String step : formula.split(" ", -1)) {
+    String[] steps = formula.split(" ", -1);
+    String last = steps[steps.length - 1];
+    boolean unrounded = last.equals("digits") || last.equals("comparand");
+    for (int i = 0; i < steps.length - (unrounded ? 1 : 0); i++) {
+      String step = steps[i];
       stack.add(
           switch (step) {
             case "i", "d", "q", "f", "x" -> argument(step, arguments, next++);
@@ -43,7 +52,15 @@ final class Formula {
     if (stack.size() != 1 || next != arguments.length) {
       throw malformed();
     }
-    return stack.get(0) == null ? null : stack.get(0).result();
+    TypedNumber number = stack.get(0);
+    if (number == null) {
+      return null;
+    } else if (!unrounded || number.kind() == TypedNumber.Kind.FLOAT) {
+      return number.result();
+    }
+    return last.equals("digits")
+        ? number.value().stripTrailingZeros().toPlainString()
+        : Coercion.comparand(number.value(), ColumnType.NUMERIC, null);
   }
 
   private static TypedNumber argument(String letter, Object[] arguments, int index)

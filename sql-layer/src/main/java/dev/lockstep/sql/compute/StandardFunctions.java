@@ -53,6 +53,7 @@ public final class StandardFunctions {
       strict.add(
           "lockstep_" + SqlNames.lower(letterCase.name()), 1, a -> letterCase.apply(text(a[0])));
     }
+    strict.add("lockstep_json_quoted", 1, a -> quotedScalar(text(a[0])));
     strict.add("lockstep_glob", 2, a -> LikePattern.toGlob(text(a[0]), text(a[1])));
 
     // Placeholders: SQLite must be able to compile calls of these functions before the rewriter
@@ -101,6 +102,12 @@ public final class StandardFunctions {
     }
     BigDecimal decimal = Decimals.of(value);
     return decimal.setScale(Math.max(decimal.scale(), digits.intValue())).toPlainString();
+  }
+
+  /** Turns a JSON number or boolean into a JSON string, and leaves other JSON values unchanged. */
+  private static String quotedScalar(String json) {
+    boolean isNumberOrBoolean = !json.isEmpty() && "-0123456789tf".indexOf(json.charAt(0)) >= 0;
+    return isNumberOrBoolean ? '"' + json + '"' : json;
   }
 
   private static String withoutTrailingZeros(String time) {

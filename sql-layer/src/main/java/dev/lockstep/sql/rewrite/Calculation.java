@@ -237,6 +237,15 @@ record Calculation(
     return new Operand(node, TypeMarker.around(sql, result), result, this, null, null);
   }
 
+  /**
+   * Returns a call that does not round a quotient to 15 digits.
+   *
+   * @param form {@code digits} or {@code comparand}
+   */
+  String unrounded(String form) {
+    return then(form, type, null).call();
+  }
+
   private OperandType bounded() {
     return type.withMagnitude(type.magnitude().min(representable(type.scale())));
   }

@@ -178,7 +178,8 @@ final class CallRules {
       return context.keep(node, OperandType.TEXT);
     }
     context.put(casts.toText(text));
-    OperandType type = text.is(Kind.TEXT) ? text.type().withCollation("BINARY") : OperandType.TEXT;
+    OperandType type =
+        text.is(Kind.TEXT) ? text.type().withCollation("BINARY").plain() : OperandType.TEXT;
     return new Operand(node, context.renamed(node, "lockstep_" + node.name()), type);
   }
 
@@ -203,6 +204,7 @@ final class CallRules {
   }
 
   private OperandType orderedType(List<Operand> arguments) throws StatementException {
+    context.requireOneDateType(arguments);
     OperandType type = comparisons.unify(arguments);
     if (type.is(Kind.PERIOD)) {
       TypeErrors.refuseInterval(type);

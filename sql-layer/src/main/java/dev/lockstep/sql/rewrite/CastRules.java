@@ -9,9 +9,11 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ColumnType.Variant;
 import dev.lockstep.sql.value.Decimals;
 import dev.lockstep.sql.value.InvalidValueException;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
+import dev.lockstep.sql.value.Timestamps;
 import java.math.BigDecimal;
 import java.util.Objects;
 
@@ -32,6 +34,9 @@ final class CastRules {
       throws StatementException {
     Object literal = operand.literal();
     if (literal != null) {
+      if (column != null || use == Use.CAST) {
+        refuseIgnoredOffset(literal, type);
+      }
       try {
         Object value = use.convert(literal, type, column);
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
@@ -48,6 +53,23 @@ final class CastRules {
       case CAST -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };
+  }
+
+  /**
+   * Refuses a literal with an offset for a timestamp without a zone. PostgreSQL ignores the offset,
+   * whereas SQLite and MySQL apply it, so either result would surprise somebody.
+   */
+  private static void refuseIgnoredOffset(Object literal, ColumnType type)
+      throws StatementException {
+    if (type.kind() == ColumnType.Kind.TIMESTAMP
+        && type.variant() != Variant.WITH_ZONE
+        && literal instanceof String text
+        && Timestamps.hasOffset(text)) {
+      throw Refusal.unsupported(
+          "a TIMESTAMP has no time zone; remove the offset, or write TIMESTAMPTZ "
+              + Coercion.literal(text)
+              + " to convert the value to UTC");
+    }
   }
 
   private static boolean isSame(Object value, Object literal) {
@@ -91,6 +113,10 @@ final class CastRules {
     OperandType type = OperandType.of(target);
     if (type.is(Kind.ANY)) {
       return castToUnchecked(node, operand);
+    } else if (SqlNames.same("CHAR", node.name()) || SqlNames.same("CHARACTER", node.name())) {
+      throw Refusal.unsupported(
+          "a cast to CHAR keeps one character in PostgreSQL, and all in SQLite; write CHAR(1) or"
+              + " TEXT");
     } else if (!isConvertible(operand.type(), type)) {
       throw TypeErrors.mismatch(operand, target.sql());
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
@@ -184,7 +210,9 @@ final class CastRules {
       case TEXT ->
           to.size() < 0
               || sizeChecked
-              || (from.is(Kind.TEXT) && from.size() >= 0 && from.size() <= to.size());
+              || (to.variant() == Variant.FIXED_LENGTH
+                  ? from.equals(to)
+                  : from.is(Kind.TEXT) && from.size() >= 0 && from.size() <= to.size());
       default -> from.is(to.kind()) && from.scale() <= to.scale();
     };
   }

@@ -32,7 +32,10 @@ final class CommonTableType {
     started = true;
     result =
         queries
-            .query(table.query(), scope, first -> firstSelect = first.renamed(table.columns()))
+            .query(
+                table.query(),
+                scope,
+                first -> firstSelect = first.renamed(table.columns()).nullable())
             .renamed(table.columns());
     if (assumed != null) {
       checkAssumption();

@@ -30,6 +30,8 @@ final class ComparisonRules {
    * can use their indexes.
    */
   List<Operand> compare(String operator, List<Operand> operands) throws StatementException {
+    operands = withUnroundedQuotient(operands);
+    context.requireOneDateType(operands);
     Operand anchor = anchor(operands);
     if (anchor.is(Kind.PERIOD)) {
       TypeErrors.refuseInterval(anchor.type());
@@ -46,6 +48,25 @@ final class ComparisonRules {
       converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
     }
     return converted;
+  }
+
+  /**
+   * Compares a quotient with all its digits if the other operands are exact. An operand without a
+   * scale, such as a parameter, may be the same quotient after rounding, and must then be equal.
+   */
+  private List<Operand> withUnroundedQuotient(List<Operand> operands) {
+    if (operands.stream().filter(operand -> operand.type().scale() < 0).count() != 1) {
+      return operands;
+    }
+    List<Operand> unrounded = new ArrayList<>();
+    for (Operand operand : operands) {
+      unrounded.add(
+          operand.isQuotient()
+              ? context.put(
+                  operand.marked(operand.calculation().unrounded("comparand"), operand.type()))
+              : operand);
+    }
+    return unrounded;
   }
 
   /** Returns the operand to whose type the other operands are converted. */
@@ -124,6 +145,9 @@ final class ComparisonRules {
             operand, common.description() + " here; name and cast the column");
       }
       if (isOpen(operand)) {
+        if (common.is(Kind.INTEGER)) {
+          context.noteAlternativeToInteger(operand);
+        }
         result = withUnknownValue(result, operand);
       }
     }

@@ -36,9 +36,14 @@ final class ExpressionRewriter {
       throws StatementException, SQLException {
     List<Operand> operands = new ArrayList<>();
     for (Expression node : nodes) {
-      operands.add(rewrite(node, scope));
+      operands.add(rewriteChecked(node, scope));
     }
     return operands;
+  }
+
+  /** Like {@link #rewrite}, but an integer that exceeds 64 bits fails the statement. */
+  Operand rewriteChecked(Expression node, NameScope scope) throws StatementException, SQLException {
+    return context.put(casts.withoutOverflow(rewrite(node, scope)));
   }
 
   /** Rewrites an expression in the text, and returns it with its type. */
@@ -50,9 +55,23 @@ final class ExpressionRewriter {
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
     }
-    List<Operand> operands = rewriteAll(node.operands(), scope);
+    List<Operand> operands = new ArrayList<>();
+    for (Expression operand : node.operands()) {
+      operands.add(
+          passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
+    }
     rewriteAll(node.clauses(), scope);
     return context.put(apply(node, operands, scope));
+  }
+
+  /**
+   * Whether the overflow of an operand shows in the node's result, so that one check serves both.
+   */
+  private static boolean passesOverflowOn(Expression node) {
+    return switch (node.form()) {
+      case ARITHMETIC, SIGN, GROUP -> true;
+      default -> node.isCallOf("sum");
+    };
   }
 
   private Operand apply(Expression node, List<Operand> operands, NameScope scope)
@@ -61,7 +80,8 @@ final class ExpressionRewriter {
       case NULL -> context.keep(node, OperandType.NULL);
       case NUMBER -> numbers.literal(node);
       case STRING -> context.keep(node, OperandType.TEXT);
-      case BLOB, JSON_PATH, ROW, STAR -> context.keep(node, OperandType.ANY);
+      case BLOB, ROW, STAR -> context.keep(node, OperandType.ANY);
+      case JSON_PATH -> jsonElement(node, operands.get(0), operands.get(1));
       case PARAMETER -> {
         context.noteParameter(node);
         yield context.keep(node, OperandType.ANY);
@@ -92,6 +112,9 @@ final class ExpressionRewriter {
               : casts.cast(node, operands.get(0));
       case CALL -> calls.call(node, operands);
       case WINDOW -> window(node, operands);
+      case SORT_KEY ->
+          NullOrder.explicit(
+              context, node, operands.get(0).type(), scope.isNotNull(node.operand(0)));
       case SUBQUERY, EXISTS -> {
         OperandType first = queries.query(node.query(), scope).type(0);
         yield context.keep(node, node.form() == Form.EXISTS ? OperandType.BOOLEAN : first);
@@ -165,6 +188,11 @@ final class ExpressionRewriter {
       throw Refusal.unsupported(
           "SQLite computes || before " + node.name() + ", and PostgreSQL after; add parentheses");
     }
+    if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
+      // A floating-point result would hide the overflow of an integer operand.
+      left = context.put(casts.withoutOverflow(left));
+      right = context.put(casts.withoutOverflow(right));
+    }
     return DateTimeRules.isTemporal(left) || DateTimeRules.isTemporal(right)
         ? dates.arithmetic(node, left, right)
         : numbers.arithmetic(node, node.name(), left, right);
@@ -175,9 +203,23 @@ final class ExpressionRewriter {
       if (DateTimeRules.isTemporal(operand) || operand.type().scale() > 0) {
         throw TypeErrors.noFunction(node.name(), operand);
       }
-      context.put(casts.withoutOverflow(operand));
     }
     return context.keep(node, OperandType.INTEGER.withMagnitude(OperandType.LONG_MAGNITUDE));
+  }
+
+  /** Makes {@code ->>} give a text also for JSON's numbers and booleans, as in PostgreSQL. */
+  private Operand jsonElement(Expression node, Operand document, Operand path) {
+    Operand element = context.keep(node, OperandType.ANY);
+    if (node.name().equals("->")) {
+      return element;
+    }
+    String json = document.sql() + " -> " + path.sql();
+    return element.marked(
+        element.isRepeatable()
+            ? "CASE WHEN typeof(%1$s) IN ('integer', 'real') THEN %2$s ELSE %1$s END"
+                .formatted(element.sql(), json)
+            : "lockstep_json_quoted(" + json + ") ->> '$'",
+        OperandType.TEXT);
   }
 
   private Operand concatenation(Expression node, List<Operand> operands) throws StatementException {
@@ -248,7 +290,7 @@ final class ExpressionRewriter {
     return switch (inner.form()) {
       case SUBQUERY -> RowOperand.ofQuery(inner.query(), queries.query(inner.query(), scope));
       case ROW -> RowOperand.of(rewriteAll(inner.operands(), scope));
-      default -> RowOperand.of(List.of(rewrite(node, scope)));
+      default -> RowOperand.of(List.of(rewriteChecked(node, scope)));
     };
   }
 }

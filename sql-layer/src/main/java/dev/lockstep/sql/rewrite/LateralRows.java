@@ -35,7 +35,7 @@ final class LateralRows {
   static Relation withElements(Relation jsonEach, Relation rows) {
     List<Relation.Column> columns = new ArrayList<>(jsonEach.columns());
     for (int i = 0; i < rows.columns().size(); i++) {
-      columns.add(new Relation.Column("$[" + (2 * i + 1) + "]", null, rows.type(i), true));
+      columns.add(new Relation.Column("$[" + (2 * i + 1) + "]", null, rows.type(i), true, false));
     }
     return new Relation(columns, true);
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.Relation.Column;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ final class NameScope {
 
   private Relation aliases = Relation.UNKNOWN;
   private boolean complete = true;
+
+  /** The query's WHERE condition, or null. */
+  private Expression where;
 
   /**
    * Creates an empty scope.
@@ -51,7 +55,8 @@ final class NameScope {
 
   /** Makes the tables inside a parenthesized join visible. */
   void addQualified(NameScope nested) {
-    entries.addAll(nested.entries);
+    // The parenthesized join may itself be the optional side of an outer join.
+    nested.entries.forEach(entry -> addQualified(entry.alias(), entry.relation().nullable()));
   }
 
   void retype(Column column, OperandType type) {
@@ -61,6 +66,23 @@ final class NameScope {
   /** Makes the aliases of the select list visible to the clauses that follow the list. */
   void setAliases(Relation results) {
     aliases = results;
+  }
+
+  void setWhere(Expression condition) {
+    where = condition;
+  }
+
+  /** Whether an expression is a column that is NULL in none of the query's rows. */
+  boolean isNotNull(Expression value) {
+    Expression name = value.bare();
+    Column column =
+        name.form() == Expression.Form.COLUMN ? resolve(name.qualifier(), name.name()) : null;
+    return column != null && isNotNull(name.qualifier(), column);
+  }
+
+  boolean isNotNull(String qualifier, Column column) {
+    return column.notNull()
+        || (where != null && NullOrder.excludesNull(where, qualifier, column.name()));
   }
 
   void addCommonTable(String name, CommonTableType table) {
@@ -94,7 +116,11 @@ final class NameScope {
     Relation relation = relation(qualifier);
     Column column = relation.column(name);
     if (column == null && !relation.columns().isEmpty() && ROWID.contains(SqlNames.lower(name))) {
-      column = new Column(name, OperandType.BIGINT);
+      // If any column is never NULL, then no outer join has added rows without a rowid.
+      boolean notNull =
+          (qualifier != null || entries.size() == 1)
+              && relation.columns().stream().anyMatch(Column::notNull);
+      column = new Column(name, OperandType.BIGINT).withNotNull(notNull);
     }
     if (column == null && qualifier == null) {
       column = aliases.column(name);

@@ -41,6 +41,9 @@ final class NumberRules {
     Calculation second = Calculation.of(right);
     Calculation result = Calculation.of(left).apply(operator, second);
     OperandType type = result.type();
+    if (operator.equals("/") && type.is(Kind.ANY) && (hidesType(left) || hidesType(right))) {
+      context.requireIntegerAlternatives();
+    }
     boolean divides = operator.equals("/") || operator.equals("%");
     boolean cannotFail = !divides || second.isNonZeroConstant() || isNullIfZero(right);
     if (cannotFail && node.form() == Expression.Form.ARITHMETIC) {
@@ -61,6 +64,11 @@ final class NumberRules {
    */
   private boolean staysDynamic(OperandType type) {
     return type.is(Kind.ANY) && context.destination == Destination.TABLE;
+  }
+
+  /** Whether an operand may yield an integer although PostgreSQL would make it a decimal. */
+  private static boolean hidesType(Operand operand) {
+    return operand.is(Kind.ANY) && !operand.adapts();
   }
 
   private static boolean isNullIfZero(Operand divisor) {
@@ -160,6 +168,7 @@ final class NumberRules {
     requireNumber(node, term);
     Operand units = overUnits(node, term);
     if (units == null) {
+      keepAllDigits(term);
       OperandType sum =
           type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
@@ -182,6 +191,7 @@ final class NumberRules {
     requireNumber(node, term);
     Operand units = overUnits(node, term);
     if (units == null) {
+      keepAllDigits(term);
       return new Operand(node, context.renamed(node, "lockstep_avg"), OperandType.NUMERIC);
     }
     Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
@@ -199,6 +209,13 @@ final class NumberRules {
     }
     context.put(term.with(units, OperandType.BIGINT));
     return context.keep(aggregate, OperandType.NUMERIC);
+  }
+
+  /** Passes a quotient to an aggregate unrounded, so that rounding errors do not add up. */
+  private void keepAllDigits(Operand term) {
+    if (term.isQuotient()) {
+      context.put(term.with(term.calculation().unrounded("digits"), term.type()));
+    }
   }
 
   private Operand write(Expression node, Calculation calculation) {

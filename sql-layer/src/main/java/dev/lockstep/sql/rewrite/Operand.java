@@ -57,6 +57,14 @@ record Operand(
     return type.is(kind);
   }
 
+  /** Whether this is a calculation with a division, whose result is rounded to 15 digits. */
+  boolean isQuotient() {
+    return calculation != null
+        && type.scale() < 0
+        && !is(OperandType.Kind.REAL)
+        && calculation.formula().contains("/");
+  }
+
   /** Whether this is a text literal or a parameter, which take their type from their context. */
   boolean adapts() {
     return is(Form.STRING) || is(Form.PARAMETER);

@@ -2,6 +2,7 @@ package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ColumnType.Variant;
 import dev.lockstep.sql.value.Decimals;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -16,7 +17,8 @@ import java.math.RoundingMode;
  *     happen, so that the rewritten text needs no check
  * @param ignoresCase whether the collation is NOCASE
  */
-record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase) {
+record OperandType(
+    Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase, Variant variant) {
   /**
    * The type families. Order matters: among numeric kinds, and between DATE and TIMESTAMP, the
    * constant declared later is the common type.
@@ -66,7 +68,7 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
   }
 
   private OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
-    this(kind, size, scale, magnitude, false);
+    this(kind, size, scale, magnitude, false, Variant.PLAIN);
   }
 
   static OperandType of(Kind kind) {
@@ -85,7 +87,13 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
         yield decimal(type.scale(), type.scale() == 0 ? largest.min(LONG_MAGNITUDE) : largest);
       }
       default ->
-          new OperandType(Kind.valueOf(type.kind().name()), type.size(), type.scale(), UNBOUNDED);
+          new OperandType(
+              Kind.valueOf(type.kind().name()),
+              type.size(),
+              type.scale(),
+              UNBOUNDED,
+              false,
+              type.variant());
     };
   }
 
@@ -108,11 +116,15 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
   }
 
   OperandType withScale(int digits) {
-    return new OperandType(kind, size, digits, magnitude);
+    return new OperandType(kind, size, digits, magnitude, false, variant);
   }
 
   OperandType withCollation(String name) {
-    return new OperandType(kind, size, scale, magnitude, SqlNames.same("NOCASE", name));
+    return new OperandType(kind, size, scale, magnitude, SqlNames.same("NOCASE", name), variant);
+  }
+
+  OperandType plain() {
+    return new OperandType(kind, size, scale, magnitude, ignoresCase, Variant.PLAIN);
   }
 
   boolean is(Kind other) {
@@ -165,7 +177,8 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
         wider(size, other.size),
         isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
         magnitude.max(other.magnitude),
-        ignoresCase || other.ignoresCase);
+        ignoresCase || other.ignoresCase,
+        variant == other.variant ? variant : Variant.PLAIN);
   }
 
   private static int wider(int one, int other) {
@@ -192,7 +205,7 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
               ? ColumnType.NUMERIC
               : ColumnType.decimal(Math.max(Math.min(precision(), 38), scale), scale);
       case TEXT, UUID, TIME, TIMESTAMP ->
-          new ColumnType(ColumnType.Kind.valueOf(kind.name()), size, scale);
+          new ColumnType(ColumnType.Kind.valueOf(kind.name()), size, scale, variant);
     };
   }
 

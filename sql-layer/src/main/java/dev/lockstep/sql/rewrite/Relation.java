@@ -17,14 +17,19 @@ record Relation(List<Column> columns, boolean complete) {
    *
    * @param label the name for messages
    * @param hidden whether {@code *} leaves the column out
+   * @param notNull whether the column is known never to be NULL
    */
-  record Column(String name, String label, OperandType type, boolean hidden) {
+  record Column(String name, String label, OperandType type, boolean hidden, boolean notNull) {
     Column(String name, OperandType type) {
-      this(name, name, type, false);
+      this(name, name, type, false, false);
     }
 
     Column withType(OperandType other) {
-      return new Column(name, label, other, hidden);
+      return new Column(name, label, other, hidden, notNull);
+    }
+
+    Column withNotNull(boolean known) {
+      return new Column(name, label, type, hidden, known);
     }
 
     /** Returns this column as an operand without a syntax node, as for an expanded {@code *}. */
@@ -47,13 +52,23 @@ record Relation(List<Column> columns, boolean complete) {
     return complete && index < columns.size() ? columns.get(index).type() : OperandType.ANY;
   }
 
+  boolean isNotNull(int index) {
+    return complete && index >= 0 && index < columns.size() && columns.get(index).notNull();
+  }
+
+  /** The same columns, any of which may be NULL. */
+  Relation nullable() {
+    return new Relation(
+        columns.stream().map(column -> column.withNotNull(false)).toList(), complete);
+  }
+
   /** The same columns under other names; unchanged if there are no names. */
   Relation renamed(List<String> names) {
     return names.isEmpty()
         ? this
         : new Relation(
             IntStream.range(0, names.size())
-                .mapToObj(i -> new Column(names.get(i), type(i)))
+                .mapToObj(i -> new Column(names.get(i), type(i)).withNotNull(isNotNull(i)))
                 .toList(),
             true);
   }

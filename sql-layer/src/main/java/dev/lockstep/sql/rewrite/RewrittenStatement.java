@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.Set;
 public record RewrittenStatement(
     String sql,
     List<ParameterCoercion> parameters,
+    List<ParameterCheck> checks,
     List<ColumnType> resultTypes,
     Set<String> tables,
     List<String> warnings) {}

@@ -66,7 +66,9 @@ final class SchemaTypes {
       String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
       OperandType type = OperandType.of(declaredType(table, column)).withCollation(collation);
       String label = table.name() + "." + column.name();
-      columns.add(new Relation.Column(column.name(), label, type, column.hidden()));
+      // A full-text table sorts by its hidden column "rank" itself, but not with NULLS LAST.
+      boolean notNull = column.notNull() || (table.virtual() && column.hidden());
+      columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
     }
     return new Relation(columns, true);
   }

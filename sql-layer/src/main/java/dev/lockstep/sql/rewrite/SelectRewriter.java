@@ -54,16 +54,38 @@ final class SelectRewriter {
     }
     Relation result = union(selects);
     for (Expression key : query.orderBy()) {
-      Operand sorted = expressions.rewrite(key, scopeOfKey(key, scopes));
-      if (sorted.is(OperandType.Kind.PERIOD)) {
-        TypeErrors.refuseInterval(sorted.type());
-      }
+      sortBy(key, result, scopes);
     }
     expressions.rewriteAll(query.limits(), common);
     if (!query.selects().get(0).isValues()) {
       keepLabels(query.selects().get(0).outputs());
     }
     return result;
+  }
+
+  /** Rewrites a key of a query's ORDER BY, which may name a result by its position or alias. */
+  private void sortBy(Expression key, Relation result, List<NameScope> scopes)
+      throws StatementException, SQLException {
+    NameScope scope = scopeOfKey(key, scopes);
+    Operand sorted = expressions.rewriteChecked(key.operand(0), scope);
+    if (sorted.is(OperandType.Kind.PERIOD)) {
+      TypeErrors.refuseInterval(sorted.type());
+    }
+    Expression value = key.operand(0).bare();
+    boolean notNull;
+    if (sorted.literal() instanceof Long position) {
+      notNull = result.isNotNull(position.intValue() - 1);
+    } else if (value.form() == Form.COLUMN
+        && value.qualifier() == null
+        && result.column(value.name()) != null) {
+      notNull =
+          result.columns().stream()
+              .filter(column -> SqlNames.same(column.name(), value.name()))
+              .allMatch(Column::notNull);
+    } else {
+      notNull = scopes.size() == 1 && scope.isNotNull(value);
+    }
+    context.put(NullOrder.explicit(context, key, sorted.type(), notNull));
   }
 
   /**
@@ -100,6 +122,7 @@ final class SelectRewriter {
   private Results select(Select select, NameScope scope, NameScope outer)
       throws StatementException, SQLException {
     List<Expression> conditions = from(select.from(), scope, outer);
+    scope.setWhere(select.where());
     Results results = results(select.outputs(), select.isValues(), scope);
     scope.setAliases(results.relation());
     expressions.rewriteAll(conditions, scope);
@@ -115,8 +138,10 @@ final class SelectRewriter {
   List<Expression> from(List<Join> joins, NameScope scope, NameScope outer)
       throws StatementException, SQLException {
     List<Expression> pending = new ArrayList<>();
+    boolean hasRightJoin = joins.stream().anyMatch(Join::isRightOuter);
     for (Join join : joins) {
       String alias = join.alias();
+      boolean optional = hasRightJoin || join.isLeftOuter();
       Relation relation;
       if (join.source() instanceof QueryTree.Named named) {
         alias = alias == null ? named.name() : alias;
@@ -135,7 +160,7 @@ final class SelectRewriter {
         scope.addQualified(nested);
         relation = nested.relation(null);
       }
-      scope.add(alias, relation, merge(join, relation, scope));
+      scope.add(alias, optional ? relation.nullable() : relation, merge(join, relation, scope));
       if (join.on() != null) {
         pending.add(join.on());
       }
@@ -202,13 +227,13 @@ final class SelectRewriter {
         complete &= all.complete();
         for (Column column : visible(all)) {
           values.add(column.operand(column.name()));
-          columns.add(column);
+          columns.add(column.withNotNull(scope.isNotNull(node.qualifier(), column)));
         }
       } else {
-        Operand value = expressions.rewrite(node, scope);
-        value = context.put(expressions.casts.withoutOverflow(value));
+        Operand value = expressions.rewriteChecked(node, scope);
         values.add(value);
-        columns.add(new Column(isValues ? "column" + values.size() : label(output), value.type()));
+        String name = isValues ? "column" + values.size() : label(output);
+        columns.add(new Column(name, value.type()).withNotNull(scope.isNotNull(node)));
       }
     }
     return new Results(values, new Relation(columns, complete));
@@ -229,7 +254,12 @@ final class SelectRewriter {
       OperandType type =
           expressions.comparisons.unify(
               known.stream().map(select -> select.values().get(columns.size())).toList());
-      columns.add(column.withType(known.size() == selects.size() ? type : OperandType.ANY));
+      boolean notNull =
+          selects.stream().allMatch(select -> select.relation().isNotNull(columns.size()));
+      columns.add(
+          column
+              .withType(known.size() == selects.size() ? type : OperandType.ANY)
+              .withNotNull(notNull));
     }
     return new Relation(columns, first.complete());
   }
@@ -256,10 +286,7 @@ final class SelectRewriter {
     if (output.alias() != null) {
       return output.alias();
     }
-    Expression inner = output.expression();
-    while (inner.form() == Form.GROUP || inner.form() == Form.COLLATE) {
-      inner = inner.operand(0);
-    }
+    Expression inner = output.expression().bare();
     return inner.form() == Form.COLUMN
         ? inner.name()
         : StandardSyntax.label(context.text.original(output.expression().span()));

@@ -44,7 +44,7 @@ public final class StatementRewriter {
           || (tree instanceof StatementTree.Read
               && readsOnlySchema(parser.sources())
               && !callsNodeFunctions(sql))) {
-        return new RewrittenStatement(sql, List.of(), List.of(), Set.of(), List.of());
+        return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
       }
       return rewrite(sql, tree, Set.of());
     } catch (StackOverflowError e) {
@@ -68,6 +68,7 @@ public final class StatementRewriter {
     return new RewrittenStatement(
         rewritten,
         context.parameterCoercions(),
+        context.parameterChecks(),
         result.complete() ? List.copyOf(types) : List.of(),
         Set.copyOf(context.tables),
         tree instanceof StatementTree.CreateView view && callsNodeFunctions(rewritten)

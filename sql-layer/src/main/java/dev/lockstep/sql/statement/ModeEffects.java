@@ -1,5 +1,6 @@
 package dev.lockstep.sql.statement;
 
+import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
 import java.util.List;
 
@@ -9,14 +10,19 @@ import java.util.List;
  * @param originalSql the SQL before the standard mode rewrote it; null if that mode did not process
  *     the statement
  * @param parameters the conversions of bound values
+ * @param checks the conditions that bound values must satisfy
  * @param warnings messages for the client
  */
 public record ModeEffects(
-    String originalSql, List<ParameterCoercion> parameters, List<String> warnings) {
-  static final ModeEffects NONE = new ModeEffects(null, List.of(), List.of());
+    String originalSql,
+    List<ParameterCoercion> parameters,
+    List<ParameterCheck> checks,
+    List<String> warnings) {
+  static final ModeEffects NONE = new ModeEffects(null, List.of(), List.of(), List.of());
 
   public ModeEffects {
     parameters = List.copyOf(parameters);
+    checks = List.copyOf(checks);
     warnings = List.copyOf(warnings);
   }
 

@@ -80,6 +80,11 @@ public record Expression(
      * an offset, the node's name is the frame type, such as RANGE.
      */
     WINDOW,
+    /**
+     * An entry of ORDER BY. The node's name is NULLS if the entry says where NULL sorts, and
+     * otherwise ASC or DESC.
+     */
+    SORT_KEY,
     SUBQUERY,
     EXISTS
   }
@@ -103,6 +108,11 @@ public record Expression(
   /** The expression inside any parentheses. */
   public Expression ungrouped() {
     return form == Form.GROUP ? operand(0).ungrouped() : this;
+  }
+
+  /** The expression inside any parentheses and COLLATE clauses. */
+  public Expression bare() {
+    return form == Form.GROUP || form == Form.COLLATE ? operand(0).bare() : this;
   }
 
   public boolean isCallOf(String function) {

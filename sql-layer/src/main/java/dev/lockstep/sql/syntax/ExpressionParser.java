@@ -80,13 +80,13 @@ final class ExpressionParser {
     }
   }
 
-  /** Parses a comma-separated list of expressions, skipping sort options such as DESC. */
+  /** Parses a comma-separated list of expressions, skipping the ASC and DESC of an index. */
   List<Expression> list() throws StatementException {
     List<Expression> list = new ArrayList<>();
     do {
       list.add(expression());
       tokens.acceptAny("ASC", "DESC");
-      tokens.skip(tokens.at("NULLS") ? 2 : 0);
+
     } while (tokens.accept(","));
     return list;
   }
@@ -97,6 +97,24 @@ final class ExpressionParser {
    */
   List<Expression> clause(String... keywords) throws StatementException {
     return tokens.accept(keywords) ? list() : List.of();
+  }
+
+  /** Parses an ORDER BY clause. Returns an empty list if none comes next. */
+  List<Expression> orderBy() throws StatementException {
+    List<Expression> keys = new ArrayList<>();
+    if (tokens.accept("ORDER", "BY")) {
+      do {
+        Expression value = expression();
+        String order = tokens.at("DESC") ? "DESC" : "ASC";
+        tokens.accept(order);
+        if (tokens.accept("NULLS")) {
+          tokens.skip(1);
+          order = "NULLS";
+        }
+        keys.add(node(Form.SORT_KEY, value.span().start(), order, value));
+      } while (tokens.accept(","));
+    }
+    return keys;
   }
 
   /** Parses a parenthesized list of expressions, which may be empty. */
@@ -295,7 +313,7 @@ final class ExpressionParser {
     tokens.expect("(");
     tokens.acceptAny("DISTINCT", "ALL", "*");
     List<Expression> arguments = tokens.at(")") || tokens.at("ORDER") ? List.of() : list();
-    List<Expression> clauses = new ArrayList<>(clause("ORDER", "BY"));
+    List<Expression> clauses = new ArrayList<>(orderBy());
     tokens.expect(")");
     if (tokens.accept("FILTER", "(", "WHERE")) {
       clauses.add(expression());
@@ -319,7 +337,7 @@ final class ExpressionParser {
     tokens.expect("(");
     tokens.skip(WINDOW_PARTS.contains(tokens.peek()) ? 0 : 1);
     List<Expression> keys = new ArrayList<>(clause("PARTITION", "BY"));
-    keys.addAll(clause("ORDER", "BY"));
+    keys.addAll(orderBy());
     String frame = tokens.peek();
     List<Expression> offsets = new ArrayList<>();
     if (tokens.acceptAny("ROWS", "RANGE", "GROUPS")) {

@@ -69,7 +69,7 @@ final class QueryParser {
         do {
           List<Output> row =
               expressions.arguments().stream().map(value -> new Output(value, null)).toList();
-          selects.add(new Select(true, false, row, List.of(), List.of()));
+          selects.add(new Select(true, false, row, List.of(), null, List.of()));
         } while (tokens.accept(","));
       } else {
         selects.add(select());
@@ -81,7 +81,7 @@ final class QueryParser {
       }
       afterUnionOrExcept |= tokens.at("UNION") || tokens.at("EXCEPT");
     } while (tokens.accept("UNION", "ALL") || tokens.acceptAny("UNION", "INTERSECT", "EXCEPT"));
-    List<Expression> orderBy = expressions.clause("ORDER", "BY");
+    List<Expression> orderBy = expressions.orderBy();
     List<Expression> limits = limits();
     return new QueryTree(tokens.since(start), with, selects, orderBy, limits);
   }
@@ -95,10 +95,10 @@ final class QueryParser {
   /** Reads the table of {@code x IN table} as {@code SELECT * FROM table}. */
   QueryTree wholeTable() throws StatementException {
     int start = tokens.start();
-    Join table = new Join(source(), null, false, List.of(), null);
+    Join table = new Join(source(), null, Set.of(), List.of(), null);
     Span span = tokens.since(start);
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
-    Select select = new Select(false, false, List.of(star), List.of(table), List.of());
+    Select select = new Select(false, false, List.of(star), List.of(table), null, List.of());
     return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
   }
 
@@ -125,6 +125,7 @@ final class QueryParser {
     List<Output> outputs = outputs();
     List<Join> from = from();
     List<Expression> clauses = new ArrayList<>(expressions.clause("WHERE"));
+    Expression where = clauses.isEmpty() ? null : clauses.get(0);
     mergesRows |= tokens.at("GROUP");
     clauses.addAll(expressions.clause("GROUP", "BY"));
     clauses.addAll(expressions.clause("HAVING"));
@@ -135,7 +136,7 @@ final class QueryParser {
         clauses.add(expressions.window());
       } while (tokens.accept(","));
     }
-    return new Select(false, mergesRows, outputs, from, clauses);
+    return new Select(false, mergesRows, outputs, from, where, clauses);
   }
 
   List<Output> outputs() throws StatementException {
@@ -174,17 +175,17 @@ final class QueryParser {
 
   private List<Join> joins() throws StatementException {
     List<Join> joins = new ArrayList<>();
-    boolean natural = false;
+    Set<String> words = new HashSet<>();
     do {
       QueryTree.Source source = source();
       String alias = alias();
       skipIndexHint();
       Expression on = tokens.accept("ON") ? expressions.expression() : null;
       List<String> using = tokens.accept("USING") ? tokens.names() : List.of();
-      joins.add(new Join(source, alias, natural, using, on));
-      natural = false;
+      joins.add(new Join(source, alias, Set.copyOf(words), using, on));
+      words.clear();
       while (JOIN_WORDS.contains(tokens.peek())) {
-        natural |= tokens.at("NATURAL");
+        words.add(tokens.peek());
         tokens.skip(1);
       }
     } while (tokens.acceptAny(",", "JOIN"));

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * A query.
@@ -22,6 +23,7 @@ public record QueryTree(
    * One SELECT, or one row of VALUES.
    *
    * @param mergesRows whether it has DISTINCT or GROUP BY
+   * @param where the condition of WHERE, or null
    * @param clauses the expressions of WHERE, GROUP BY, HAVING and WINDOW
    */
   public record Select(
@@ -29,14 +31,33 @@ public record QueryTree(
       boolean mergesRows,
       List<Output> outputs,
       List<Join> from,
+      Expression where,
       List<Expression> clauses) {}
 
   /** An entry in the list of SELECT or RETURNING. The alias may be null. */
   public record Output(Expression expression, String alias) {}
 
-  /** An entry of FROM, and how it joins the entries before it. Alias and ON may be null. */
+  /**
+   * An entry of FROM, and how it joins the entries before it. Alias and ON may be null.
+   *
+   * @param words the keywords before JOIN, such as NATURAL and LEFT
+   */
   public record Join(
-      Source source, String alias, boolean natural, List<String> using, Expression on) {}
+      Source source, String alias, Set<String> words, List<String> using, Expression on) {
+    public boolean natural() {
+      return words.contains("NATURAL");
+    }
+
+    /** Whether the join fills this entry's columns with NULL where no row matches. */
+    public boolean isLeftOuter() {
+      return words.contains("LEFT") || words.contains("FULL");
+    }
+
+    /** Whether the join fills the columns of earlier entries with NULL where no row matches. */
+    public boolean isRightOuter() {
+      return words.contains("RIGHT") || words.contains("FULL");
+    }
+  }
 
   /** A source of rows in a FROM clause. */
   public sealed interface Source {}

@@ -95,7 +95,7 @@ public final class SqliteParser {
     List<QueryTree.Join> from = queries.from();
     List<Expression> clauses = new ArrayList<>(expressions.clause("WHERE"));
     List<QueryTree.Output> returning = returning();
-    clauses.addAll(expressions.clause("ORDER", "BY"));
+    clauses.addAll(expressions.orderBy());
     clauses.addAll(queries.limits());
     return new StatementTree.Update(target, assignments, from, clauses, returning);
   }

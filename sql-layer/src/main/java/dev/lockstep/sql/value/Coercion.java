@@ -53,7 +53,7 @@ public final class Coercion {
     }
     if (type.kind() == ColumnType.Kind.TEXT
         && assign(value, ColumnType.TEXT, null) instanceof String text) {
-      return cut(text, type.size());
+      return unpadded(cut(text, type.size()), type);
     }
     return assign(value, type, null);
   }
@@ -75,7 +75,7 @@ public final class Coercion {
     try {
       return switch (type.kind()) {
         case INTEGER, DECIMAL -> comparableNumber(value);
-        case TEXT -> convert(value, ColumnType.TEXT);
+        case TEXT -> unpadded(convert(value, ColumnType.TEXT), type);
         case DATE -> comparableDate(Timestamps.parse(dateText(value)));
         case TIME -> comparableTime(Timestamps.parseTime(dateText(value)), secondScale);
         case TIMESTAMP -> timestamp(value, secondScale);
@@ -119,7 +119,7 @@ public final class Coercion {
       case INTEGER -> integer(value, type);
       case DECIMAL -> decimal(Decimals.of(value), type);
       case REAL -> real(value);
-      case TEXT -> text(value, type.size());
+      case TEXT -> unpadded(text(value, type.size()), type);
       case DATE -> Timestamps.text(Timestamps.parseDate(dateText(value)));
       case TIME ->
           Timestamps.text(Timestamps.round(Timestamps.parseTime(dateText(value)), type.scale()));
@@ -209,6 +209,21 @@ public final class Coercion {
       }
     }
     return kept;
+  }
+
+  /**
+   * Removes the trailing blanks of a {@code CHAR(n)}, so that equal values have one spelling. A
+   * {@code CHAR(1)} always has its character, because mappers read it into a {@code char}.
+   */
+  private static Object unpadded(Object value, ColumnType type) {
+    if (type.variant() != ColumnType.Variant.FIXED_LENGTH || !(value instanceof String text)) {
+      return value;
+    }
+    int end = text.length();
+    while (end > 0 && text.charAt(end - 1) == ' ') {
+      end--;
+    }
+    return end == 0 && type.size() == 1 ? " " : text.substring(0, end);
   }
 
   private static String cut(String text, int charactersMax) {

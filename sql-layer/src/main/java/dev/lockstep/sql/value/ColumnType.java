@@ -11,8 +11,19 @@ import java.util.regex.Pattern;
  * @param size the bits of an integer, the precision of a decimal, or the characters of a text
  * @param scale the digits after the point of a decimal, or of the seconds of a time
  */
-public record ColumnType(Kind kind, int size, int scale) {
-  /** The type families. Types within a family differ only in size and scale. */
+public record ColumnType(Kind kind, int size, int scale, Variant variant) {
+  /**
+   * Tells apart the types of a family that store their values alike, but convert them differently.
+   */
+  public enum Variant {
+    PLAIN,
+    /** {@code CHAR(n)}, whose trailing blanks mean nothing. */
+    FIXED_LENGTH,
+    /** {@code TIMESTAMP WITH TIME ZONE}, whose literals may have an offset. */
+    WITH_ZONE
+  }
+
+  /** The type families. Types within a family differ only in size, scale and variant. */
   public enum Kind {
     BOOLEAN,
     INTEGER,
@@ -57,6 +68,10 @@ public record ColumnType(Kind kind, int size, int scale) {
   private static final Pattern PARENTHESES = Pattern.compile("\\([^()]*+\\)");
   private static final Pattern BLANKS = Pattern.compile("\\s++");
 
+  public ColumnType(Kind kind, int size, int scale) {
+    this(kind, size, scale, Variant.PLAIN);
+  }
+
   private static ColumnType unlimited(Kind kind) {
     return new ColumnType(kind, UNLIMITED, UNLIMITED);
   }
@@ -95,13 +110,13 @@ public record ColumnType(Kind kind, int size, int scale) {
       case "MONEY" -> decimal(19, 2);
       case "DATE" -> DATE;
       case "TIME", "TIME WITHOUT TIME ZONE" -> TIME.withSecondScale(size);
-      case "TIMESTAMP",
-          "DATETIME",
-          "TIMESTAMPTZ",
-          "TIMESTAMP WITH TIME ZONE",
-          "TIMESTAMP WITH LOCAL TIME ZONE",
-          "TIMESTAMP WITHOUT TIME ZONE" ->
+      case "TIMESTAMP", "DATETIME", "TIMESTAMP WITHOUT TIME ZONE" ->
           TIMESTAMP.withSecondScale(size);
+      case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE", "TIMESTAMP WITH LOCAL TIME ZONE" ->
+          new ColumnType(Kind.TIMESTAMP, UNLIMITED, SECOND_SCALE, Variant.WITH_ZONE)
+              .withSecondScale(size);
+      case "CHAR", "CHARACTER", "NCHAR" ->
+          size > 0 ? new ColumnType(Kind.TEXT, size, UNLIMITED, Variant.FIXED_LENGTH) : TEXT;
       case "UUID" -> UUID;
       default -> byAffinity(name, size);
     };
@@ -110,7 +125,7 @@ public record ColumnType(Kind kind, int size, int scale) {
   private ColumnType withSecondScale(int digits) {
     return digits == UNLIMITED
         ? this
-        : new ColumnType(kind, UNLIMITED, Math.min(digits, SECOND_SCALE_MAX));
+        : new ColumnType(kind, UNLIMITED, Math.min(digits, SECOND_SCALE_MAX), variant);
   }
 
   /**
@@ -162,8 +177,14 @@ public record ColumnType(Kind kind, int size, int scale) {
           scale == UNLIMITED
               ? "NUMERIC"
               : "DECIMAL(" + (size == UNLIMITED ? PRECISION_MAX : size) + "," + scale + ")";
-      case TEXT -> size == UNLIMITED ? "TEXT" : "VARCHAR(" + size + ")";
-      case TIME, TIMESTAMP -> scale == SECOND_SCALE ? kind.name() : kind + "(" + scale + ")";
+      case TEXT -> {
+        String name = variant == Variant.FIXED_LENGTH ? "CHAR" : "VARCHAR";
+        yield size == UNLIMITED ? "TEXT" : name + "(" + size + ")";
+      }
+      case TIME, TIMESTAMP -> {
+        String name = variant == Variant.WITH_ZONE ? "TIMESTAMPTZ" : kind.name();
+        yield scale == SECOND_SCALE ? name : name + "(" + scale + ")";
+      }
       case BOOLEAN, REAL, DATE, UUID, ANY -> kind.name();
     };
   }

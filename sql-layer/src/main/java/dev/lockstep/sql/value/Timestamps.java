@@ -65,6 +65,16 @@ public final class Timestamps {
             || text.endsWith("000"))) {
       return false;
     }
+    return hasStoredShape(text) && Integer.parseInt(text, 11, 13, 10) < 24;
+  }
+
+  /** Whether a text is a valid date in the stored spelling. */
+  static boolean isStoredDate(String text) {
+    return text.length() == STORED_SHAPE.indexOf(' ') && hasStoredShape(text);
+  }
+
+  /** Whether a text follows {@link #STORED_SHAPE} to its own end, and begins with a valid date. */
+  private static boolean hasStoredShape(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       char greatest = STORED_SHAPE.charAt(i);
@@ -75,12 +85,16 @@ public final class Timestamps {
     int year = Integer.parseInt(text, 0, 4, 10);
     int month = Integer.parseInt(text, 5, 7, 10);
     int day = Integer.parseInt(text, 8, 10, 10);
-    int hour = Integer.parseInt(text, 11, 13, 10);
-    return year >= 1
-        && month >= 1
-        && month <= 12
-        && YearMonth.of(year, month).isValidDay(day)
-        && hour < 24;
+
+    return year >= 1 && month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day);
+  }
+
+  /** Whether a text is a timestamp with an offset other than that of UTC. */
+  public static boolean hasOffset(String text) {
+    Matcher fields = WITH_DATE.matcher(text.trim());
+    return fields.matches()
+        && fields.group("offset") != null
+        && !fields.group("offset").matches("[-+0:]+");
   }
 
   /** Parses the date in a string, ignoring any time and zone. */

@@ -11,6 +11,7 @@ import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.SqlCatalog;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -107,6 +108,23 @@ final class StatementRewriterTest {
           "nmae"                                              => 42703
           lockstep_number('d +', 1)                           => 22023
           round(price, 1000000000)                            => 22003
+          big + 1 > big                                       => 22003
+          count(*) OVER (ORDER BY big * 2)                    => 22003
+          sign(big + 1)                                       => 22003
+          (big + 1) * weight                                  => 22003
+          big - 1 < big                                       => 1
+          10.00 / qty * qty = 10                              => 0
+          1 / price > 3.33333333333333                        => 1
+          1 / price = (SELECT 1 / price)                      => 1
+          '[1.50]' ->> 0 = '1.50'                             => 1
+          (SELECT '[true]') ->> 0                             => true
+          (SELECT '[null]') ->> 0 IS NULL                     => 1
+          '[7]' ->> 0 > 5                                     => 42883
+          'a  '::char(3) = 'a '                               => 1
+          quote(' '::char(1))                                 => ' '
+          name::char                                          => 0AL01
+          seen = '2026-01-31 02:00+02'                        => 0AL01
+          seen = '2026-01-31 00:00+00'                        => 1
           """)
   void expressionHasItsValueOrState(String expression, String expected) {
     assertThat(answer("SELECT " + expression + " FROM t")).isEqualTo(expected);
@@ -147,6 +165,9 @@ final class StatementRewriterTest {
         "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
         "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
         "UPDATE t SET big = big + 1 WHERE id = ?",
+        "SELECT id AS k FROM t ORDER BY k DESC, 1, t.id, rowid",
+        "SELECT * FROM t WHERE qty = ? AND seen <= ? ORDER BY seen, id LIMIT 1",
+        "SELECT t.id FROM t LEFT JOIN log ORDER BY t.id, day NULLS FIRST",
         "SELECT name FROM sqlite_schema WHERE name LIKE 'T%'"
       })
   void textStaysSoThatPlanAndKeyRangesDo(String sql) throws Exception {
@@ -217,6 +238,29 @@ final class StatementRewriterTest {
 
     assertThat(answer(query)).isEqualTo("1");
     assertThat(answer(rewrite(query).sql())).isEqualTo("1");
+  }
+
+  @Test
+  void boundValuesThatNeedATypeAreRefused() {
+    assertThat(answer("SELECT ? < ?", "2026-01-01", "2026-01-02")).isEqualTo("1");
+    assertThat(answer("SELECT ? < ?", "2026-01-01", "2026-01-01 00:00:00")).isEqualTo("42804");
+    assertThat(answer("SELECT ? < ?::timestamp", "2026-01-01", "2026-01-01 00:00:00"))
+        .isEqualTo("0");
+    assertThat(answer("SELECT coalesce(qty, ?) / 2 FROM t", 1L)).isEqualTo("1");
+    assertThat(answer("SELECT x / 2 FROM (SELECT coalesce(qty, ?) x FROM t)", 0.5))
+        .isEqualTo("42804");
+    assertThat(answer("SELECT coalesce(qty, ?::numeric) / 2 FROM t", 0.5)).isEqualTo("1.5");
+  }
+
+  @Test
+  void storedDefinitionsSortAndReadJsonWithoutFunctions() throws Exception {
+    RewrittenStatement view =
+        rewrite(
+            "CREATE VIEW v AS SELECT name ->> 'a' AS a FROM t WHERE big + 1 > 0 ORDER BY id DESC");
+
+    assertThat(view.sql()).endsWith("id DESC NULLS FIRST");
+    assertThat(view.warnings()).isEmpty();
+    assertThat(rewrite(view.sql())).isEqualTo(view);
   }
 
   @Test
@@ -337,6 +381,9 @@ final class StatementRewriterTest {
   private String answer(String sql, Object... parameters) {
     try {
       RewrittenStatement rewritten = rewrite(sql);
+      for (ParameterCheck check : rewritten.checks()) {
+        check.check(parameters);
+      }
       for (ParameterCoercion coercion : rewritten.parameters()) {
         parameters[coercion.number() - 1] = coercion.convert(parameters[coercion.number() - 1]);
       }

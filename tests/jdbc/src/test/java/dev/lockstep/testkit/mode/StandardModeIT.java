@@ -100,6 +100,28 @@ final class StandardModeIT {
   }
 
   @Test
+  void nullSortsLastAsTheMetadataSays() throws SQLException {
+    assertThat(sql.run("SELECT id FROM account ORDER BY due")).containsExactly("1", "2");
+    assertThat(sql.connection().getMetaData().nullsAreSortedHigh()).isTrue();
+  }
+
+  @Test
+  void booleansAndDecimalsThatBecomeTextsKeepTheirSpelling() throws SQLException {
+    BigDecimal price = new BigDecimal("1.50");
+
+    assertThat(
+            sql.run(
+                "SELECT ? || '?' || ?, CAST(? AS text), ?::varchar, '' || ?::int, ? | 2",
+                true,
+                price,
+                false,
+                price,
+                price,
+                true))
+        .containsExactly("true?1.50 false 1.50 2 3");
+  }
+
+  @Test
   void keysAreNumberedOrRequired() throws SQLException {
     sql.run(
         """

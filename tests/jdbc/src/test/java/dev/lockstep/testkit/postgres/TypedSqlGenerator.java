@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * Generates a schema and statements that PostgreSQL and the standard mode both understand. In a
  * template, {@code $} and a letter stand for an expression, and {@code #} and a letter for a
  * literal or a parameter: an integer ({@code i}), exact decimal ({@code n}), quotient ({@code q}),
- * date ({@code d}), timestamp ({@code t}), interval ({@code v}), text ({@code s}) or boolean
- * ({@code b}).
+ * date ({@code d}), timestamp ({@code t}), interval ({@code v}), text ({@code s}), text with blanks
+ * ({@code h}) or boolean ({@code b}).
  */
 final class TypedSqlGenerator {
   /** A statement with its parameters. */
@@ -27,6 +27,7 @@ final class TypedSqlGenerator {
   private static final Map<Character, String> COLUMNS =
       Map.of('i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f");
   private static final Map<Character, String> CASTS = Map.of('b', "::boolean", 'd', "::date");
+  private static final String DOCUMENT = "'{\"n\": 1.50, \"b\": true}'";
   private static final String ALTERNATIVES =
       ";coalesce($_, $_);CASE WHEN $b THEN $_ ELSE $_ END;greatest($_, $_);least($_, $_, $_)"
           + ";nullif($_, $_);(SELECT $_)";
@@ -60,18 +61,20 @@ final class TypedSqlGenerator {
               + ";INTERVAL '-90' MINUTE;'36 hours'::interval;#i * INTERVAL '1 day'"
               + ";INTERVAL '1 month' * i;INTERVAL '1 02:30' DAY TO MINUTE",
           's',
-          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT);($s || $b)"
-              + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
+          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT);($s || $b);($s"
+              + " || #n);($s || #b);CAST(#n AS TEXT);(h || '.');(j ->> 'n');((SELECT j) ->>"
+              + " 'b');CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
               + ALTERNATIVES,
           'b',
-          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n);($n IN ($n, $i))"
-              + ";($d = $t);($t >= $d);($d < $t);($t = $t);($d BETWEEN $t AND $d);($t IN ($d, $t))"
-              + ";($d IN (SELECT t FROM item));($t IN (SELECT d FROM item));(($d, $n) < ($t, $i))"
-              + ";CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day')"
-              + ";(t = '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes')"
-              + ";($s LIKE #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%')"
-              + ";(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b)"
-              + ";($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT FROM $n)");
+          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n);($n IN ($n,"
+              + " $i));($d = $t);($t >= $d);($d < $t);($t = $t);($d BETWEEN $t AND $d);($t IN ($d,"
+              + " $t));($d IN (SELECT t FROM item));($t IN (SELECT d FROM item));(($d, $n) < ($t,"
+              + " $i));CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day');(t ="
+              + " '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes');($s LIKE"
+              + " #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%');(t >= #d);(#d"
+              + " BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <= #d);(#b = #b);($q > a);(a / 3"
+              + " * 3 = a);(h = 'ab ');(h IN ('ab', ''));(k * 4611686018427387904 > i);(j ->> 'n' ="
+              + " '1.50');($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT FROM $n)");
 
   private static final List<String> QUERIES =
       List.of(
@@ -82,6 +85,17 @@ final class TypedSqlGenerator {
           "SELECT id, $s AS x FROM item",
           "SELECT id, $b AS x FROM item",
           "SELECT id FROM item WHERE $b",
+          "SELECT id, $n AS x FROM item ORDER BY x DESC, id LIMIT 2",
+          "SELECT id FROM item ORDER BY f, d DESC, id FETCH FIRST 2 ROWS ONLY",
+          "SELECT id, rank() OVER (ORDER BY $s) AS x, sum(a) OVER (ORDER BY i DESC) AS y FROM item",
+          "SELECT string_agg(id::text, '' ORDER BY t, id) AS x, count(DISTINCT h) AS y FROM item",
+          "SELECT o.id FROM item LEFT JOIN item o ON o.id = item.id + 2 ORDER BY o.id LIMIT 2",
+          "SELECT * FROM (SELECT o.id FROM item o FULL JOIN item ON o.id = item.id + 2) AS x ORDER"
+              + " BY id LIMIT 2",
+          "SELECT id FROM item UNION SELECT i FROM item ORDER BY 1 DESC LIMIT 2",
+          "SELECT sum($q) AS x, avg(a / 7) AS y FROM item",
+          "SELECT id, round(x * 3, 6) AS x FROM (SELECT id, a / 3 AS x FROM item) AS inside",
+          "SELECT id, coalesce(i, #n) / 2 AS x FROM item",
           "SELECT f, sum($n) AS x, min($n) AS y, sum(k) / 4 AS z FROM item GROUP BY f",
           "SELECT avg($n) AS x, round(avg(a), 2) AS y, sum(a * i) - sum(b) AS z FROM item",
           "SELECT id, sum($n) OVER (ORDER BY id ROWS 1 PRECEDING) AS x FROM item",
@@ -118,7 +132,7 @@ final class TypedSqlGenerator {
   /** The columns of a table, in parentheses. */
   String columns() {
     return ("(id INTEGER PRIMARY KEY, a %s, b %s, c %s, i %s, k BIGINT, d DATE, t %s, s %s,"
-            + " f BOOLEAN)")
+            + " f BOOLEAN, h CHAR(4), j JSON)")
         .formatted(
             pick("DECIMAL(10,2);NUMERIC(38,2);DECIMAL(6,1)"),
             pick("DECIMAL(19,4);DECIMAL(8,0);DECIMAL(9,3)"),
@@ -130,7 +144,7 @@ final class TypedSqlGenerator {
 
   BoundSql row(int id) {
     String values =
-        Stream.of("#n", "#n", "#n", "#i", "#i", "#d", "#t", "#s", "#b")
+        Stream.of("#n", "#n", "#n", "#i", "#i", "#d", "#t", "#s", "#b", "#h", DOCUMENT)
             .map(value -> random.nextInt(9) == 0 ? "NULL" : value)
             .collect(Collectors.joining(", "));
     return statement("INSERT INTO item VALUES (" + id + ", " + values + ")", random.nextBoolean());
@@ -170,9 +184,8 @@ final class TypedSqlGenerator {
       if (random.nextInt(3) > 0) {
         return pick(COLUMNS.get(type));
       }
-      // The driver binds a boolean as an integer and a date as a text. Where no typed operand
-      // stands beside them, as in "? - 30", only a cast tells their type.
-      return constant(type) + (binds ? CASTS.getOrDefault(type, "") : "");
+      // Without a cast, a bound date may be refused, as in "? - 30".
+      return constant(type) + (binds && random.nextBoolean() ? CASTS.getOrDefault(type, "") : "");
     }
     return fill(pick(OPERATIONS.get(type)).replace("$_", "$" + type), depth - 1);
   }
@@ -186,7 +199,7 @@ final class TypedSqlGenerator {
     return switch (type) {
       case 'd' -> "DATE '" + value + "'";
       case 't' -> "TIMESTAMP '" + value + "'";
-      case 's', 'p' -> "'" + value + "'";
+      case 's', 'p', 'h' -> "'" + value + "'";
       default -> value.toString();
     };
   }
@@ -203,6 +216,7 @@ final class TypedSqlGenerator {
           LocalDateTime.parse(
               value('d') + "T" + pick("00:00;00:00;10:00:00.12;23:59:59.9995;00:00:00.000001"));
       case 's' -> pick("Zoe;zoe;Ölmann;ИВАН;straße;a_b;a*b;[z];50%;ǅİ;");
+      case 'h' -> pick("ab;ab ;ab     ; ab;; ");
       case 'p' -> pick("z%;Z__;öl%;%ан;a\\_b;a!_b;a*%;[z]%;%\\%;%;%e");
       default -> random.nextBoolean();
     };

@@ -1,0 +1,62 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.metadata.SqlToken;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the parameters that a statement turns into texts, as in {@code name || ?} and {@code CAST(?
+ * AS TEXT)}. A node receives true as 1 and 1.50 as 1.5, so only the driver can spell such values as
+ * the standard mode requires. Numbered and named parameters are not supported.
+ */
+final class TextParameters {
+  private static final Set<String> TYPES = Set.of("TEXT", "VARCHAR", "CHAR", "CHARACTER");
+
+  private final List<SqlToken> tokens;
+
+  private TextParameters(String sql) {
+    tokens = SqlToken.of(sql);
+  }
+
+  /** Returns the numbers of the parameters, counted from 1. */
+  static BitSet of(String sql) {
+    // Most statements have none of these constructs, and need not be split into tokens.
+    boolean possible = sql.contains("||") || sql.contains("?::") || sql.contains("? AS") || sql.contains("? as");
+    return possible && SqlText.parameterNames(sql).stream().allMatch(name -> name == null)
+        ? new TextParameters(sql).find()
+        : new BitSet();
+  }
+
+  private BitSet find() {
+    BitSet numbers = new BitSet();
+    int number = 0;
+    for (int i = 0; i < tokens.size(); i++) {
+      if (is(i, "?")) {
+        numbers.set(++number, becomesText(i));
+      }
+    }
+    return numbers;
+  }
+
+  private boolean becomesText(int parameter) {
+    if (is(parameter + 1, ":")) {
+      return isTextType(parameter + 3);
+    } else if (is(parameter - 2, "CAST") && is(parameter + 1, "AS")) {
+      return isTextType(parameter + 2);
+    }
+    return isConcatenation(parameter - 2) || isConcatenation(parameter + 1);
+  }
+
+  private boolean isConcatenation(int first) {
+    return is(first, "|") && is(first + 1, "|");
+  }
+
+  private boolean isTextType(int index) {
+    return index < tokens.size() && TYPES.contains(tokens.get(index).keyword());
+  }
+
+  private boolean is(int index, String wordOrSymbol) {
+    return index >= 0 && index < tokens.size() && tokens.get(index).is(wordOrSymbol);
+  }
+}
