@@ -13,6 +13,7 @@ import org.hibernate.JDBCException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.community.dialect.SQLiteDialect;
+import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.unique.UniqueDelegate;
@@ -94,6 +95,12 @@ public class LockstepDialect extends SQLiteDialect {
     if (!INSTANT.equals(settings.get(LOCAL_DATE_TIME))) {
       LocalDateTimes.contribute(contributions);
     }
+  }
+
+  /** Hibernate leaves out a NULLS FIRST or NULLS LAST that this order implies. */
+  @Override
+  public NullOrdering getNullOrdering() {
+    return standardMode ? NullOrdering.GREATEST : super.getNullOrdering();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.lockstep.hibernate;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.CallableStatement;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -12,18 +13,20 @@ import org.hibernate.type.descriptor.ValueBinder;
 import org.hibernate.type.descriptor.ValueExtractor;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.descriptor.jdbc.BasicBinder;
 import org.hibernate.type.descriptor.jdbc.BasicExtractor;
 import org.hibernate.type.descriptor.jdbc.JdbcLiteralFormatter;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
 import org.hibernate.type.descriptor.jdbc.internal.JdbcLiteralFormatterBinary;
 import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
  * A JDBC type that reads a {@link UUID} either from 16 bytes, as stored by Hibernate, or from a
- * string, as stored by SQL, the driver and imports. Parameters are always bound as bytes, so that
- * existing BLOB columns keep working. In the standard mode, the server converts the bytes to a
- * string for a column of type UUID.
+ * string, as stored by SQL, the driver and imports. The standard mode binds the string, unless
+ * {@link UuidColumns} finds a binary column. Then all UUIDs are bound as bytes, which the server
+ * converts to a string for a column of type UUID.
  */
 final class Uuids implements JdbcType {
   private static final long serialVersionUID = 1;
@@ -33,6 +36,9 @@ final class Uuids implements JdbcType {
   private final JdbcType binary;
 
   private final boolean standardMode;
+
+  /** Decided while the session factory starts. */
+  private volatile boolean bindsText;
 
   private Uuids(JdbcType binary, boolean standardMode) {
     this.binary = binary;
@@ -53,6 +59,14 @@ final class Uuids implements JdbcType {
     }
   }
 
+  boolean isStandardMode() {
+    return standardMode;
+  }
+
+  void bindText() {
+    bindsText = true;
+  }
+
   @Override
   public int getJdbcTypeCode() {
     return binary.getJdbcTypeCode();
@@ -70,12 +84,36 @@ final class Uuids implements JdbcType {
 
   @Override
   public <X> JdbcLiteralFormatter<X> getJdbcLiteralFormatter(JavaType<X> type) {
-    return new JdbcLiteralFormatterBinary<>(type);
+    JdbcLiteralFormatter<X> bytes = new JdbcLiteralFormatterBinary<>(type);
+    JdbcLiteralFormatter<X> text = VarcharJdbcType.INSTANCE.getJdbcLiteralFormatter(type);
+    return (sql, value, dialect, options) ->
+        (bindsText ? text : bytes).appendJdbcLiteral(sql, value, dialect, options);
   }
 
   @Override
   public <X> ValueBinder<X> getBinder(JavaType<X> type) {
-    return binary.getBinder(type);
+    return new BasicBinder<>(type, this) {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      protected void doBind(PreparedStatement statement, X value, int index, WrapperOptions options)
+          throws SQLException {
+        statement.setObject(index, stored(value, options));
+      }
+
+      @Override
+      protected void doBind(
+          CallableStatement statement, X value, String name, WrapperOptions options)
+          throws SQLException {
+        statement.setObject(name, stored(value, options));
+      }
+
+      private Object stored(X value, WrapperOptions options) {
+        return bindsText
+            ? type.unwrap(value, String.class, options)
+            : type.unwrap(value, byte[].class, options);
+      }
+    };
   }
 
   @Override

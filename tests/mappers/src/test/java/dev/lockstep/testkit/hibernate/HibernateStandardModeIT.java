@@ -10,6 +10,8 @@ import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hibernate in the standard mode: the date functions once more, and money and UUIDs. */
 final class HibernateStandardModeIT extends HibernateDatesIT {
@@ -62,6 +64,46 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
     try (SessionFactory wallets = wallets("validate")) {
       wallets.inSession(
           session -> assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UUID", "TEXT", "VARCHAR(36)"})
+  void uuidIsBoundAsText(String type) {
+    update(
+        "DROP TABLE IF EXISTS Wallet; CREATE TABLE Wallet (id "
+            + type
+            + " PRIMARY KEY, balance numeric(38,2))");
+    update("INSERT INTO Wallet VALUES ('" + ID + "', 1)");
+    Wallet added = new Wallet();
+    added.id = new UUID(1, 2);
+
+    try (SessionFactory wallets = wallets("none")) {
+      wallets.inTransaction(session -> session.persist(added));
+      wallets.inSession(
+          session -> {
+            assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00");
+            assertThat(
+                    session
+                        .createNativeQuery("SELECT DISTINCT typeof(id) FROM Wallet", String.class)
+                        .list())
+                .containsExactly("text");
+          });
+    }
+  }
+
+  @Test
+  void nullsSortLastUnlessTheQuerySaysOtherwise() {
+    try (SessionFactory wallets = wallets("create")) {
+      update(
+          "INSERT INTO Wallet (id, balance) VALUES ('" + ID + "', NULL), (gen_random_uuid(), 1)");
+      String query = "select id from Wallet order by balance";
+      wallets.inSession(
+          session -> {
+            assertThat(session.createSelectionQuery(query, UUID.class).list()).endsWith(ID);
+            assertThat(session.createSelectionQuery(query + " nulls first", UUID.class).list())
+                .startsWith(ID);
+          });
     }
   }
 }
