@@ -100,7 +100,7 @@ public final class Jobs {
   static void createTables(DataSource pool) {
     new ResourceDatabasePopulator(
             new ClassPathResource("org/quartz/impl/jdbcjobstore/tables_hsqldb.sql"),
-            new ClassPathResource("org/springframework/session/jdbc/schema-sqlite.sql"),
+            new ClassPathResource("org/springframework/session/jdbc/schema-h2.sql"),
             new ClassPathResource("schema.sql"))
         .execute(pool);
   }

@@ -27,7 +27,7 @@ final class Libraries {
 
   static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url);
+    config.setJdbcUrl(url + "?sqlMode=standard");
     return new HikariDataSource(config);
   }
 

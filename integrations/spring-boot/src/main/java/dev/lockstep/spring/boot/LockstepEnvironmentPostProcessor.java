@@ -31,9 +31,18 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   private static final Map<String, String> DRIVER_PROPERTIES =
       Map.of("targetServerType", "preferFollower", "readConsistency", "process");
 
-  /** Selects H2's schema scripts for libraries that have none for SQLite. */
+  /**
+   * Selects H2's schema scripts for libraries that have none for SQLite. Spring Session has one,
+   * but its INTEGER columns are too small for milliseconds in the standard mode.
+   */
   private static final Map<String, String> SCRIPTS =
-      Map.of("spring.integration.jdbc.platform", "h2", "spring.quartz.jdbc.platform", "h2");
+      Map.of(
+          "spring.integration.jdbc.platform",
+          "h2",
+          "spring.quartz.jdbc.platform",
+          "h2",
+          "spring.session.jdbc.platform",
+          "h2");
 
   /**
    * The class whose presence indicates Spring Modulith. Modulith chooses its SQL by the database

@@ -42,6 +42,7 @@ class LockstepEnvironmentPostProcessorTest {
                 "spring.integration.jdbc.platform",
                 "hsqldb"));
     assertThat(environment.getProperty("spring.quartz.jdbc.platform")).isEqualTo("h2");
+    assertThat(environment.getProperty("spring.session.jdbc.platform")).isEqualTo("h2");
     assertThat(environment.getProperty("spring.integration.jdbc.platform")).isEqualTo("hsqldb");
   }
 

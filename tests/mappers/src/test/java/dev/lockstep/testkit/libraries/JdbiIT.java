@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.libraries;
 
-import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
-import org.junit.jupiter.api.Test;
 
 class JdbiIT extends SqlLibraryContract {
   private static final String INSERT =
@@ -26,11 +24,6 @@ class JdbiIT extends SqlLibraryContract {
     Jdbi jdbi = Jdbi.create(pool);
     jdbi.registerRowMapper(ConstructorMapper.factory(Person.class));
     return new WithJdbi(jdbi, null);
-  }
-
-  @Test
-  void worksInStandardMode() throws SQLException {
-    assertWorksInStandardMode();
   }
 
   /**

@@ -5,7 +5,6 @@ import static org.jooq.impl.DSL.name;
 import static org.jooq.impl.DSL.table;
 
 import java.math.BigDecimal;
-import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -25,7 +24,6 @@ import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.exception.SQLStateClass;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
-import org.junit.jupiter.api.Test;
 
 class JooqIT extends SqlLibraryContract {
   private static final Table<Record> PERSON = table(name("person"));
@@ -42,11 +40,6 @@ class JooqIT extends SqlLibraryContract {
   @Override
   SqlLibrary open(DataSource pool) {
     return new WithJooq(DSL.using(pool, SQLDialect.SQLITE));
-  }
-
-  @Test
-  void worksInStandardMode() throws SQLException {
-    assertWorksInStandardMode();
   }
 
   private record WithJooq(DSLContext jooq) implements SqlLibrary {

@@ -26,7 +26,6 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.SqlSessionFactory;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
-import org.junit.jupiter.api.Test;
 
 class MyBatisIT extends SqlLibraryContract {
   /** What MyBatis writes the key into. */
@@ -72,11 +71,6 @@ class MyBatisIT extends SqlLibraryContract {
         new Configuration(new Environment("test", new JdbcTransactionFactory(), pool));
     configuration.addMapper(People.class);
     return new WithMyBatis(new SqlSessionFactoryBuilder().build(configuration), null);
-  }
-
-  @Test
-  void worksInStandardMode() throws SQLException {
-    assertWorksInStandardMode();
   }
 
   /**

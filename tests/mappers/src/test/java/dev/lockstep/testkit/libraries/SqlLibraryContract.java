@@ -85,7 +85,8 @@ abstract class SqlLibraryContract {
   }
 
   /** Repeats the scenarios that need no failover after a switch to the standard mode. */
-  final void assertWorksInStandardMode() throws SQLException {
+  @Test
+  void worksInStandardMode() throws SQLException {
     execute("ALTER DATABASE SET sql_mode = standard");
     for (Runnable scenario :
         List.<Runnable>of(

@@ -16,17 +16,22 @@ import liquibase.database.Database;
 import liquibase.database.DatabaseFactory;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.ClassLoaderResourceAccessor;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Change logs that were written for other databases, as JHipster generates them. */
 final class LiquibaseChangesIT {
+  /** The constraint that the standard mode adds to a VARCHAR. */
+  private static final String LENGTH_CHECK = "CHECK \\(/\\* lockstep VARCHAR.*? <= \\d+\\)";
+
   @TempDir Path directory;
 
-  @Test
-  void sequencesTimestampsAndForeignKeysAreWhatTheChangeLogSays() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"any", "standard"})
+  void sequencesTimestampsAndForeignKeysAreWhatTheChangeLogSays(String mode) throws Exception {
     try (LocalCluster node = LocalCluster.start(directory, 1);
-        Connection connection = DriverManager.getConnection(node.jdbcUrl());
+        Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=" + mode);
         Statement statement = connection.createStatement()) {
       Database database =
           DatabaseFactory.getInstance()
@@ -61,7 +66,7 @@ final class LiquibaseChangesIT {
       try (ResultSet row =
           statement.executeQuery("SELECT sql FROM sqlite_schema WHERE name = 'worker'")) {
         assertThat(row.next()).isTrue();
-        assertThat(row.getString(1).replaceAll("\\s+", " "))
+        assertThat(row.getString(1).replaceAll(LENGTH_CHECK, "").replaceAll("\\s+", " "))
             .contains(
                 "badge VARCHAR(9) NOT NULL",
                 "state VARCHAR(9) DEFAULT 'idle'",
