@@ -22,7 +22,8 @@ final class TextParameters {
   /** Returns the numbers of the parameters, counted from 1. */
   static BitSet of(String sql) {
     // Most statements have none of these constructs, and need not be split into tokens.
-    boolean possible = sql.contains("||") || sql.contains("?::") || sql.contains("? AS") || sql.contains("? as");
+    boolean possible =
+        sql.contains("||") || sql.contains("?::") || sql.contains("? AS") || sql.contains("? as");
     return possible && SqlText.parameterNames(sql).stream().allMatch(name -> name == null)
         ? new TextParameters(sql).find()
         : new BitSet();

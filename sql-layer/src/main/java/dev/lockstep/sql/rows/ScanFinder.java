@@ -328,10 +328,20 @@ final class ScanFinder {
    * registers that are not rewritten in between are equality conditions.
    */
   private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
+    Instruction firstPass = firstOfTwoPasses(seek);
+    if (firstPass != null) {
+      // The key ends with the NULL that separates the passes. Both share the fields before it.
+      for (int field = 0; field < keyLength(firstPass) - 1; field++) {
+        addEqual(
+            scan,
+            tree.fields().get(field),
+            data.values(firstPass.p3() + field, firstPass, SqliteValues.BLOB));
+      }
+      return;
+    }
     Instruction end = endTest(seek);
     if (end != null && code.get(end.at() - 1).opcode().matches("If|IfNot")) {
-      // Leave the scan unbounded: for NULLS FIRST or NULLS LAST against the index order, SQLite
-      // makes two passes with different end tests.
+      // Leave the scan unbounded, because some rows may bypass the end test.
       return;
     }
     int startLength = keyLength(seek);
@@ -362,6 +372,30 @@ final class ScanFinder {
         startLength == field + 1 && seek.opcode().endsWith("T"),
         field < endLength ? data.values(end.p3() + field, end, SqliteValues.BLOB) : List.of(),
         endLength == field + 1 && end.opcode().endsWith("E"));
+  }
+
+  /**
+   * For NULLS FIRST or NULLS LAST against the index order, SQLite scans in two passes. It emits the
+   * first seek, a jump over the second seek, and a test of the pass. Returns the first seek if the
+   * given one belongs to such a pair, and otherwise null.
+   */
+  private Instruction firstOfTwoPasses(Instruction seek) {
+    for (int at : new int[] {seek.at(), seek.at() - 2}) {
+      if (at >= 0
+          && at + 3 < code.size()
+          && isSeekWithSameKey(code.get(at), seek)
+          && code.get(at + 1).is("Goto")
+          && code.get(at + 1).target() == at + 3
+          && isSeekWithSameKey(code.get(at + 2), seek)
+          && code.get(at + 3).is("IfNot")) {
+        return code.get(at);
+      }
+    }
+    return null;
+  }
+
+  private static boolean isSeekWithSameKey(Instruction op, Instruction seek) {
+    return op.opcode().matches("Seek[GL][TE]") && op.p1() == seek.p1() && op.p3() == seek.p3();
   }
 
   /**

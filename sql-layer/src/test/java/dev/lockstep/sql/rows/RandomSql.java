@@ -226,7 +226,7 @@ final class RandomSql {
       case "all" -> pick("", "WHERE <where>", "WHERE <where>");
       case "not" -> pick("", "NOT");
       case "direction" -> pick("", "", "DESC");
-      case "nulls" -> rarely(() -> pick("NULLS FIRST", "NULLS LAST"), "");
+      case "nulls" -> pick("NULLS FIRST", "NULLS LAST", "");
       case "type" -> pick("INT", "INT", "TEXT", "REAL", "NUMERIC", "");
       case "collate" -> rarely(() -> pick("COLLATE NOCASE", "COLLATE RTRIM"), "");
       case "generated" ->

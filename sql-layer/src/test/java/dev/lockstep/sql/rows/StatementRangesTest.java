@@ -111,6 +111,8 @@ class StatementRangesTest {
           SELECT * FROM sale WHERE store = ? ORDER BY id LIMIT 1      | sale(store=1 id=[..2])
           SELECT * FROM sale WHERE store = ? ORDER BY id DESC LIMIT ? | sale(store=1 id=[2..])
           SELECT * FROM sale WHERE store = ? ORDER BY id LIMIT 3      | sale(store=1)
+          SELECT * FROM sale WHERE store = ? ORDER BY id NULLS LAST LIMIT 1 | sale(store=1)
+          SELECT * FROM sale WHERE store = ? ORDER BY id DESC NULLS FIRST | sale(store=1)
           SELECT * FROM sale WHERE store = ? AND note = 1 ORDER BY id LIMIT 1 | sale(store=1)
           SELECT * FROM job WHERE state = ? ORDER BY id LIMIT 1       | job(id=[..4] state=1)
           SELECT * FROM job WHERE state = ? LIMIT 1                   | job(state=1)
