@@ -61,20 +61,22 @@ final class TypedSqlGenerator {
               + ";INTERVAL '-90' MINUTE;'36 hours'::interval;#i * INTERVAL '1 day'"
               + ";INTERVAL '1 month' * i;INTERVAL '1 02:30' DAY TO MINUTE",
           's',
-          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT);($s || $b);($s"
-              + " || #n);($s || #b);CAST(#n AS TEXT);(h || '.');(j ->> 'n');((SELECT j) ->>"
-              + " 'b');CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
+          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT)"
+              + ";($s || $b);($s || #n);($s || #b);CAST(#n AS TEXT);(h || '.')"
+              + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
               + ALTERNATIVES,
           'b',
-          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n);($n IN ($n,"
-              + " $i));($d = $t);($t >= $d);($d < $t);($t = $t);($d BETWEEN $t AND $d);($t IN ($d,"
-              + " $t));($d IN (SELECT t FROM item));($t IN (SELECT d FROM item));(($d, $n) < ($t,"
-              + " $i));CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day');(t ="
-              + " '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes');($s LIKE"
-              + " #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%');(t >= #d);(#d"
-              + " BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <= #d);(#b = #b);($q > a);(a / 3"
-              + " * 3 = a);(h = 'ab ');(h IN ('ab', ''));(k * 4611686018427387904 > i);(j ->> 'n' ="
-              + " '1.50');($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT FROM $n)");
+          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n)"
+              + ";($n IN ($n, $i));($d = $t);($t >= $d);($d < $t);($t = $t)"
+              + ";($d BETWEEN $t AND $d);($t IN ($d, $t));($d IN (SELECT t FROM item))"
+              + ";($t IN (SELECT d FROM item));(($d, $n) < ($t, $i))"
+              + ";CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day')"
+              + ";(t = '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes')"
+              + ";($s LIKE #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%')"
+              + ";(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <= #d)"
+              + ";(#b = #b);($q > a);(a / 3 * 3 = a);(h = 'ab ');(h IN ('ab', ''))"
+              + ";(k * 4611686018427387904 > i);($s < $s);($b AND $b);(NOT $b OR $b)"
+              + ";($n IS DISTINCT FROM $n)");
 
   private static final List<String> QUERIES =
       List.of(
@@ -85,6 +87,7 @@ final class TypedSqlGenerator {
           "SELECT id, $s AS x FROM item",
           "SELECT id, $b AS x FROM item",
           "SELECT id FROM item WHERE $b",
+          "SELECT id, j ->> 'n' = '1.50' AS x, (SELECT j) ->> 'b' || $s AS y FROM item",
           "SELECT id, $n AS x FROM item ORDER BY x DESC, id LIMIT 2",
           "SELECT id FROM item ORDER BY f, d DESC, id FETCH FIRST 2 ROWS ONLY",
           "SELECT id, rank() OVER (ORDER BY $s) AS x, sum(a) OVER (ORDER BY i DESC) AS y FROM item",
