@@ -76,7 +76,10 @@ public final class Coercion {
       return switch (type.kind()) {
         case INTEGER, DECIMAL -> comparableNumber(value);
         case TEXT -> unpadded(convert(value, ColumnType.TEXT), type);
-        case DATE -> comparableDate(Timestamps.parse(dateText(value)));
+        case DATE ->
+            Timestamps.isStoredDate(dateText(value))
+                ? value
+                : comparableDate(Timestamps.parse(dateText(value)));
         case TIME -> comparableTime(Timestamps.parseTime(dateText(value)), secondScale);
         case TIMESTAMP -> timestamp(value, secondScale);
         case BOOLEAN, REAL, UUID, ANY -> convert(value, type);
@@ -120,7 +123,10 @@ public final class Coercion {
       case DECIMAL -> decimal(Decimals.of(value), type);
       case REAL -> real(value);
       case TEXT -> unpadded(text(value, type.size()), type);
-      case DATE -> Timestamps.text(Timestamps.parseDate(dateText(value)));
+      case DATE ->
+          Timestamps.isStoredDate(dateText(value))
+              ? value
+              : Timestamps.text(Timestamps.parseDate(dateText(value)));
       case TIME ->
           Timestamps.text(Timestamps.round(Timestamps.parseTime(dateText(value)), type.scale()));
       case TIMESTAMP -> timestamp(value, type.scale());
