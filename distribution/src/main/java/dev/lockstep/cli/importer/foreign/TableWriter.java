@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
@@ -158,7 +159,7 @@ final class TableWriter {
     DumpToken literal = ValueTranslator.literalOf(column.defaultValue);
     if (literal != null) {
       column.widenFor(literal);
-      return literal.type() == DumpToken.Type.WORD && !literal.is("NULL")
+      return literal.type() == DumpToken.Type.WORD && !literal.is("NULL") && column.type.kind() == ColumnKind.BOOLEAN
           ? literal.text()
           : ValueTranslator.constant(literal, column.type, context);
     }
