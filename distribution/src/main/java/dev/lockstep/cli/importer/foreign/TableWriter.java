@@ -159,7 +159,9 @@ final class TableWriter {
     DumpToken literal = ValueTranslator.literalOf(column.defaultValue);
     if (literal != null) {
       column.widenFor(literal);
-      return literal.type() == DumpToken.Type.WORD && !literal.is("NULL") && column.type.kind() == ColumnKind.BOOLEAN
+      return literal.type() == DumpToken.Type.WORD
+              && !literal.is("NULL")
+              && column.type.kind() == ColumnKind.BOOLEAN
           ? literal.text()
           : ValueTranslator.constant(literal, column.type, context);
     }
