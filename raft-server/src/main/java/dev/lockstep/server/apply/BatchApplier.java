@@ -99,7 +99,7 @@ final class BatchApplier {
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     this.feedProgress = feedProgress;
-    feedProgress.redefined(state.index(), java.util.Map.of());
+    feedProgress.redefined(state.index(), connection.feeds().endPositions());
     sessions.load(connection);
   }
 
@@ -335,9 +335,9 @@ final class BatchApplier {
   /** Precedes a commit. A definition is always the only command of its SQLite transaction. */
   private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
     if (first.containsDefinition()) {
-      feedProgress.redefined(index, java.util.Map.of());
+      feedProgress.redefined(index, connection.feeds().endPositions());
     } else {
-      feedProgress.advanced(index, java.util.Map.of());
+      feedProgress.advanced(index, connection.feeds().endPositions());
     }
   }
 
