@@ -85,10 +85,10 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
         new LockstepConnection(
             settings, ClusterClient.connect(settings.clientOptions(loginTimeoutMillis)));
     try {
-      RequestedMode.establish(connection);
       if (replica != null) {
         connection.client.useReplica(replica);
       }
+      RequestedMode.establish(connection);
       return connection;
     } catch (SQLException | RuntimeException | Error e) {
       connection.close();

@@ -27,7 +27,7 @@ final class FeedFollower {
   /** The longest pause while the cluster is away, or the directory or the feed is unavailable. */
   private static final long RETRY_MILLIS_MAX = 2_000;
 
-  /** The longest pause after a refused login, or a fault of the file, which costs a new copy. */
+  /** The longest pause after a refused login, or a failure that costs a new copy. */
   private static final long BACKOFF_MILLIS_MAX = 60_000;
 
   private static final long STOP_MILLIS = 60_000;
@@ -142,8 +142,12 @@ final class FeedFollower {
       copy.discard();
       return report(failure.toString(), BACKOFF_MILLIS_MAX);
     }
-    if (state.startsWith(MISSING_OR_FORBIDDEN) || failure instanceof ChangesMissedException) {
+    if (state.startsWith(MISSING_OR_FORBIDDEN)
+        || failure instanceof ChangesMissedException
+        || failure instanceof ReplicaProvider.ClusterReplacedException) {
+      boolean losesCopy = copy.file() != null;
       copy.discard();
+      return report(failure.getMessage(), losesCopy ? BACKOFF_MILLIS_MAX : RETRY_MILLIS_MAX);
     }
     return report(failure.getMessage(), RETRY_MILLIS_MAX);
   }

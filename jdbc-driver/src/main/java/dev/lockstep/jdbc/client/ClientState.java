@@ -58,9 +58,7 @@ final class ClientState {
    * process consistency.
    */
   long readFloor(ReadConsistency consistency) {
-    long ofProcess = cluster.appliedIndex();
-    // The process's index is the lower one only after Cluster.forgetLogIndexes.
-    return consistency == ReadConsistency.PROCESS ? ofProcess : Math.min(appliedIndex, ofProcess);
+    return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
   }
 
   /**

@@ -276,22 +276,6 @@ final class Cluster {
     replicaFloors.remove(floor);
   }
 
-  /** Forgets all log indexes seen, because the cluster was restored to an earlier state. */
-  void forgetLogIndexes() {
-    appliedIndex.set(0);
-    replicaFloors.forEach(floor -> floor.set(0));
-  }
-
-  /** Forgets the term and the leader, so that a restored cluster's lower term is believed. */
-  void forgetTopology() {
-    lock.lock();
-    try {
-      topology = new Topology(0, "", 0, topology.members());
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Returns the highest log index that any connection has seen. */
   long appliedIndex() {
     return appliedIndex.get();

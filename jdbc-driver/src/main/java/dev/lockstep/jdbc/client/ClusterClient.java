@@ -105,9 +105,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets a replica answer the queries that it can. Call once, before the application's requests.
-   */
+  /** Lets a replica answer the queries that it can. Call once, before any request. */
   public void useReplica(ReplicaOptions replica) {
     replicaReads = new ReplicaReads(this, state, replica);
   }
@@ -117,7 +115,7 @@ public final class ClusterClient implements AutoCloseable {
     return replicaReads == null ? null : replicaReads.replica();
   }
 
-  /** Sets the listener that gets the node's last announcement after each answer. */
+  /** Sets the listener that gets a node's announcement before the answer that follows it. */
   void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
     links.onFeedMoved(listener);
   }

@@ -139,9 +139,11 @@ final class Link implements Closeable {
     return welcome;
   }
 
-  /** Returns what the node last announced about the client's feed, or null. */
-  ServerMessage.FeedMoved feedMoved() {
-    return feedMoved;
+  /** Returns what the node has announced about the client's feed since the last call, or null. */
+  ServerMessage.FeedMoved takeFeedMoved() {
+    ServerMessage.FeedMoved moved = feedMoved;
+    feedMoved = null;
+    return moved;
   }
 
   boolean isOpen() {

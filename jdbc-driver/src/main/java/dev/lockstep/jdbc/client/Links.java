@@ -134,8 +134,9 @@ final class Links {
       return link.call(message, socketTimeoutMillis, deadline);
     } finally {
       busy = null;
-      if (link.feedMoved() != null) {
-        feedListener.accept(link.feedMoved());
+      ServerMessage.FeedMoved moved = link.takeFeedMoved();
+      if (moved != null) {
+        feedListener.accept(moved);
       }
     }
   }

@@ -48,7 +48,7 @@ final class ReplicaReads {
     this.consistency = client.options().consistency();
     this.supportsStandardMode =
         Boolean.parseBoolean(client.options().properties().get(SqlModes.SUPPORTS_STANDARD));
-    this.shared = SharedReplica.acquire(client.cluster(), options);
+    this.shared = SharedReplica.acquire(client.cluster(), client.welcome().clusterId(), options);
     this.replica = shared.replica();
     state.replicaFloor = shared.floor();
     client.onFeedMoved(this::raiseFloors);
@@ -162,8 +162,7 @@ final class ReplicaReads {
   private long floor() {
     return switch (consistency) {
       case PROCESS, LINEARIZABLE -> shared.floor().get();
-      // The shared floor is the lower one only after a restore.
-      case SESSION -> Math.min(sessionFloor, shared.floor().get());
+      case SESSION -> sessionFloor;
       case BOUNDED, LOCAL -> 0;
     };
   }

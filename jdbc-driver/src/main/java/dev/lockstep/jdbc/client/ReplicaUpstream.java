@@ -3,7 +3,6 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * The connection that keeps a replica current. It has a {@link Cluster} of its own, so that its
@@ -23,13 +22,18 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
   /**
    * Connects to the cluster.
    *
-   * @param application what the application's connections know about the cluster
+   * @param clusterId the cluster to which the application is connected
+   * @throws ReplicaProvider.ClusterReplacedException if the nodes belong to another cluster
    */
-  static ReplicaUpstream connect(ReplicaOptions options, Cluster application) throws SQLException {
+  static ReplicaUpstream connect(ReplicaOptions options, String clusterId) throws SQLException {
     ClusterClient client = ClusterClient.connectIsolated(options.upstream());
     try {
       ReplicaUpstream upstream = new ReplicaUpstream(client, options.toConnection().apply(client));
-      upstream.detectRestore(application);
+      if (!client.welcome().clusterId().equals(clusterId)) {
+        throw new ReplicaProvider.ClusterReplacedException();
+      }
+      // The first answer brings the first announcement.
+      client.describe("", 0, true);
       if (upstream.definitionIndex < 0) {
         throw SqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");
       }
@@ -38,30 +42,6 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
       client.abort();
       throw e;
     }
-  }
-
-  /**
-   * A cluster that was restored from a backup has gone back to a lower term and log index. The
-   * application must forget the higher ones, or its reads would wait for them.
-   */
-  private void detectRestore(Cluster application) throws SQLException {
-    if (application.isDeposed(client.welcome().topology())) {
-      application.forgetTopology();
-    }
-    long seen = application.appliedIndex();
-    if (readLatestIndex() < seen) {
-      application.forgetLogIndexes();
-      // Read again, to cover what the application has written to the restored cluster meanwhile.
-      application.applied(readLatestIndex(), null);
-    }
-  }
-
-  /** Queries the schema, because such a read never passes a write that is still being applied. */
-  private long readLatestIndex() throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SELECT count(*) FROM sqlite_schema");
-    }
-    return logIndex();
   }
 
   @Override

@@ -46,14 +46,13 @@ final class SharedReplica {
   private int connections;
   private long acquisitions;
 
-  private SharedReplica(Key key, ReplicaOptions first) {
+  private SharedReplica(Key key, String clusterId, ReplicaOptions first) {
     this.key = key;
     this.options = first;
     this.replica =
         first
             .provider()
-            .open(
-                key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, key.cluster()));
+            .open(key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, clusterId));
     // The replica outlives its connections, and must keep learning what the process writes.
     this.floor =
         Clusters.acquire(first.upstream().seeds(), first.upstream().database()).addReplicaFloor();
@@ -62,10 +61,11 @@ final class SharedReplica {
   /**
    * Returns the replica, opening it if necessary. Each call must be paired with {@link #release}.
    */
-  static SharedReplica acquire(Cluster cluster, ReplicaOptions options) {
+  static SharedReplica acquire(Cluster cluster, String clusterId, ReplicaOptions options) {
     Key key = new Key(cluster, options.upstream().user(), options.directory(), options.feed());
     synchronized (OPEN) {
-      SharedReplica shared = OPEN.computeIfAbsent(key, absent -> new SharedReplica(key, options));
+      SharedReplica shared =
+          OPEN.computeIfAbsent(key, absent -> new SharedReplica(key, clusterId, options));
       shared.options = options;
       shared.connections++;
       shared.acquisitions++;

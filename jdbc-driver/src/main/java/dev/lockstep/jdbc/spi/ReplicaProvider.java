@@ -17,6 +17,16 @@ public interface ReplicaProvider {
     Upstream connect() throws SQLException;
   }
 
+  /** Says that the nodes belong to a new cluster, which the application's connections refuse. */
+  final class ClusterReplacedException extends SQLException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates the exception, with the SQLSTATE 08001. */
+    public ClusterReplacedException() {
+      super("the cluster was restored or replaced: close all connections", "08001");
+    }
+  }
+
   /** A read-only, linearizable connection, and what the nodes have told it beside the rows. */
   interface Upstream {
     /** Returns the connection, which the replica must close. */

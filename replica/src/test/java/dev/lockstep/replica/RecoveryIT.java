@@ -1,0 +1,266 @@
+package dev.lockstep.replica;
+
+import static dev.lockstep.replica.Replicas.connect;
+import static dev.lockstep.replica.Replicas.execute;
+import static dev.lockstep.replica.Replicas.localRows;
+import static dev.lockstep.replica.Replicas.patiently;
+import static dev.lockstep.replica.Replicas.remoteRows;
+import static dev.lockstep.replica.Replicas.rows;
+import static dev.lockstep.replica.Replicas.status;
+import static dev.lockstep.replica.Replicas.url;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.server.cli.Main;
+import dev.lockstep.server.node.membership.KnownCluster;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whatever happens to the file, the feed or the cluster, the replica ends with equal tables. */
+final class RecoveryIT extends ShopFixture {
+  @Test
+  void restartContinuesFromTheFile() throws SQLException {
+    readyReplica().close();
+    addProducts(2_500);
+
+    try (Connection replica = connect(replicaUrl)) {
+      assertThat(localRows(replica, "SELECT count(*) FROM product")).containsExactly("2500");
+      assertThat(status(replica).copies()).isZero();
+      assertThat(status(replica).position()).isEqualTo(ChangeFeed.endPosition(node, "catalog"));
+    }
+  }
+
+  @Test
+  void transactionOfManyPagesAppearsAtOnce() throws SQLException {
+    try (Connection replica = readyReplica("readConsistency", "local")) {
+      addProducts(10_000);
+
+      List<String> changed =
+          patiently()
+              .pollInterval(Duration.ofMillis(1))
+              .until(
+                  () -> localRows(replica, "SELECT max(id) FROM product"),
+                  ids -> !ids.contains("2"));
+      assertThat(changed).containsExactly("10000");
+    }
+  }
+
+  @Test
+  void changesThatTheFeedNoLongerHasCauseANewCopy() throws SQLException {
+    readyReplica().close();
+    execute(
+        node,
+        "UPDATE product SET name = upper(name)",
+        "DROP FEED catalog",
+        "CREATE FEED catalog ON product, price KEEP 1 HOUR");
+
+    assertNewCopyHas("TEA", "TOAST");
+  }
+
+  @Test
+  void rowChangedInAClosedFileCausesANewCopy() throws SQLException {
+    readyReplica().close();
+    changeFile("UPDATE product SET name = 'wrong' WHERE id = 1");
+
+    assertNewCopyHas("tea", "toast");
+  }
+
+  @Test
+  void unreadableFileCausesANewCopy() throws Exception {
+    readyReplica().close();
+    Files.writeString(directory.resolve("replica.db"), "no database ".repeat(1_000));
+
+    assertNewCopyHas("tea", "toast");
+  }
+
+  private void assertNewCopyHas(String... names) throws SQLException {
+    try (Connection replica = connect(replicaUrl)) {
+      assertThat(localRows(replica, NAMES)).containsExactly(names);
+      assertThat(status(replica).copies()).isEqualTo(1);
+    }
+  }
+
+  private void changeFile(String sql) throws SQLException {
+    try (Connection file = connect("jdbc:sqlite:" + directory.resolve("replica.db"))) {
+      execute(file, sql);
+    }
+  }
+
+  @Test
+  void changeThatDoesNotFindItsOldRowCausesANewCopy() throws SQLException {
+    try (Connection replica = readyReplica()) {
+      changeFile("UPDATE product SET name = 'wrong'");
+      execute(node, "UPDATE product SET name = 'coffee' WHERE id = 1");
+
+      assertThat(localRows(replica, NAMES)).containsExactly("coffee", "toast");
+    }
+  }
+
+  @Test
+  void migrationThatRebuildsATableIsVisibleAtOnce() throws SQLException {
+    try (Connection replica = readyReplica()) {
+      node.setAutoCommit(false);
+      execute(
+          node,
+          "CREATE TABLE rebuilt (id INTEGER PRIMARY KEY, name TEXT, size INTEGER)",
+          "INSERT INTO rebuilt SELECT id, upper(name), length(name) FROM product",
+          "DROP TABLE product",
+          "ALTER TABLE rebuilt RENAME TO product");
+      node.commit();
+
+      assertThat(localRows(replica, "SELECT * FROM product"))
+          .containsExactly("1|TEA|3", "2|TOAST|5");
+    }
+  }
+
+  @Test
+  void migrationOfAnotherTableKeepsTheCopy() throws SQLException {
+    try (Connection replica = readyReplica()) {
+      execute(replica, "ALTER TABLE orders ADD COLUMN paid INTEGER");
+
+      assertThat(localRows(replica, NAMES)).hasSize(2);
+      assertThat(status(replica).copies()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void switchToTheStandardModeChangesLocalAnswers(@TempDir Path data) throws Exception {
+    String like = "SELECT count(*) FROM t WHERE name LIKE 'A'";
+    try (LocalCluster own = LocalCluster.start(data, 1);
+        Connection writer = connect(url(own))) {
+      execute(
+          writer,
+          "CREATE TABLE t (name TEXT PRIMARY KEY)",
+          "CREATE TABLE keyless (x INTEGER)",
+          "INSERT INTO t VALUES ('a')",
+          "CREATE FEED catalog ON ALL TABLES KEEP 1 HOUR");
+      try (Connection replica = connect(url(url(own), directory))) {
+        assertThat(localRows(replica, like)).containsExactly("1");
+        assertThat(status(replica).tables()).containsExactly("t");
+
+        execute(writer, SqlMode.SWITCH);
+
+        assertThat(localRows(replica, like)).containsExactly("0");
+      }
+    }
+  }
+
+  @Test
+  void omittedValueMakesOnlyItsTableRemote() throws SQLException {
+    assertPriceBecomesRemote("UPDATE price SET cents = zeroblob(2000000)");
+  }
+
+  @Test
+  void nullKeyMakesOnlyItsTableRemote() throws SQLException {
+    assertPriceBecomesRemote(
+        "INSERT INTO price VALUES (NULL, 1), (NULL, 22); DELETE FROM price WHERE cents = 1");
+  }
+
+  private void assertPriceBecomesRemote(String write) throws SQLException {
+    String lengths = "SELECT length(cents) FROM price ORDER BY 1";
+    try (Connection replica = readyReplica()) {
+      execute(replica, write);
+
+      assertThat(localRows(replica, NAMES)).hasSize(2);
+      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, lengths))
+          .isEqualTo(rows(node, lengths));
+    }
+    try (Connection restarted = connect(replicaUrl)) {
+      assertThat(localRows(restarted, lengths)).isEqualTo(rows(node, lengths));
+    }
+  }
+
+  @Test
+  void unwritableDirectorySendsReadsToANodeUntilItIsRepaired() throws Exception {
+    Files.writeString(directory, "a file is in the way");
+    try (Connection replica = connect(replicaUrl)) {
+      awaitProblem(replica, directory.toString());
+      assertThat(remoteRows(replica, RemoteReason.NOT_READY, NAMES)).hasSize(2);
+
+      Files.delete(directory);
+      assertThat(localRows(replica, NAMES)).hasSize(2);
+      patiently().until(() -> status(replica).problem().isEmpty());
+    }
+  }
+
+  private static void awaitProblem(Connection replica, String part) {
+    patiently().until(() -> status(replica).problem().orElse(""), text -> text.contains(part));
+  }
+
+  @Test
+  void directoryOfAnotherProcessIsTakenOverWhenThatIsKilledWhileCopying() throws Exception {
+    addProducts(30_000);
+    Process other =
+        Replicas.startProcess(RecoveryIT.class, directory.resolveSibling("output.txt"), replicaUrl);
+    try {
+      patiently().until(() -> Files.exists(directory.resolve("replica.db")));
+      try (Connection replica = connect(replicaUrl)) {
+        awaitProblem(replica, "another replica uses the directory");
+        assertThat(remoteRows(replica, RemoteReason.NOT_READY, "SELECT * FROM price")).hasSize(1);
+
+        patiently().until(() -> directory.resolve("replica.db").toFile().length() > 1 << 20);
+        other.destroyForcibly().waitFor();
+
+        assertThat(localRows(replica, "SELECT count(*) FROM product")).containsExactly("30000");
+      }
+    } finally {
+      other.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Holds a connection to a URL until the process is killed. */
+  public static void main(String[] arguments) throws Exception {
+    try (Connection unused = connect(arguments[0])) {
+      System.in.readAllBytes();
+    }
+  }
+
+  @Test
+  void restoreEndsTheOldCopyAndNewConnectionsGetANewOne() throws Exception {
+    String backup = directory.resolveSibling("backup.db").toString();
+    Path data = clusterDirectory.resolve("n1");
+    var member = KnownCluster.stored(data).members().get(0);
+    assertThat(
+            Main.commandLine()
+                .execute(
+                    "backup",
+                    "--with-system-tables",
+                    member.host() + ":" + member.clientPort(),
+                    backup))
+        .isZero();
+    node.close();
+    try (Connection replica = readyReplica()) {
+      execute(replica, "UPDATE product SET name = 'lost'");
+      assertThat(localRows(replica, NAMES)).containsOnly("lost");
+
+      cluster.stop("n1");
+
+      Files.move(data, directory.resolveSibling("former"));
+      String address = member.host() + ":" + member.raftPort() + ":" + member.clientPort();
+      assertThat(
+              Main.commandLine()
+                  .execute(
+                      "restore",
+                      backup,
+                      "--data=" + data,
+                      "--cluster=test",
+                      "--node=n1",
+                      "--address=" + address))
+          .isZero();
+      cluster.start("n1");
+
+      awaitProblem(replica, "restored");
+      assertThat(status(replica).ready()).isFalse();
+    }
+    assertNewCopyHas("tea", "toast");
+  }
+}
