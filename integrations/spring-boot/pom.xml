@@ -21,6 +21,7 @@
     <flyway.version>12.4.0</flyway.version>
     <hibernate.version>7.4.13.Final</hibernate.version>
     <logback.version>1.5.38</logback.version>
+    <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
   </properties>
 
   <dependencyManagement>
@@ -64,6 +65,16 @@
       <artifactId>spring-boot-starter-jdbc</artifactId>
     </dependency>
     <!-- Served if the application has them. -->
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-replica</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
