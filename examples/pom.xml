@@ -17,6 +17,7 @@
 
   <modules>
     <module>shop</module>
+    <module>replica</module>
     <module>plain-jdbc</module>
     <module>failover</module>
     <module>flyway</module>

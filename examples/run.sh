@@ -10,12 +10,13 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 name=${1:-} url=${2:-}
 case $name in
   plain-jdbc) main=dev.lockstep.examples.jdbc.PlainJdbc ;;
+  replica) main=dev.lockstep.examples.replica.LocalCatalog ;;
   flyway) main=dev.lockstep.examples.flyway.Migrations ;;
   failover) main=dev.lockstep.examples.failover.Failover ;;
   jobs) main=dev.lockstep.examples.jobs.Jobs ;;
   outbox) main=dev.lockstep.examples.outbox.Outbox ;;
   spring-boot) main=dev.lockstep.examples.spring.MusicShop ;;
-  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|outbox|spring-boot [URL]" ;;
+  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|outbox|replica|spring-boot [URL]" ;;
 esac
 case $name in
   failover | jobs | outbox)
@@ -49,5 +50,6 @@ case $name in
     echo "Ctrl-C ends them all."
     wait
     ;;
+  replica) "${run[@]}" "$url" "$data/replica" ;;
   *) "${run[@]}" "$url" ;;
 esac

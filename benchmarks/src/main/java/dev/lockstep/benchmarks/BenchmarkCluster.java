@@ -55,6 +55,11 @@ final class BenchmarkCluster implements AutoCloseable {
         .collect(Collectors.joining(",", "jdbc:lockstep://", "/" + DATABASE));
   }
 
+  /** Returns a URL that names only one node. */
+  String url(int node) {
+    return "jdbc:lockstep://" + HOST + ":" + (firstPort + node) + "/" + DATABASE;
+  }
+
   /** Returns a clock for the CPU time of the nodes and of this process. */
   CpuClock cpu() {
     return CpuClock.ofThisAnd(processes());

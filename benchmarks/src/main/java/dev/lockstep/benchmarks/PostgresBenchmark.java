@@ -64,6 +64,9 @@ public final class PostgresBenchmark implements Callable<Integer> {
   @Option(names = "--port", paramLabel = "PORT", description = "Client port of the first node.")
   private int port = 7501;
 
+  @Option(names = "--replica", description = "Measure the read replica instead of the workloads.")
+  private boolean replica;
+
   @Option(names = "--postgres-url", hidden = true, required = true)
   private String postgresUrl;
 
@@ -104,6 +107,10 @@ public final class PostgresBenchmark implements Callable<Integer> {
     try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
+      if (replica) {
+        new ReplicaBenchmark(cluster, postgresUrl, data, warmUpSeconds, seconds).run();
+        return 0;
+      }
       List<String> urls = List.of(cluster.url(), postgresUrl);
       for (Workload workload : reusing) {
         System.out.println("Loading: " + workload.label());

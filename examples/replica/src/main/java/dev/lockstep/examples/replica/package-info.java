@@ -1,0 +1,2 @@
+/** An application that reads its catalog from a local replica. */
+package dev.lockstep.examples.replica;
