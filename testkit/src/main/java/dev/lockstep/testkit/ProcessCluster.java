@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,12 +36,13 @@ public final class ProcessCluster implements AutoCloseable {
   private final Thread lastResort = new Thread(this::killAll, "process-cluster-end");
 
   private final Map<String, String> environment;
-  private final String[] nodeOptions;
+  private final Function<Member, List<String>> nodeOptions;
 
   /** The numeric suffix of the newest node's id, such as 3 for {@code n3}. */
   private int lastNode;
 
-  private ProcessCluster(Path directory, Map<String, String> environment, String[] nodeOptions) {
+  private ProcessCluster(
+      Path directory, Map<String, String> environment, Function<Member, List<String>> nodeOptions) {
     this.directory = directory;
     this.environment = environment;
     this.nodeOptions = nodeOptions;
@@ -65,7 +67,18 @@ public final class ProcessCluster implements AutoCloseable {
   public static ProcessCluster start(
       Path directory, int nodeCount, Map<String, String> environment, String... nodeOptions)
       throws IOException {
-    ProcessCluster cluster = new ProcessCluster(directory, environment, nodeOptions.clone());
+    List<String> options = List.of(nodeOptions);
+    return start(directory, nodeCount, environment, member -> options);
+  }
+
+  /** As {@link #start(Path, int, Map, String...)}, with options that differ between the nodes. */
+  public static ProcessCluster start(
+      Path directory,
+      int nodeCount,
+      Map<String, String> environment,
+      Function<Member, List<String>> nodeOptions)
+      throws IOException {
+    ProcessCluster cluster = new ProcessCluster(directory, environment, nodeOptions);
     List<Integer> ports = FreePorts.find(2 * nodeCount);
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < nodeCount; i++) {
@@ -137,7 +150,7 @@ public final class ProcessCluster implements AutoCloseable {
                 "--data",
                 directory.resolve(member.id()).toString()));
     command.addAll(List.of(origin));
-    command.addAll(List.of(nodeOptions));
+    command.addAll(nodeOptions.apply(member));
     ProcessNode node =
         new ProcessNode(
             member,
@@ -190,6 +203,11 @@ public final class ProcessCluster implements AutoCloseable {
   /** Waits for a leader and returns its id. */
   public String awaitLeader(Duration patience) {
     return Waiting.until("leader", patience, this::leader);
+  }
+
+  /** Returns a node's latest process, which may have ended. */
+  public ProcessHandle process(String id) {
+    return node(id).process().toHandle();
   }
 
   /** Kills a node with SIGKILL. */

@@ -11,23 +11,23 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Moves money between accounts, and looks whether the total is always the same. */
-final class BankClient implements Clients.Client {
+public final class BankClient implements Clients.Client {
   private static final int BALANCE = 100;
 
   /** What the clients of one bank share. */
-  static final class Bank {
+  public static final class Bank {
     private final String url;
     private final int accounts;
     private final Clients clients;
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
 
-    Bank(String url, int accounts, Clients clients) {
+    public Bank(String url, int accounts, Clients clients) {
       this.url = url;
       this.accounts = accounts;
       this.clients = clients;
     }
 
-    void open() throws SQLException {
+    public void open() throws SQLException {
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute(
@@ -44,11 +44,12 @@ final class BankClient implements Clients.Client {
     }
 
     /** The totals that somebody saw and that were not the right one. */
-    Queue<String> wrongTotals() {
+    public Queue<String> wrongTotals() {
       return wrong;
     }
 
-    private void check(long total, String how) {
+    /** Records the total if it is wrong, and how it was read. */
+    public void check(long total, String how) {
       if (total != (long) BALANCE * accounts) {
         wrong.add(total + " instead of " + (long) BALANCE * accounts + ", " + how);
       }
@@ -60,7 +61,7 @@ final class BankClient implements Clients.Client {
   private final String properties;
   private Connection connection;
 
-  BankClient(Bank bank, Random random, String properties) throws SQLException {
+  public BankClient(Bank bank, Random random, String properties) throws SQLException {
     this.bank = bank;
     this.random = random;
     this.properties = properties;

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Threads that use a cluster until it is enough, and count what they have done. {@link #close} ends
  * them.
  */
-final class Clients implements AutoCloseable {
+public final class Clients implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> running = new ArrayList<>();
   private final AtomicBoolean enough = new AtomicBoolean();
@@ -28,7 +28,7 @@ final class Clients implements AutoCloseable {
   private final Queue<SQLException> unexpected = new ConcurrentLinkedQueue<>();
 
   /** What one client does over and over. */
-  interface Client extends AutoCloseable {
+  public interface Client extends AutoCloseable {
     /** One operation or transaction, with all its outcomes recorded. */
     void act() throws SQLException;
 
@@ -37,11 +37,11 @@ final class Clients implements AutoCloseable {
   }
 
   /** Makes a client on the thread that will use it. */
-  interface Maker {
+  public interface Maker {
     Client make() throws SQLException;
   }
 
-  void start(Maker maker) {
+  public void start(Maker maker) {
     running.add(
         threads.submit(
             () -> {
@@ -56,7 +56,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** How an exception leaves what was going on. */
-  ListTransaction.Outcome outcomeOf(SQLException e) {
+  public ListTransaction.Outcome outcomeOf(SQLException e) {
     String state = String.valueOf(e.getSQLState());
     if (state.equals("40001")) {
       serializationFailures.incrementAndGet();
@@ -68,12 +68,12 @@ final class Clients implements AutoCloseable {
   }
 
   /** Operations and transactions that have ended. */
-  long done() {
+  public long done() {
     return done.get();
   }
 
   /** Ends the clients; what one of them threw is thrown. */
-  void finish() throws InterruptedException {
+  public void finish() throws InterruptedException {
     enough.set(true);
     for (Future<?> client : running) {
       try {
@@ -82,6 +82,11 @@ final class Clients implements AutoCloseable {
         throw new AssertionError("a client failed", e.getCause());
       }
     }
+  }
+
+  /** Returns the exceptions other than 40001 that clients have seen. */
+  public List<SQLException> exceptions() {
+    return List.copyOf(unexpected);
   }
 
   /** No application sees anything but a conflict, whatever happens to the nodes. */

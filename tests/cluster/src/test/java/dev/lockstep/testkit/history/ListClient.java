@@ -24,12 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * texts in one row, the others have a row for each value, so that an append is a phantom for a
  * reader. Some queries read a range of lists.
  */
-final class ListClient implements Clients.Client {
+public final class ListClient implements Clients.Client {
   private static final int STEPS_MAX = 4;
 
   /** What the clients of one history share. */
-  static final class Lists {
+  public static final class Lists {
     private final String url;
+    private final int firstKey;
     private final int keys;
     private final Clients clients;
     private final AtomicInteger lastTransaction = new AtomicInteger();
@@ -37,12 +38,18 @@ final class ListClient implements Clients.Client {
     private final Queue<ListTransaction> history = new ConcurrentLinkedQueue<>();
 
     Lists(String url, int keys, Clients clients) {
+      this(url, 0, keys, clients);
+    }
+
+    /** Uses the keys from {@code firstKey} on. Range queries also read the two keys after them. */
+    public Lists(String url, int firstKey, int keys, Clients clients) {
+      this.firstKey = firstKey;
       this.url = url;
       this.keys = keys;
       this.clients = clients;
     }
 
-    void createTables() throws SQLException {
+    public void createTables() throws SQLException {
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE list_text (k INTEGER PRIMARY KEY, v TEXT NOT NULL)");
@@ -53,7 +60,7 @@ final class ListClient implements Clients.Client {
     }
 
     /** Reads all lists, as the last transaction, and gives the whole history. */
-    List<ListTransaction> finish() throws SQLException {
+    public List<ListTransaction> finish() throws SQLException {
       try (ListClient last = new ListClient(this, new Random(0), "")) {
         last.readAll();
       }
@@ -69,7 +76,7 @@ final class ListClient implements Clients.Client {
   /**
    * @param properties of the connection, as they stand in a URL behind the question mark
    */
-  ListClient(Lists lists, Random random, String properties) throws SQLException {
+  public ListClient(Lists lists, Random random, String properties) throws SQLException {
     this.lists = lists;
     this.random = random;
     this.properties = properties;
@@ -98,7 +105,7 @@ final class ListClient implements Clients.Client {
       connection.setReadOnly(readOnly);
       connection.setAutoCommit(autoCommit);
       for (int i = 0; i < stepCount; i++) {
-        int key = random.nextInt(lists.keys);
+        int key = lists.firstKey + random.nextInt(lists.keys);
         if (readOnly || random.nextBoolean()) {
           steps.addAll(random.nextInt(3) == 0 ? readRange(key) : List.of(read(key)));
         } else {
@@ -135,7 +142,7 @@ final class ListClient implements Clients.Client {
     long invoked = System.nanoTime();
     connection.setAutoCommit(false);
     for (int key = 0; key < lists.keys; key++) {
-      steps.add(read(key));
+      steps.add(read(lists.firstKey + key));
     }
     connection.commit();
     record(invoked, Outcome.COMMITTED, steps);

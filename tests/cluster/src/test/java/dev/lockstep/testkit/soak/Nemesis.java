@@ -1,0 +1,201 @@
+package dev.lockstep.testkit.soak;
+
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.testkit.ContentComparison;
+import dev.lockstep.testkit.FreePorts;
+import dev.lockstep.testkit.ProcessCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/** Owns a cluster of three processes and injects faults into it, as Jepsen's nemesis does. */
+final class Nemesis implements AutoCloseable {
+  /** The node that only {@link Fault#KILL_ALL} ends, because a restart would hide its leaks. */
+  static final String SURVIVOR = "n1";
+
+  enum Fault {
+    KILL,
+    RESTART,
+    PAUSE,
+    CUT,
+    CUT_INCOMING,
+    CUT_OUTGOING,
+    KILL_ALL
+  }
+
+  private final PeerNetwork network = new PeerNetwork();
+  private final Map<String, Integer> raftPorts = new HashMap<>();
+  private final List<URI> webPorts = new ArrayList<>();
+  private final List<Fault> upcoming = new ArrayList<>();
+  private final SoakOptions options;
+  private final SoakReport report;
+  private final Random random;
+  private final ProcessCluster cluster;
+
+  Nemesis(SoakOptions options, SoakReport report) throws IOException {
+    this.options = options;
+    this.report = report;
+    random = new Random(options.seed);
+    cluster = ProcessCluster.start(options.directory, 3, Map.of(), this::prepareNode);
+  }
+
+  private List<String> prepareNode(Member member) {
+    try {
+      List<Integer> ports = FreePorts.find(2);
+      network.forward(member.raftPort(), ports.get(0));
+      raftPorts.put(member.id(), member.raftPort());
+      webPorts.add(URI.create("http://127.0.0.1:" + ports.get(1)));
+      List<String> flags = new ArrayList<>(options.nodeOptions);
+      flags.add("--node-bind=127.0.0.1:" + ports.get(0));
+      flags.add("--web-port=" + ports.get(1));
+      flags.add("--snapshot-entries=1000");
+      return flags;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  String url() {
+    return cluster.jdbcUrl()
+        + "?failoverTimeout=%1$ss&loginTimeout=%1$ss".formatted(Soak.PATIENCE.toSeconds());
+  }
+
+  List<URI> webPorts() {
+    return List.copyOf(webPorts);
+  }
+
+  ProcessHandle survivor() {
+    return cluster.process(SURVIVOR);
+  }
+
+  /** Draws each fault of a single node once before it repeats any. */
+  Fault nextFault() {
+    if (upcoming.isEmpty()) {
+      upcoming.addAll(EnumSet.complementOf(EnumSet.of(Fault.KILL_ALL)));
+      Collections.shuffle(upcoming, random);
+    }
+    return upcoming.remove(0);
+  }
+
+  /** Injects a fault, mostly at the leader, undoes it after its time, and describes it. */
+  String injectAndHeal(Fault fault) throws IOException, InterruptedException {
+    String leader = cluster.awaitLeader(Soak.PATIENCE);
+    List<String> candidates = new ArrayList<>(cluster.nodes());
+    if (fault == Fault.KILL || fault == Fault.RESTART) {
+      candidates.remove(SURVIVOR);
+    }
+    String any = candidates.get(random.nextInt(candidates.size()));
+    String victim = random.nextInt(3) > 0 && candidates.contains(leader) ? leader : any;
+    List<String> victims = fault == Fault.KILL_ALL ? candidates : List.of(victim);
+    requireRunningNodes();
+    for (String id : victims) {
+      inject(fault, id);
+    }
+    TimeUnit.SECONDS.sleep(options.faultSeconds);
+    for (String id : victims) {
+      heal(fault, id);
+    }
+    String kind = SoakReport.words(fault);
+    if (victims.size() == 1) {
+      kind += victim.equals(leader) ? ", leader" : ", follower";
+    }
+    report.count("Injected", kind);
+    return kind + " " + victims;
+  }
+
+  private void inject(Fault fault, String id) throws IOException, InterruptedException {
+    int port = raftPorts.get(id);
+    switch (fault) {
+      case KILL, KILL_ALL -> cluster.kill(id);
+      case RESTART -> cluster.stop(id);
+      case PAUSE -> cluster.pause(id);
+      case CUT -> network.cut((from, to) -> from == port || to == port);
+      case CUT_INCOMING -> network.cut((from, to) -> to == port);
+      case CUT_OUTGOING -> network.cut((from, to) -> from == port);
+    }
+  }
+
+  private void heal(Fault fault, String id) throws IOException, InterruptedException {
+    switch (fault) {
+      case KILL, KILL_ALL, RESTART -> cluster.start(id);
+      case PAUSE -> cluster.resume(id);
+      case CUT, CUT_INCOMING, CUT_OUTGOING -> network.heal();
+    }
+  }
+
+  /** Waits until there is a leader, and every node has applied what any node has applied now. */
+  void awaitRecovery() {
+    Soak.await(
+        "a leader",
+        () -> {
+          requireRunningNodes();
+          return cluster.leader().isPresent();
+        });
+    long goal = cluster.nodes().stream().mapToLong(this::appliedIndex).reduce(0, Math::max);
+    for (String id : cluster.nodes()) {
+      Soak.await(
+          id + " catches up",
+          () -> {
+            requireRunningNodes();
+            return appliedIndex(id) >= goal;
+          });
+    }
+  }
+
+  private long appliedIndex(String id) {
+    return cluster
+        .status(id)
+        .map(status -> status.get("applied.index"))
+        .map(Long::parseLong)
+        .orElse(-1L);
+  }
+
+  private void requireRunningNodes() {
+    for (String id : cluster.nodes()) {
+      if (!cluster.process(id).isAlive()) {
+        throw new IllegalStateException(id + " has ended by itself; see " + id + ".log");
+      }
+    }
+  }
+
+  /** Compares the nodes' files, and searches their logs for a divergence that they repaired. */
+  void stopAndCompare() throws IOException, InterruptedException, SQLException {
+    awaitRecovery();
+    for (String id : cluster.nodes()) {
+      cluster.stop(id);
+    }
+    for (String id : cluster.nodes()) {
+      ContentComparison.firstDifference(cluster.stateFile(SURVIVOR), cluster.stateFile(id))
+          .ifPresent(difference -> report.violation("the file of " + id, difference));
+      report.count("Checked", "database files, row by row");
+      for (String line :
+          Files.readAllLines(options.directory.resolve(id + ".log"), StandardCharsets.ISO_8859_1)) {
+        if (line.contains(" ERROR ")) {
+          report.count("Errors other than conflicts", "in " + id + ".log");
+        }
+        if (line.contains("condemned")
+            || line.contains("has diverged")
+            || line.contains("OutOfMemoryError")) {
+          report.violation(id + ".log", line);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.close();
+    network.close();
+  }
+}

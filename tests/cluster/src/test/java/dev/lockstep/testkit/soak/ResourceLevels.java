@@ -1,0 +1,109 @@
+package dev.lockstep.testkit.soak;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Samples the memory, files and threads of processes on Linux, and judges whether they grow. */
+final class ResourceLevels {
+  private static final int SAMPLES_MIN = 12;
+
+  /** A measure counts as level if it grows by at most a quarter plus its {@code slack}. */
+  private record Measure(String name, long slack) {}
+
+  private final Map<Measure, List<Long>> samples = new LinkedHashMap<>();
+  private final Path csv;
+
+  ResourceLevels(Path csv) {
+    this.csv = csv;
+  }
+
+  void sample(String name, ProcessHandle process, Path data) throws IOException {
+    Path proc = Path.of("/proc", String.valueOf(process.pid()));
+    String status = Files.readString(proc.resolve("status"));
+    add(name + " live heap MiB", 4, number(classHistogram(process), "Total\\s+\\d+") >> 20);
+    add(name + " resident MiB", 32, number(status, "VmRSS:") >> 10);
+    add(name + " threads", 4, number(status, "Threads:"));
+    try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
+      add(name + " open files", 4, open.count());
+    }
+    add(name + " files on disk", 8, countFiles(data.toFile()));
+  }
+
+  void add(String name, long slack, long value) throws IOException {
+    samples.computeIfAbsent(new Measure(name, slack), measure -> new ArrayList<>()).add(value);
+    Files.writeString(
+        csv,
+        Instant.now() + "," + name + "," + value + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  /** Compares the last quarter with the second one. The first quarter is the warm-up. */
+  void judge(SoakReport report) {
+    samples.forEach(
+        (measure, values) -> {
+          if (values.size() < SAMPLES_MIN) {
+            report.level(measure.name() + ": " + median(values) + ", too few rounds to judge");
+            return;
+          }
+          int quarter = values.size() / 4;
+          long early = median(values.subList(quarter, 2 * quarter));
+          long late = median(values.subList(values.size() - quarter, values.size()));
+          boolean level = late <= early + early / 4 + measure.slack();
+          report.level(
+              measure.name() + ": " + early + " -> " + late + (level ? ", level" : ", grows"));
+          if (!level) {
+            report.violation(measure.name(), "grew from " + early + " to " + late);
+          }
+        });
+  }
+
+  private static long median(List<Long> values) {
+    return values.stream().sorted().toList().get(values.size() / 2);
+  }
+
+  /** Unlike {@link Files#walk}, tolerates directories that vanish meanwhile. */
+  private static long countFiles(File file) {
+    File[] children = file.listFiles();
+    return children == null ? 1 : Stream.of(children).mapToLong(ResourceLevels::countFiles).sum();
+  }
+
+  /** Lists the objects that survive a full garbage collection. */
+  private static String classHistogram(ProcessHandle process) throws IOException {
+    Process jcmd =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-Dsun.tools.attach.attachTimeout=" + Soak.PATIENCE.toMillis(),
+                String.valueOf(process.pid()),
+                "GC.class_histogram")
+            .redirectErrorStream(true)
+            .start();
+    try (InputStream output = jcmd.getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
+    } finally {
+      jcmd.destroy();
+    }
+  }
+
+  private static long number(String text, String label) throws IOException {
+    Matcher matcher = Pattern.compile("(?m)^" + label + "\\s+(\\d+)").matcher(text);
+    if (!matcher.find()) {
+      throw new IOException("no " + label + " in " + text);
+    }
+    return Long.parseLong(matcher.group(1));
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.testkit.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SoakChecksTest {
+  @TempDir Path directory;
+  private final SoakReport report = new SoakReport();
+  private final FeedChecker feed = new FeedChecker("feed", 10, Map.of(1L, 50L, 2L, 50L), report);
+
+  @Test
+  void wholeTransferPasses() {
+    feed.update(11, 1, 50, 20, false);
+    feed.update(12, 2, 50, 80, true);
+    feed.compareWith(Map.of(1L, 20L, 2L, 80L));
+
+    assertThat(report.text()).isEqualTo("Checked\n        2  changes from feed\nPASSED\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "12, 50, false, position 12 follows 10",
+    "10, 50, false, position 10 follows 10",
+    "11, 49, false, old balance at 11 is 49",
+    "11, 50, true, changes the total by -30",
+    "11, 50, false, the replay gives"
+  })
+  void wrongChangeFails(long position, long before, boolean endsTransaction, String message) {
+    feed.update(position, 1, before, 20, endsTransaction);
+    feed.compareWith(Map.of(1L, 50L, 2L, 50L));
+
+    assertThat(report.text()).contains(message).endsWith("FAILED\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, false", "2, 2, true", "3, 3, true", "4, 4, false", "2, 1, false"})
+  void onlyAnUnansweredIncrementMayBeMissing(long answer, long read, boolean passes) {
+    CounterChecker counter = new CounterChecker("counter", report);
+    counter.attempt();
+    counter.acknowledge(1);
+    counter.attempt();
+    counter.attempt();
+    counter.acknowledge(answer);
+    counter.read(read);
+
+    assertThat(report.passed()).isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40001, true", "08007, true", "72000, false", "XX000, false", ", false"})
+  void onlyErrorsThatFaultsExplainAreTolerated(String state, boolean passes) {
+    report.exception(new SQLException("failed", state));
+
+    assertThat(report.passed()).isEqualTo(passes);
+  }
+
+  @Test
+  void leakFailsButWarmUpAndSpikeDoNot() throws IOException {
+    ResourceLevels levels = new ResourceLevels(directory.resolve("resources.csv"));
+    for (int i = 0; i < 12; i++) {
+      levels.add("leak", 4, 40 + 3 * i);
+      levels.add("warm-up", 4, i < 3 ? 1 : 40);
+      levels.add("spike", 4, i == 11 ? 400 : 40);
+    }
+    levels.add("short", 4, 7);
+    levels.judge(report);
+
+    assertThat(report.text())
+        .contains(
+            "VIOLATION in leak: grew from 52 to 70",
+            "warm-up: 40 -> 40, level",
+            "spike: 40 -> 40, level",
+            "short: 7, too few rounds");
+  }
+
+  @Test
+  void badOptionsAreRefused() {
+    assertThatThrownBy(() -> SoakOptions.parse("--rate=0")).hasMessageContaining("positive");
+    assertThatThrownBy(() -> SoakOptions.parse("--directory=" + directory))
+        .hasMessageContaining("exists");
+  }
+}

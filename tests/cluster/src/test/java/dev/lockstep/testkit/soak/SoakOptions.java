@@ -1,0 +1,65 @@
+package dev.lockstep.testkit.soak;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The command line of the soak test. */
+@Command(
+    name = ".ci/soak",
+    description = "Runs clients against three nodes under faults. Exits with 1 if a check fails.",
+    showDefaultValues = true,
+    sortOptions = false)
+final class SoakOptions {
+  @Option(names = "--minutes", description = "Duration. 0 runs only the last round.")
+  int minutes = 60;
+
+  @Option(names = "--seed", description = "Chooses faults and operations, but not their timing.")
+  long seed = System.currentTimeMillis();
+
+  @Option(names = "--rate", description = "Operations a second of each client, at most.")
+  int rate = 20;
+
+  @Option(names = "--calm-seconds", description = "Time between a recovery and the next fault.")
+  int calmSeconds = 20;
+
+  @Option(names = "--fault-seconds", description = "How long a fault lasts.")
+  int faultSeconds = 8;
+
+  @Option(
+      names = "--node-option",
+      description = "A flag for all nodes, such as --election-timeout-millis=3000.")
+  List<String> nodeOptions = new ArrayList<>();
+
+  @Option(
+      names = "--plant",
+      description = "Corrupts the data in the first round, to show that the checks notice.")
+  boolean plant;
+
+  @Option(names = "--directory", description = "A new directory for data, logs and histories.")
+  Path directory = Path.of("target", "soak-" + System.currentTimeMillis());
+
+  @Option(names = "--help", usageHelp = true, description = "Prints this help.")
+  boolean help;
+
+  static SoakOptions parse(String... arguments) {
+    SoakOptions options = new SoakOptions();
+    CommandLine line = new CommandLine(options);
+    line.parseArgs(arguments);
+    if (options.rate < 1
+        || options.minutes < 0
+        || options.calmSeconds < 0
+        || options.faultSeconds < 0) {
+      throw new ParameterException(line, "--rate must be positive, and no time may be negative");
+    }
+    if (Files.exists(options.directory)) {
+      throw new ParameterException(line, options.directory + " exists; name a new directory");
+    }
+    return options;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.testkit.soak;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Collects counts and violations from all threads of a soak test. */
+final class SoakReport {
+  private static final int DESCRIPTION_CHARS_MAX = 3_000;
+
+  /** The SQLSTATEs of lost connections, overload and time limits, which faults may cause. */
+  private static final String TOLERATED_STATES = "0800[1367]|53...|57014|55P03|25P0[34]|25L01";
+
+  private final Map<String, Map<String, Long>> sections = new TreeMap<>();
+  private final List<String> levels = new ArrayList<>();
+  private final Map<String, String> violations = new TreeMap<>();
+
+  static String words(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  void count(String section, String what) {
+    count(section, what, 1);
+  }
+
+  synchronized void count(String section, String what, long amount) {
+    sections.computeIfAbsent(section, name -> new TreeMap<>()).merge(what, amount, Long::sum);
+  }
+
+  synchronized void level(String line) {
+    levels.add(line);
+  }
+
+  /** Fails the run. Only the first violation of each check is kept. */
+  synchronized void violation(String check, String description) {
+    violations.putIfAbsent(check, Ascii.truncate(description, DESCRIPTION_CHARS_MAX, "..."));
+  }
+
+  /** Counts an exception, and fails the run unless a fault can explain it. */
+  void exception(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    if (state.equals("40001")) {
+      return;
+    }
+    count("Errors other than conflicts", "SQLSTATE " + state);
+    if (!state.matches(TOLERATED_STATES)) {
+      violation("SQLSTATE " + state, Throwables.getStackTraceAsString(e));
+    }
+  }
+
+  synchronized boolean passed() {
+    return violations.isEmpty();
+  }
+
+  synchronized String text() {
+    List<String> lines = new ArrayList<>();
+    sections.forEach(
+        (section, counts) -> {
+          lines.add(section);
+          counts.forEach((what, count) -> lines.add("%9s  %s".formatted(count, what)));
+        });
+    if (!levels.isEmpty()) {
+      lines.add("Resources (medians of the second and the last quarter)");
+      levels.forEach(level -> lines.add("  " + level));
+    }
+    violations.forEach(
+        (check, description) -> lines.add("VIOLATION in " + check + ": " + description));
+    lines.add(passed() ? "PASSED" : "FAILED");
+    return String.join("\n", lines) + "\n";
+  }
+}

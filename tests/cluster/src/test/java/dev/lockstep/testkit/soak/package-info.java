@@ -1,0 +1,2 @@
+/** The soak test of {@code .ci/soak}: all kinds of clients at once, under an hour of faults. */
+package dev.lockstep.testkit.soak;
