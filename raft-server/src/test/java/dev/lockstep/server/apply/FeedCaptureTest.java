@@ -231,6 +231,31 @@ final class FeedCaptureTest {
   }
 
   @Test
+  void failedBatchLeavesNothingAndSparesItsNeighbours() throws SQLException {
+    List<TestReplica.Waiter> batches = new ArrayList<>();
+    for (long[] keys : new long[][] {{1, 2}, {3, 1}, {4, Long.MAX_VALUE}, {5, 6}}) {
+      StatementCall call =
+          new StatementCall(
+              "INSERT INTO t(id) VALUES (?)",
+              Arrays.stream(keys).mapToObj(key -> new Object[] {key}).toList());
+      batches.add(
+          cluster.propose(
+              TestReplica.execute(
+                  session,
+                  cluster.nextSequence(session),
+                  List.of(new StatementCommand(call, StatementCommand.Kind.CHANGE)))));
+    }
+    cluster.deliverAll();
+
+    assertThat(batches)
+        .map(batch -> batch.result() instanceof Failed failed ? failed.sqlState() : "ok")
+        .containsExactly("ok", "23505", "2200H", "ok");
+    assertThat(changes()).containsExactly("start", "insert 1", "insert 2", "insert 5", "insert 6");
+    assertThat(cluster.leader.query("SELECT id FROM t ORDER BY id"))
+        .containsExactly("1", "2", "5", "6");
+  }
+
+  @Test
   void feedStatementIsASyntaxErrorBeforeItsFormat() {
     try (TestReplica old = new TestReplica(directory.resolve("old"))) {
       old.applyOne(TestReplica.open(TestReplica.SESSION));
