@@ -44,7 +44,9 @@ public final class Outbox {
     ExecutorService threads = Executors.newCachedThreadPool();
     try (ProcessCluster cluster = ProcessCluster.start(directory, 3)) {
       out.println("Started three nodes; " + cluster.awaitLeader(PATIENCE) + " leads");
-      String url = cluster.jdbcUrl() + "?sqlMode=standard&loginTimeout=5m&failoverTimeout=5m";
+      String url =
+          cluster.jdbcUrl()
+              + "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
       try (Connection shop = DriverManager.getConnection(url)) {
         createSchema(shop);
         Future<String> total = threads.submit(() -> LiveTotal.watch(url, ORDERS));

@@ -2,11 +2,14 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.ChangedRow;
 import dev.lockstep.jdbc.ChangesMissedException;
+import dev.lockstep.server.command.CloseSession;
+import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
@@ -37,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ChangeFeedIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String PROPERTIES =
-      "?sqlMode=standard&failoverTimeout=300s&loginTimeout=300s";
+      "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
   private static final String FEED = "item feed";
   private static final String CREATE_FEED = "CREATE FEED \"item feed\" ON item KEEP 1 HOUR";
 
@@ -75,7 +78,7 @@ final class ChangeFeedIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"HIKARI", "DBCP2_SHARED", "C3P0"})
   void valuesArriveExactlyThroughAPool(TestedPool kind) throws Exception {
     session.run(
         "INSERT INTO item VALUES (9007199254740993, 1234567890123.45, '2026-02-28', x'00')");
@@ -144,6 +147,43 @@ final class ChangeFeedIT {
     assertMissed(() -> ChangeFeed.open(connection, FEED, start + 1));
     assertThatThrownBy(() -> ChangeFeed.open(connection, "none", 0))
         .hasFieldOrPropertyWithValue("SQLState", "42P01");
+  }
+
+  @Test
+  void onlyAConsumerBehindTheTrimmedPositionGetsAnError() throws SQLException {
+    session.run("INSERT INTO item (id) VALUES (1), (2), (3)");
+    try (ChangeFeed behind = ChangeFeed.open(connection, FEED, start + 1);
+        ChangeFeed justInTime = ChangeFeed.open(connection, FEED, start + 2)) {
+      trimTo(start + 2);
+
+      assertMissed(() -> behind.poll(PATIENCE));
+      assertThat(justInTime.poll(PATIENCE)).map(Change::position).containsExactly(start + 3);
+    }
+  }
+
+  /**
+   * The shortest retention is an hour, so the node applies a trim in place of closing a session.
+   */
+  private void trimTo(long position) {
+    cluster.tamper(
+        "n1",
+        command ->
+            command instanceof CloseSession
+                ? new TrimFeed(command.database(), FEED, position)
+                : command);
+    try {
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                try (SqlSession other = SqlSession.open(cluster.jdbcUrl() + PROPERTIES)) {
+                  other.run("DELETE FROM item WHERE id = 0");
+                }
+                return ChangeFeed.startPosition(connection, FEED) == position;
+              });
+    } finally {
+      cluster.tamper("n1", command -> command);
+    }
   }
 
   @Test

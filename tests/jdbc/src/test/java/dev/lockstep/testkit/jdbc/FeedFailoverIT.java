@@ -70,7 +70,7 @@ final class FeedFailoverIT {
 
   private SqlSession connect(String url, String properties) throws SQLException {
     SqlSession session =
-        SqlSession.open(url + "?failoverTimeout=300s&loginTimeout=300s" + properties);
+        SqlSession.open(url + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m" + properties);
     sessions.add(session);
     return session;
   }

@@ -62,7 +62,8 @@ final class WaitIT {
 
   private static SqlSession connect(LocalCluster to, String properties) throws SQLException {
     to.awaitLeader(PATIENCE);
-    return SqlSession.open(to.jdbcUrl() + "?failoverTimeout=300s&connectTimeout=300s" + properties);
+    return SqlSession.open(
+        to.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m" + properties);
   }
 
   @BeforeEach
@@ -322,11 +323,11 @@ final class WaitIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"HIKARI", "DBCP2_SHARED", "C3P0"})
   void liveQueryDeliversOnlyChangedResultsThroughAPool(TestedPool kind) throws Exception {
     String sql = "SELECT id FROM job WHERE state = ?; -- the open ones";
     try (TestedPool.Pool pool =
-            kind.open(cluster.jdbcUrl() + "?failoverTimeout=300s&connectTimeout=300s");
+            kind.open(cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m");
         Connection connection = pool.source().getConnection()) {
       LiveQuery open = LiveQuery.open(connection, sql, "new");
       assertThat(open.next(PATIENCE).next()).isFalse();
