@@ -33,6 +33,7 @@ public final class PlainFile {
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
+      List<Feed> feeds = Feeds.read(connection);
       statement.execute("PRAGMA foreign_keys = OFF");
       if (SqlMode.isStandard(connection)) {
         PlainFileMode.mark(connection);
@@ -40,7 +41,7 @@ public final class PlainFile {
       // Overwrite freed pages, which would otherwise still hold the dropped tables' data.
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = DELETE");
-      for (Feed feed : Feeds.read(connection)) {
+      for (Feed feed : feeds) {
         statement.execute("DROP VIEW " + SqlNames.quoted(feed.name()));
       }
       rename(statement);
