@@ -73,8 +73,7 @@ public final class DevCommand implements Callable<Integer> {
     requireRange("--nodes", nodes, 1, DevCluster.NODES_MAX);
     requireRange("--port", port, 1, PORT_MAX - DevCluster.RAFT_PORT_OFFSET - nodes + 1);
     requireRange("--web-port", webPort, 0, PORT_MAX);
-    // logback.xml reads this property. Routine log output would bury the welcome message.
-    System.getProperties().putIfAbsent("lockstep.log.level", "WARN");
+    logOnlyProblems();
     try (DevCluster cluster = new DevCluster()) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "lockstep-stop"));
       start(cluster);
@@ -87,6 +86,15 @@ public final class DevCommand implements Callable<Integer> {
     } catch (IOException | SQLException e) {
       return failed(e.getMessage(), ExitCodes.FAILED);
     }
+  }
+
+  /** Sets the levels that logback.xml reads. Routine log output would bury the welcome message. */
+  private static void logOnlyProblems() {
+    System.getProperties().putIfAbsent("lockstep.log.level", "WARN");
+    // SOFAJRaft logs errors while the nodes start one by one. Lockstep logs real faults itself.
+    System.getProperties().putIfAbsent("lockstep.log.level.engine", "OFF");
+    // The first statements of a cold JVM are often slow. The console still lists slow statements.
+    System.getProperties().putIfAbsent("lockstep.log.level.slow", "OFF");
   }
 
   private void start(DevCluster cluster) throws NodeStartException, IOException, SQLException {

@@ -1,6 +1,7 @@
 package dev.lockstep.cli.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.cli.Main;
@@ -75,6 +76,26 @@ final class DevCommandIT {
     assertThat(directory).isDirectoryContaining("glob:**/lockstep-dev*");
     stop();
     assertThat(directory).isDirectoryNotContaining("glob:**/lockstep-dev*");
+  }
+
+  @Test
+  void slowStatementsAreListedButNotPrinted() throws Exception {
+    String url = printed(start(), "JDBC URL");
+    String endless =
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i FROM n) SELECT count(*) FROM n";
+
+    // The query is repeated, because on a stalled machine it can time out before it is sent.
+    await().atMost(PATIENCE).untilAsserted(() -> {
+    try (Connection connection = DriverManager.getConnection(url + "&loginTimeout=300s");
+        Statement statement = connection.createStatement()) {
+      statement.setQueryTimeout(2);
+      assertThatThrownBy(() -> statement.executeQuery(endless)).isInstanceOf(SQLException.class);
+    }
+    assertThat(query(url, "SELECT count(*) FROM lockstep.slow_statements")).isNotEqualTo("0");
+    });
+
+    stop();
+    assertThat(directory.resolve("output.txt")).content().doesNotContain("WARN  slow");
   }
 
   @Test

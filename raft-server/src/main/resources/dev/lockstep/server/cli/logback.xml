@@ -21,7 +21,7 @@
     </encoder>
   </appender>
   <!-- The engine reports every lost connection and election at length; what matters is logged by us. -->
-  <logger name="com.alipay" level="ERROR"/>
+  <logger name="com.alipay" level="${lockstep.log.level.engine:-ERROR}"/>
   <logger name="com.alipay.remoting" level="OFF"/>
   <logger name="com.alipay.sofa.jraft.rpc" level="OFF"/>
   <!-- Several lines each second for a member that is gone; SilentMembers has one. -->
@@ -29,6 +29,7 @@
   <logger name="io.netty" level="WARN"/>
   <!-- Its parser and validator tell each statement, in many words. -->
   <logger name="org.apache.calcite" level="WARN"/>
+  <logger name="lockstep.slow" level="${lockstep.log.level.slow:-INHERITED}"/>
   <root level="${lockstep.log.level:-INFO}">
     <appender-ref ref="${lockstep.log:-TEXT}"/>
   </root>
