@@ -1,0 +1,102 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the {@code sh} blocks of the tutorial in one shell, and waits for the output in its {@code
+ * text} blocks, where "…" stands for anything. Only ports and timeouts differ from the page.
+ */
+@Tag("slow")
+final class TutorialIT {
+  private static final Path PAGE = Path.of("../docs/TUTORIAL.md");
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** A block of commands, and the block of output directly below it, if any. */
+  private static final Pattern STEP =
+      Pattern.compile("```sh\n(.*?)```(?:\\s*```text\n(.*?)```)?", Pattern.DOTALL);
+
+  private static final Pattern NODE_PORT = Pattern.compile("\\b74(\\d\\d)\\b");
+  private static final int NODE_PORTS = 14;
+
+  /** Commands that change no data, and fail while a node starts or a leader is elected. */
+  private static final Pattern REPEATABLE =
+      Pattern.compile("lockstep (member transfer|verify|backup) .*\n");
+
+  @TempDir private Path directory;
+
+  @Test
+  void commandsSucceedAndPrintWhatThePageShows() throws IOException {
+    List<MatchResult> steps = STEP.matcher(adaptedPage()).results().toList();
+    assertThat(steps).filteredOn(step -> step.group(2) != null).hasSizeGreaterThan(3);
+    writeLauncher();
+
+    try (BashSession shell = new BashSession(directory, PATIENCE)) {
+      for (MatchResult step : steps) {
+        follow(shell, step.group(1), Objects.requireNonNullElse(step.group(2), ""));
+      }
+    }
+  }
+
+  private static void follow(BashSession shell, String commands, String output) throws IOException {
+    boolean repeatable = REPEATABLE.matcher(commands).matches();
+    if (!repeatable) {
+      run(shell, commands);
+    }
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> {
+              if (repeatable) {
+                run(shell, commands);
+              }
+              assertThat(shell.output()).as(commands).containsSubsequence(output.split("[\n…]+"));
+            });
+  }
+
+  private static void run(BashSession shell, String commands) throws IOException {
+    assertThat(shell.run(commands)).as("%s%s", commands, shell.transcript()).isTrue();
+  }
+
+  /** Returns the page with free ports, and with timeouts for an overloaded machine. */
+  private static String adaptedPage() throws IOException {
+    List<Integer> ports = FreePorts.find(NODE_PORTS);
+    String page =
+        Files.readString(PAGE)
+            .replace("7490", "0")
+            .replace("/shop'", "/shop?loginTimeout=300s&failoverTimeout=300s'");
+    return NODE_PORT
+        .matcher(page)
+        .replaceAll(port -> ports.get(Integer.parseInt(port.group(1))).toString());
+  }
+
+  /** Stands in for the clone's {@code ./lockstep}, which would start a build inside this build. */
+  private void writeLauncher() throws IOException {
+    String script =
+        """
+        #!/bin/sh
+        exec '%s/bin/java' %s -XX:+UseSerialGC -Djava.io.tmpdir="$TMPDIR" -cp '%s' %s "$@"
+        """
+            .formatted(
+                System.getProperty("java.home"),
+                Installation.QUICK_START,
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+    Path launcher = Files.writeString(directory.resolve("lockstep"), script);
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+  }
+}
