@@ -34,7 +34,7 @@ final class TutorialIT {
 
   /** Commands that change no data, and fail while a node starts or a leader is elected. */
   private static final Pattern REPEATABLE =
-      Pattern.compile("lockstep (member transfer|verify|backup) .*\n");
+      Pattern.compile("lockstep (member transfer|verify|backup|sql .*SELECT) .*\n");
 
   @TempDir private Path directory;
 
@@ -78,7 +78,7 @@ final class TutorialIT {
     String page =
         Files.readString(PAGE)
             .replace("7490", "0")
-            .replace("/shop'", "/shop?loginTimeout=300s&failoverTimeout=300s'");
+            .replace("/shop'", "/shop?connectTimeout=300s&loginTimeout=300s&failoverTimeout=300s'");
     return NODE_PORT
         .matcher(page)
         .replaceAll(port -> ports.get(Integer.parseInt(port.group(1))).toString());
