@@ -109,7 +109,7 @@ final class DocumentationTest {
     String bom = Files.readString(ROOT.resolve("bom/pom.xml"));
     String page = Files.readString(ROOT.resolve("docs/INSTALL.md"));
     List<String> named = MODULE.matcher(page).results().map(found -> found.group(1)).toList();
-    assertThat(named).hasSize(9).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
+    assertThat(named).hasSize(11).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
   }
 
   @Test
