@@ -21,6 +21,9 @@ final class FeedFollower {
   private static final Duration POLL_PAUSE = Duration.ofMillis(50);
   private static final Duration AUDIT_INTERVAL = Duration.ofHours(1);
 
+  /** How often the warning is repeated while the replica cannot follow its feed. */
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
   /** The first pause after a failure. It also lets a migration proceed before the next copy. */
   private static final long BACKOFF_MILLIS_MIN = 200;
 
@@ -48,6 +51,7 @@ final class FeedFollower {
   private volatile boolean stopped;
   private volatile String problem;
   private long backoffMillis;
+  private long warnedNanos;
   private long failedNanos = System.nanoTime();
   private long auditedNanos = System.nanoTime();
 
@@ -152,9 +156,10 @@ final class FeedFollower {
     return report(failure.getMessage(), RETRY_MILLIS_MAX);
   }
 
-  /** Warns once about a problem, and returns the next pause of an exponential backoff. */
+  /** Warns about a new problem, and returns the next pause of an exponential backoff. */
   private long report(String newProblem, long millisMax) {
-    if (!newProblem.equals(problem)) {
+    if (problem == null || System.nanoTime() - warnedNanos > WARNING_INTERVAL.toNanos()) {
+      warnedNanos = System.nanoTime();
       LOG.warn(
           "the replica in {} cannot follow feed {}, so reads will go to a node: {}",
           directory,
