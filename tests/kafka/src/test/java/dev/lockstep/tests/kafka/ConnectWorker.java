@@ -38,8 +38,8 @@ final class ConnectWorker implements AutoCloseable {
     Path plugins = directory.resolve("plugins");
     unpack(System.getProperty("plugin.archive"), plugins);
     api = URI.create("http://127.0.0.1:" + FreePorts.find(1).get(0));
-    // The session timeout is the only short one, because a killed worker's successor waits for it.
-    // A worker that exceeds the timeout joins its group again.
+    // The timeouts of sessions and transactions are shorter than the others, because a killed
+    // worker's successor waits for both. A stalled worker rejoins, and its tasks are restarted.
     settings =
         Files.writeString(
             directory.resolve("worker.properties"),
@@ -70,7 +70,7 @@ final class ConnectWorker implements AutoCloseable {
             worker.sync.timeout.ms=120000
             worker.unsync.backoff.ms=1000
             task.shutdown.graceful.timeout.ms=120000
-            producer.transaction.timeout.ms=300000
+            producer.transaction.timeout.ms=90000
             """
                 .formatted(broker.address(), api, plugins));
   }
