@@ -34,7 +34,7 @@ public final class StatementRewriter {
    * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's
    * semantics.
    *
-   * @param sql one statement after {@link StandardSyntax#desugar}
+   * @param sql one statement after {@code StandardSyntax.desugar}
    */
   public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
     try {
