@@ -19,10 +19,16 @@ import java.util.Set;
  * above that size becomes a part of its own.
  */
 final class BatchParts {
-  /** The overhead of a request, excluding its statements and the names of key columns. */
+  /**
+   * The number of bytes reserved for a request's header. Excludes the statements and the names of
+   * generated-key columns.
+   */
   private static final int HEADER_BYTES = 256;
 
-  /** The overhead of a statement, excluding its SQL and parameter rows. */
+  /**
+   * The number of bytes reserved for each statement's header. Excludes the SQL and the parameter
+   * rows.
+   */
   private static final int CALL_BYTES = 16;
 
   private static final Set<String> DEFINING_VERBS =

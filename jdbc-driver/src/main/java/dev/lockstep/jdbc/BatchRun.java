@@ -22,7 +22,10 @@ import java.util.List;
 final class BatchRun {
   private static final String SAVEPOINT = "\"lockstep batch\"";
 
-  /** SQLSTATE of a write that was applied, and whose result is lost. */
+  /**
+   * The SQLSTATE which reports that a write took effect, but that its result (such as the update
+   * counts) is not available.
+   */
   private static final String RESULT_LOST = "54L01";
 
   /** Sends a list of statements to the cluster as one request. */
@@ -56,12 +59,13 @@ final class BatchRun {
   }
 
   /**
-   * Runs the calls.
+   * Executes the batch's statements.
    *
    * @return the update count of each parameter row
-   * @throws BatchUpdateException by default with the counts of only those entries that took effect:
-   *     none, unless the batch was split. In JDBC, a full array of counts would mean that execution
-   *     continued after the failure.
+   * @throws BatchUpdateException if the batch fails. By default the exception has update counts
+   *     only for the entries that took effect, so it has none unless the batch was split into
+   *     several requests. In JDBC, a full array of counts would mean that execution continued after
+   *     the failure.
    */
   long[] execute(List<StatementCall> calls, GeneratedKeys keys) throws BatchUpdateException {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
@@ -89,7 +93,10 @@ final class BatchRun {
     }
   }
 
-  /** Describes for the error message how much of the failed batch was stored. */
+  /**
+   * Returns the start of the error message for a failed batch, which says how much was stored.
+   * Example: "the batch was rolled back".
+   */
   private String fate(List<StatementCall> calls, SQLException failure) {
     String stored = "the first " + counted + " of " + counts.length + " entries are stored";
     if (SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState())) {
@@ -153,9 +160,10 @@ final class BatchRun {
   }
 
   /**
-   * Runs the parts in a transaction of their own, to keep the batch atomic in autocommit mode.
+   * Runs all requests of a split batch in one new transaction, to keep the batch atomic in
+   * autocommit mode.
    *
-   * @return false if a transaction limit or a conflict prevented this; nothing was changed then
+   * @return false if the transaction hit a limit or a conflict and was rolled back
    */
   private boolean runInTransaction(BatchParts parts) throws SQLException {
     connection.control(TransactionControl.BEGIN);

@@ -80,7 +80,7 @@ final class Cell {
     return column.table();
   }
 
-  /** The column's name in its table. */
+  /** Returns the column's name in its table, ignoring any alias in the query. */
   String nameInTable() {
     return facts.nameInTable(index);
   }

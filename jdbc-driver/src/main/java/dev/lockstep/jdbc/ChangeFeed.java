@@ -24,13 +24,15 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>The connection is busy while {@link #poll} waits. Used by one thread at a time, but {@link
- * #close} by any.
+ * <p>The connection is busy while {@link #poll} waits. Not thread-safe, except for {@link #close}.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PAGE_SIZE_DEFAULT = 1_000;
 
-  /** A page ends early when its rows have this much JSON. */
+  /**
+   * The size limit for the changes that one poll returns, in characters of JSON. No further change
+   * is added once the limit is reached.
+   */
   private static final long PAGE_CHARACTERS_MAX = 8 << 20;
 
   private final String name;
@@ -53,8 +55,9 @@ public final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * Returns the position from which to read only future changes. To begin with a copy of the
-   * tables, read them and this position in one read-only transaction.
+   * Returns the feed's current end. A consumer that starts there receives only future changes. A
+   * consumer that first copies the tables should read the tables and call this method in the same
+   * read-only transaction.
    */
   public static long endPosition(Connection connection, String feed) throws SQLException {
     return firstPosition(connection, feed, "DESC");
@@ -112,7 +115,10 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
-  /** Distinguishes a position that does not exist from one that a follower has not reached yet. */
+  /**
+   * Throws if the position is beyond the end of the feed on the leader. The leader must be asked,
+   * because a lagging follower may not have reached a valid position yet.
+   */
   private static void checkLeaderHas(LockstepConnection connection, String feed, long position)
       throws SQLException {
     String sql = "SELECT 1 FROM " + quoted(feed) + " WHERE position >= " + position + " LIMIT 1";
@@ -154,11 +160,15 @@ public final class ChangeFeed implements AutoCloseable {
     return page;
   }
 
-  /** Returns the changes after the position, or null if there are none. */
+  /**
+   * Reads the next page of changes after the current position, waiting up to {@code waitMillis}.
+   * Returns null if there are no changes.
+   */
   private List<Change> readPage(long waitMillis) throws SQLException {
     PreparedStatement statement = poll.statement();
     statement.setLong(1, position);
-    // The row after the page shows whether the page's last change ends its transaction.
+    // Fetch one extra row. Its transaction ID shows whether the last change of the page is also the
+    // last change of its transaction.
     statement.setLong(2, pageSize + 1L);
     statement.setLong(3, waitMillis);
     List<Change> page = new ArrayList<>();

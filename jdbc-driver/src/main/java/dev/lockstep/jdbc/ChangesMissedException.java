@@ -4,9 +4,9 @@ import dev.lockstep.jdbc.client.SqlState;
 import java.sql.SQLNonTransientException;
 
 /**
- * A {@link ChangeFeed} cannot continue from a position without a gap: the changes have expired, the
- * database was restored, or the feed was created again. The consumer must copy the tables again.
- * The SQLSTATE is 72000.
+ * Thrown when a {@link ChangeFeed} cannot continue from a position without missing changes. This
+ * happens if the changes have expired, the database was restored, or the feed was recreated. The
+ * consumer must copy the tables again. The SQLSTATE is 72000.
  */
 public final class ChangesMissedException extends SQLNonTransientException {
   private static final long serialVersionUID = 1L;

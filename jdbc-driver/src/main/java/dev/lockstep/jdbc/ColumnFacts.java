@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Metadata of result columns that the result itself does not carry. Fetched from the cluster on
- * first use and then cached.
+ * Provides metadata of result columns, such as nullability, that is not sent along with the rows.
+ * The metadata is fetched from the cluster on first use and then cached.
  */
 final class ColumnFacts {
   private final LockstepConnection connection;
@@ -84,12 +84,17 @@ final class ColumnFacts {
     return isSet(ConnectionProperty.DATE_TIME_OBJECTS);
   }
 
-  /** Whether {@code getObject} gives the booleans of a column as 0 and 1. */
+  /**
+   * Returns whether {@code getObject} returns this column's boolean values as the numbers 0 and 1.
+   */
   boolean givesBooleansAsNumbers(int index) {
     return isOfTable(index) && isSet(ConnectionProperty.BOOLEAN_OBJECTS);
   }
 
-  /** Whether {@code getObject} gives all integers of a column as {@link Long}. */
+  /**
+   * Returns whether {@code getObject} returns this column's integers as {@link Long} even if they
+   * fit in an int.
+   */
   boolean givesLongs(int index) {
     if (longs == null) {
       longs = isSet(ConnectionProperty.INTEGER_OBJECTS);
@@ -98,9 +103,9 @@ final class ColumnFacts {
   }
 
   /**
-   * Returns whether the column comes from a table. Connection properties change the Java class of
-   * numbers and booleans only for such columns, because JDBC prescribes the types in metadata
-   * results.
+   * Returns whether the column comes from a table. The properties {@code booleanObjects} and {@code
+   * integerObjects} apply only to such columns. They must not affect the results of {@code
+   * DatabaseMetaData}, whose Java types JDBC prescribes.
    */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();

@@ -97,7 +97,10 @@ final class ComparedColumns {
     return after > parameter + 1 ? nameFrom(after) : listed(parameter);
   }
 
-  /** Returns the column compared with a parameter in an IN list or row value, or null. */
+  /**
+   * Returns the name of the column that a parameter in a parenthesized list is compared with, as in
+   * {@code a IN (?, ?)} or {@code (a, b) > (?, ?)}. Returns null if there is no such column.
+   */
   private String listed(int parameter) {
     int open = parameter;
     int place = 0;
@@ -158,7 +161,10 @@ final class ComparedColumns {
         : null;
   }
 
-  /** Returns the last part of the dotted name at {@code start}, or null if it is not a column. */
+  /**
+   * Returns the column name that begins at token {@code start}, without its qualifier: {@code a}
+   * for {@code t.a}. Returns null if the tokens are not a column reference.
+   */
   private String nameFrom(int start) {
     int index = start;
     while (is(index + 1, ".")) {

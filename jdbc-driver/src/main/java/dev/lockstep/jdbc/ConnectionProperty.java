@@ -595,8 +595,9 @@ final class ConnectionProperty<T> {
   }
 
   /**
-   * Returns whether an unknown name is close enough to a known property name to be a typo. Other
-   * unknown names may be fragments of an unescaped value.
+   * Returns whether an unknown name looks like a typo of a known property. Only then may an error
+   * message quote a name from the URL: any other name could be part of a password with an unescaped
+   * ampersand.
    */
   static boolean resemblesOne(String name) {
     return distance(name, nearestName(name)) <= name.length() / 4;

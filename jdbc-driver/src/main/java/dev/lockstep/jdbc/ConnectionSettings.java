@@ -29,7 +29,10 @@ final class ConnectionSettings {
   private final List<NodeAddress> nodes;
   private final String database;
 
-  /** The data location of the embedded node, or null if the connection is not embedded. */
+  /**
+   * The directory or in-memory name of the embedded database, or null if the connection is not
+   * embedded.
+   */
   private final String place;
 
   private final Map<String, String> texts = new HashMap<>();
@@ -51,7 +54,10 @@ final class ConnectionSettings {
     this.place = place;
   }
 
-  /** Returns whether the name is a property of this driver or a known one of another driver. */
+  /**
+   * Returns whether the name is a property of this driver, or a recognized property of another
+   * driver such as sqlite-jdbc.
+   */
   static boolean isProperty(String name) {
     return ConnectionProperty.named(name) != null
         || ConnectionProperty.named(withoutMillis(name)) != null
@@ -94,7 +100,7 @@ final class ConnectionSettings {
     }
   }
 
-  @SuppressWarnings("unchecked") // the map holds only results of the property's own parser
+  @SuppressWarnings("unchecked") // safe: the value was produced by this property's parser
   <T> T get(ConnectionProperty<T> property) {
     Object value = values.get(property.name());
     return value == null ? property.parse(property.defaultText()) : (T) value;
@@ -132,7 +138,10 @@ final class ConnectionSettings {
     return nodes;
   }
 
-  /** Returns the embedded node's data location, or null if the connection is not embedded. */
+  /**
+   * Returns the directory or in-memory name of the embedded database, or null if the connection is
+   * not embedded.
+   */
   String place() {
     return place;
   }
@@ -212,7 +221,10 @@ final class ConnectionSettings {
         : ReadConsistency.PROCESS;
   }
 
-  /** Returns settings for the same database in which all other properties have their defaults. */
+  /**
+   * Returns a copy of these settings that keeps only the properties in {@code kept}. All other
+   * properties are reset to their defaults.
+   */
   ConnectionSettings withOnly(List<ConnectionProperty<?>> kept) throws SQLException {
     ConnectionSettings copy =
         place == null

@@ -29,7 +29,10 @@ final class ConnectionUrl {
    */
   private static final String ALIAS = "sqlite:";
 
-  /** Follows {@link #PREFIX} in an embedded URL, before the directory or in-memory name. */
+  /**
+   * The URL segment after {@link #PREFIX} that selects an embedded database, as in {@code
+   * jdbc:lockstep:embedded:data}.
+   */
   private static final String EMBEDDED = "embedded:";
 
   private static final int HOSTS_MAX = 64;
@@ -125,7 +128,7 @@ final class ConnectionUrl {
   /**
    * Parses one {@code host[:port]}.
    *
-   * @param which names the node in error messages
+   * @param which a label for error messages, such as "node 2"
    */
   private static NodeAddress node(String text, String which) throws SQLException {
     if (text.isEmpty()) {
@@ -200,7 +203,7 @@ final class ConnectionUrl {
   /**
    * Decodes percent escapes. Unlike in HTML forms, a plus sign is not a space.
    *
-   * @param what names the text in error messages
+   * @param what a label for error messages, such as "the name of the database"
    */
   private static String decode(String text, String what) throws SQLException {
     if (text.indexOf('%') < 0) {

@@ -38,10 +38,13 @@ final class Conversions {
   private static final BigDecimal LONG_MIN = BigDecimal.valueOf(Long.MIN_VALUE);
   private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
-  /** The maximum length of a text that is parsed as a number, far above any SQLite number. */
+  /**
+   * The maximum length of a string that the driver parses as a number. Any number that SQLite can
+   * store is far shorter.
+   */
   private static final int NUMBER_CHARACTERS_MAX = 10_000;
 
-  /** The largest scale to which a decimal is padded. */
+  /** The maximum number of decimal places to which a value is padded with trailing zeros. */
   private static final int SCALE_MAX = 10_000;
 
   /** Converts a cell to one Java class. */

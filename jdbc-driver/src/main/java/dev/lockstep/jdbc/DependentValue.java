@@ -4,9 +4,10 @@ import dev.lockstep.protocol.ValueInfo;
 import java.sql.SQLException;
 
 /**
- * A parameter value whose representation depends on the column that it is stored in or compared
- * with. A fixed representation would lose precision in some columns, or fail to match the row that
- * the value was read from.
+ * A parameter value that can be converted for sending only when the driver knows which column the
+ * value is stored in or compared with. For example, a decimal with many digits must be sent as a
+ * string for a TEXT column, or it would lose precision. Likewise a date must be sent in its stored
+ * format to match the row that it was read from.
  */
 interface DependentValue {
   /** The context in which a statement uses a parameter. */

@@ -33,7 +33,8 @@ final class Embedded {
   }
 
   /**
-   * Starts the node for a data location, unless it is already running.
+   * Returns the address of the embedded node for {@code place}, a directory or in-memory name.
+   * Starts the node unless it is already running.
    *
    * @throws SQLException 08001 if the node fails to start or no provider is on the class path
    */

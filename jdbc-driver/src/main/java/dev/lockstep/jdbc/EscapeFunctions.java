@@ -43,7 +43,8 @@ final class EscapeFunctions {
   private static final Pattern SIMPLE = Pattern.compile("[-+]?[\\w.]+|'[^']*'|\"[^\"]*\"");
 
   /**
-   * The SQL template that formats a timestamp as the driver stores it, omitting a fraction of zero.
+   * The SQL template that formats a timestamp in the driver's storage format. A trailing ".000" is
+   * removed.
    */
   private static final String TIMESTAMP = "replace(strftime('%Y-%m-%d %H:%M:%f', $1), '.000', '')";
 
@@ -263,7 +264,10 @@ final class EscapeFunctions {
     return filled(template, arguments);
   }
 
-  /** Fills in a template whose lengths and positions count CHARACTERS or OCTETS (UTF-8 bytes). */
+  /**
+   * Translates a string function call whose last argument is a unit, such as {@code LENGTH(x,
+   * OCTETS)}. The unit says whether lengths and positions count CHARACTERS or OCTETS (UTF-8 bytes).
+   */
   private static String inUnit(String template, List<String> arguments, String unit) {
     return switch (unit.strip().toUpperCase(Locale.ROOT)) {
       case "CHARACTERS" -> filled(template, arguments);
@@ -363,7 +367,7 @@ final class EscapeFunctions {
     checkCount("TIMESTAMPADD", arguments, 3);
     String modifier =
         switch (interval(arguments.get(0))) {
-          // ODBC's fractions are billionths of a second.
+          // As in ODBC, the unit FRAC_SECOND means nanoseconds.
           case "FRAC_SECOND" -> "(($1) / 1000000000.0) || ' seconds'";
           case "SECOND" -> "($1) || ' seconds'";
           case "MINUTE" -> "($1) || ' minutes'";
@@ -398,7 +402,10 @@ final class EscapeFunctions {
     return filled(template, arguments.subList(1, 3));
   }
 
-  /** Returns a template for the number of whole intervals of this length between two timestamps. */
+  /**
+   * Returns an SQL template that computes the difference between two timestamps in whole units,
+   * where one unit is {@code millis} milliseconds.
+   */
   private static String inMillis(int millis) {
     return "((CAST(round(unixepoch($2, 'subsec') * 1000) AS BIGINT)"
         + " - CAST(round(unixepoch($1, 'subsec') * 1000) AS BIGINT)) / "

@@ -20,9 +20,10 @@ final class Escapes {
   private static final int DEPTH_MAX = 100;
 
   /**
-   * The connection settings that the translation depends on.
+   * The connection settings that the translation of escapes depends on.
    *
-   * @param moments the storage format, which date and time literals must share with columns
+   * @param moments the connection's storage format for dates and times. Literals are converted to
+   *     this format so that they match stored values
    */
   record Context(MomentFormat moments, String database, String user) {}
 

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An SQL script that sets {@code PRAGMA foreign_keys}, either alone or before and after other
- * statements. Scripts that rebuild a table do the latter.
+ * An SQL script, split into the {@code PRAGMA foreign_keys = ...} statements at its start and end
+ * and the SQL between them. For example, a script that rebuilds a table first turns foreign keys
+ * off and finally turns them on again.
  *
  * @param before the values set before the other statements
  * @param statements the SQL between the pragmas; empty if there is none

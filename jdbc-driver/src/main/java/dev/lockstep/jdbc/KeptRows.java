@@ -63,7 +63,7 @@ final class KeptRows {
     return true;
   }
 
-  /** Reads all remaining rows and returns the total number of rows. */
+  /** Reads all remaining rows into the cache and returns the total number of rows. */
   int count(int fetchSize) throws SQLException {
     readTo(Integer.MAX_VALUE, fetchSize);
     return count;

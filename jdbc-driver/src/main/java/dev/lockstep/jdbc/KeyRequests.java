@@ -36,7 +36,8 @@ final class KeyRequests {
     }
     String table = insertedTable(sql);
     if (table == null) {
-      // The statement inserts nothing and will return no keys, as with the other overloads.
+      // The statement is not an INSERT, so the column indexes do not matter: no keys will be
+      // returned.
       return GeneratedKeys.KEY;
     }
     DatabaseMetaData metaData = connection.getMetaData();

@@ -19,8 +19,7 @@ import java.time.Duration;
  * ResultSet rows = open.next(Duration.ofSeconds(30)); // null if unchanged
  * }</pre>
  *
- * <p>The connection is busy while {@link #next} waits. Used by one thread at a time, but {@link
- * #close} by any.
+ * <p>The connection is busy while {@link #next} waits. Not thread-safe, except for {@link #close}.
  */
 public final class LiveQuery implements AutoCloseable {
   private final LongPoll poll;
@@ -78,9 +77,10 @@ public final class LiveQuery implements AutoCloseable {
   }
 
   /**
-   * Waits until the result differs from the last one. The first call does not wait.
+   * Waits until the query's result differs from the result returned last. The first call returns
+   * the current result without waiting.
    *
-   * @return the result, which the next call closes; null if it is unchanged after the wait
+   * @return the new result, valid until the next call; null if nothing changed within {@code wait}
    * @throws SQLException 54000 if the result exceeds 1 MiB
    */
   public ResultSet next(Duration wait) throws SQLException {
@@ -105,7 +105,8 @@ public final class LiveQuery implements AutoCloseable {
     statement.setLong(parameterCount + 1, waitMillis);
     statement.setString(parameterCount + 2, fingerprint);
     ResultSet result = statement.executeQuery();
-    // A node sends the result of WAIT FOR CHANGE as one batch.
+    // Hashing the first batch covers all rows, because a node always sends the result of a WAIT FOR
+    // CHANGE query as a single batch.
     String found =
         RowsDigest.of(result.unwrap(LockstepResultSet.class).rows.firstBatch()).toString();
     if (found.equals(fingerprint)) {
@@ -116,7 +117,10 @@ public final class LiveQuery implements AutoCloseable {
     return result;
   }
 
-  /** Returns 32 hexadecimal digits that identify the last result, or null before the first. */
+  /**
+   * Returns a hash of the most recent result as 32 hexadecimal digits, or null if there has been no
+   * result yet.
+   */
   public String fingerprint() {
     return fingerprint;
   }

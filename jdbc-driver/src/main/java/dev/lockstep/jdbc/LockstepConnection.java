@@ -246,7 +246,10 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return !settings.get(ConnectionProperty.DATABASE_PRODUCT_NAME).equals("SQLite");
   }
 
-  /** Returns whether the next statement runs in a transaction, which it begins if necessary. */
+  /**
+   * Returns whether the next statement will run in a transaction, because autocommit is off or the
+   * application has executed BEGIN.
+   */
   boolean isTransactional() {
     return !autoCommit || typed.isOpen();
   }

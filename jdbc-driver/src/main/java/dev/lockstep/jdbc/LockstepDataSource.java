@@ -36,7 +36,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   /** Creates a data source to be configured through its setters. */
   public LockstepDataSource() {}
 
-  /** A data source for a URL. */
+  /** Creates a data source that connects to the given JDBC URL. */
   public LockstepDataSource(String url) {
     this.url = url;
   }

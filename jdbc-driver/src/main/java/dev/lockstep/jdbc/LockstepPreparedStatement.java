@@ -40,7 +40,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
 
-  /** The largest scale at which a decimal is spelled without an exponent. */
+  /**
+   * The largest scale at which a decimal is formatted in plain notation. Beyond it, scientific
+   * notation is used.
+   */
   private static final int PLAIN_SCALE_MAX = 1000;
 
   private final String sql;
@@ -55,7 +58,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    */
   private ComparedColumns comparedColumns;
 
-  /** The result of {@link TextParameters#of}; null until it is needed. */
+  /**
+   * The indexes of the parameters that the SQL converts to strings, as in {@code name || ?}.
+   * Computed by {@link TextParameters#of} on first use; null until then.
+   */
   private BitSet textParameters;
 
   /** Whether a parameter was ever set to a {@link DependentValue}. */
@@ -127,7 +133,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     if (!dependent) {
       return rows;
     }
-    // Drop the cached description, since the schema may have changed.
+    // Discard the cached parameter types, because the schema may have changed since they were
+    // fetched.
     description = null;
     List<Object[]> sent = new ArrayList<>(rows.size());
     for (Object[] row : rows) {
@@ -156,7 +163,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   private StatementCall call() throws SQLException {
     Object[] row = row();
-    // Drop the cached description, since the schema may change before its next use.
+    // Discard the cached parameter and column types, because the schema may change before they are
+    // needed again.
     description = null;
     return row.length == 0
         ? new StatementCall(sql)
@@ -237,14 +245,20 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
             new ColumnFacts(lockstepConnection(), sql, described));
   }
 
-  /** Returns metadata that queries a node only if more than the parameter count is needed. */
+  /**
+   * Returns the parameter metadata. The parameter count is known locally; all other details are
+   * fetched from a node on first use.
+   */
   @Override
   public ParameterMetaData getParameterMetaData() throws SQLException {
     checkOpen();
     return new LockstepParameterMetaData(values.length, () -> description().parameters());
   }
 
-  /** Returns the node's description of this statement, cached until the next execution. */
+  /**
+   * Returns the types of this statement's parameters and result columns. They are fetched from a
+   * node and cached until the next execution.
+   */
   private Described description() throws SQLException {
     checkOpen();
     if (description == null) {

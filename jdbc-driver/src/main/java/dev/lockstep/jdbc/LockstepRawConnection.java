@@ -11,7 +11,10 @@ import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The {@link RawConnection} of a {@link LockstepConnection}. */
+/**
+ * Implements {@link RawConnection}, the interface without JDBC's escapes and type conversions, on
+ * top of a {@link LockstepConnection}.
+ */
 final class LockstepRawConnection implements RawConnection {
   private final LockstepConnection connection;
   private final LockstepStatement statement;
@@ -74,7 +77,8 @@ final class LockstepRawConnection implements RawConnection {
     String text = statement.prepared(sql);
     if (TransactionControl.of(text) != null
         || (ForeignKeysText.mayBe(text) && ForeignKeysText.of(text) != null)) {
-      // The driver executes these statements itself, and a node would refuse them.
+      // Do not ask a node about BEGIN, COMMIT, ROLLBACK or setting PRAGMA foreign_keys. The driver
+      // handles these statements itself, and a node would reject them.
       return new Description(List.of(), false);
     }
     ServerMessage.Described described =

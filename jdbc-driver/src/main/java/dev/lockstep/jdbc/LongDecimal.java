@@ -9,8 +9,8 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 
 /**
- * A decimal with more digits than SQLite's numbers are guaranteed to preserve. A text column keeps
- * all digits, but a numeric column only as many as a REAL.
+ * A decimal parameter that has so many digits that SQLite might lose some. A TEXT column keeps all
+ * digits, but a numeric column keeps only the precision of a double.
  *
  * @param value the number, or an approximation that compares the same with every SQLite number
  * @param text the number with all its digits
@@ -21,9 +21,9 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   private static final int DIGITS_OF_A_REAL = 15;
 
   /**
-   * The number of significant digits that are preserved when SQLite 3.54 stores a REAL in a text
-   * column, provided that exponent and scale are within the bounds below. SQLite prints 17 digits,
-   * and the last few may be rounding noise. Determined empirically.
+   * The number of significant digits that survive when SQLite 3.54 converts a REAL to a string for
+   * a TEXT column. SQLite prints 17 digits, but the last few may be rounding noise. The limit was
+   * found by experiment, and holds only within the exponent and scale bounds below.
    */
   private static final int DIGITS_OF_A_TEXT = 13;
 
@@ -60,8 +60,9 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * Returns a {@code LongDecimal} if the string is a number that could lose digits, otherwise the
-   * string itself. Libraries bind strings to decimal columns, and SQLite converts them to numbers.
+   * Wraps a string parameter in a {@code LongDecimal} if the string is a number that SQLite might
+   * round. Returns any other string unchanged. Strings need this check because some libraries bind
+   * decimals as strings, which SQLite converts to numbers in a numeric column.
    */
   static Object of(String text) {
     boolean fewDigits = text.length() <= DIGITS_OF_A_REAL;

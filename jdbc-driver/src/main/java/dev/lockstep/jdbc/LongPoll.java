@@ -10,11 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
 /**
- * Repeats a query with a WAIT clause until it finds something or the caller's time is over. Used by
- * one thread at a time, but {@link #close} by any.
+ * Implements long polling: repeats a query with a WAIT clause, which blocks on the node, until the
+ * query finds something or the caller's timeout expires. Not thread-safe, except for {@link
+ * #close}.
  */
 final class LongPoll {
-  /** The longest single WAIT. A failover starts that WAIT again, which prolongs the poll. */
+  /**
+   * The longest time that one query waits on the node. The limit bounds how far a poll can overrun
+   * its timeout, because the wait starts over after a failover.
+   */
   private static final long WAIT_MILLIS_MAX = 30_000;
 
   private static final long CANCEL_AGAIN_MILLIS = 100;
@@ -32,7 +36,10 @@ final class LongPoll {
     T run(long waitMillis) throws SQLException;
   }
 
-  /** Prepares the query on the application's connection, so that a pool sees and closes it. */
+  /**
+   * Creates a poll. The query is prepared on the connection as passed in, not on the unwrapped
+   * connection, so that a connection pool can track and close the statement.
+   */
   LongPoll(Connection connection, String sql) throws SQLException {
     if (connection.unwrap(LockstepConnection.class).isTransactional()) {
       throw SqlState.WRONG_TRANSACTION_STATE.exception(
@@ -46,7 +53,10 @@ final class LongPoll {
     return statement;
   }
 
-  /** Makes at least one attempt. Returns null if no attempt has found anything in time. */
+  /**
+   * Calls {@code attempt} until it returns a non-null result, and returns that result. Returns null
+   * once {@code wait} has elapsed. Even a zero wait makes one attempt.
+   */
   <T> T run(Duration wait, Attempt<T> attempt) throws SQLException {
     if (wait == null || wait.isNegative()) {
       throw SqlState.INVALID_ARGUMENT.exception("cannot wait for " + wait);
@@ -69,7 +79,10 @@ final class LongPoll {
     }
   }
 
-  /** Keeps a WAIT well below the network timeout, which would close the connection. */
+  /**
+   * Returns how long one query may wait on the node. The result is at most half the network
+   * timeout, because reaching that timeout would close the connection.
+   */
   private long waitMillisMax() throws SQLException {
     int timeoutMillis = connection.getNetworkTimeout();
     return timeoutMillis == 0 ? WAIT_MILLIS_MAX : Math.min(WAIT_MILLIS_MAX, timeoutMillis / 2);
@@ -88,8 +101,9 @@ final class LongPoll {
   }
 
   /**
-   * Ends a running poll and closes the statement. The monitor keeps the polling thread in {@link
-   * #run} while a cancel is under way, so that the cancel cannot hit the next statement.
+   * Cancels a running poll and closes the statement. Because this method is synchronized, the
+   * polling thread cannot leave {@link #run} while a cancel request is being sent. Otherwise the
+   * request could cancel the application's next statement.
    */
   synchronized void close() throws SQLException {
     closed = true;

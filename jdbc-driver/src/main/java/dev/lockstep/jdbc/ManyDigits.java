@@ -6,7 +6,8 @@ import java.math.RoundingMode;
 
 /**
  * Fast operations on numbers with thousands of digits, which applications pass by mistake. {@link
- * BigDecimal} needs one division per trailing zero, and quadratic time to parse them.
+ * BigDecimal} is too slow for such numbers: parsing takes quadratic time, and stripping trailing
+ * zeros takes one division per zero.
  */
 final class ManyDigits {
   /**

@@ -84,7 +84,10 @@ final class MemoryClob implements NClob {
     return length;
   }
 
-  /** Returns a stream that is buffered until closed, since a write may end inside a character. */
+  /**
+   * Returns a stream that writes UTF-8 to this CLOB. The bytes are stored only when the stream is
+   * closed, because a single write may end in the middle of a multi-byte character.
+   */
   @Override
   public OutputStream setAsciiStream(long position) throws SQLException {
     start(position);

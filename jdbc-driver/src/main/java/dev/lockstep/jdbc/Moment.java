@@ -93,7 +93,10 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     }
   }
 
-  /** Returns whether the match has a date or a time, and a separator if it has both. */
+  /**
+   * Returns whether the regex matched a complete value: a date, a time, or a date and a time with a
+   * separator between them.
+   */
   private static boolean isWhole(Matcher matcher) {
     return matcher.group(4) == null
         ? matcher.group(1) != null
@@ -316,17 +319,26 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return date.getTime() < GREGORIAN_MILLIS;
   }
 
-  /** Returns this moment with its own offset, or else with the offset of the given zone. */
+  /**
+   * Converts this value to an {@code OffsetDateTime}. The given zone is used only if this value has
+   * no UTC offset.
+   */
   OffsetDateTime offsetIn(ZoneId zone) {
     return offset != null ? local.atOffset(offset) : local.atZone(zone).toOffsetDateTime();
   }
 
-  /** Returns this moment with its own offset, or else in the given zone. */
+  /**
+   * Converts this value to a {@code ZonedDateTime}. The given zone is used only if this value has
+   * no UTC offset.
+   */
   ZonedDateTime zonedIn(ZoneId zone) {
     return offset != null ? local.atOffset(offset).toZonedDateTime() : local.atZone(zone);
   }
 
-  /** Returns the time with its own offset, or else with the zone's offset on this moment's date. */
+  /**
+   * Converts this value to an {@code OffsetTime}. If this value has no UTC offset, uses the offset
+   * that the given zone has on this value's date.
+   */
   OffsetTime offsetTimeIn(ZoneId zone) {
     return offsetIn(zone).toOffsetTime();
   }

@@ -86,7 +86,10 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     }
   }
 
-  /** Returns the value to store for a legacy date, which uses the Julian calendar before 1582. */
+  /**
+   * Converts a {@code java.util.Date} to the value to store in the database. Allows for the fact
+   * that this class uses the Julian calendar before October 1582.
+   */
   Object stored(java.util.Date date) throws SQLException {
     return isPlainText() && Moment.isJulian(date)
         ? withFraction(checked(Moment.text(Moment.local(date, zone)), date))
@@ -169,8 +172,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
       case Values.INTEGER ->
           switch (form) {
             case TEXT, TEXT_MILLIS -> Moment.of(cell.integer());
-            // At noon a Julian day has no fraction, and SQLite then stores it as an INTEGER in a
-            // column of a type like TIMESTAMP.
+            // A Julian day is normally a REAL. At noon, however, it is a whole number, which SQLite
+            // stores as an INTEGER in columns such as TIMESTAMP.
             case JULIAN_DAY -> Moment.ofJulianDay(cell.integer());
             case EPOCH_MILLIS -> Moment.ofMillis(cell.integer());
             case EPOCH_SECONDS -> Moment.ofSeconds(cell.integer());
@@ -185,9 +188,12 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   /**
-   * Returns {@code object}, a date read from the cell, after recording the cell's stored value if
-   * this format would write the date differently. If the application later binds the object as a
-   * parameter, the recorded value lets it match the original row.
+   * Records how a date was stored, if the driver would write the same date differently (for
+   * example, without the T in {@code 2026-01-31T10:00:00}). When the application later uses the
+   * date in a WHERE clause, the driver can then send the stored form, which matches the row.
+   *
+   * @param object the date that was read from {@code cell}
+   * @return {@code object}
    */
   <T extends java.util.Date> T remembered(T object, Cell cell) throws SQLException {
     boolean text = cell.storageClass() == Values.TEXT;

@@ -41,13 +41,16 @@ final class Parameters {
   private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
   private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
-  /** The length that means reading a stream to its end. */
+  /** A special length argument that means "read until the end of the stream". */
   static final long TO_THE_END = -1;
 
-  /** The maximum number of digits before the decimal point when a number is expanded. */
+  /**
+   * The maximum number of digits before the decimal point when a number such as {@code 1e500} is
+   * written out without an exponent.
+   */
   private static final int DIGITS_MAX = 10_000;
 
-  /** Characters read at once from a stream. */
+  /** The size, in characters, of the buffer for reading a {@code Reader}. */
   private static final int CHUNK = 8 << 10;
 
   private interface Conversion<T> {
@@ -94,9 +97,10 @@ final class Parameters {
   private Parameters() {}
 
   /**
-   * Rejects text with an unpaired surrogate, which UTF-8 encoding would turn into a question mark.
+   * Returns the string unchanged, or throws if it has an unpaired surrogate, which UTF-8 encoding
+   * would turn into a question mark.
    *
-   * @param what names the text in the error message
+   * @param what a label for the error message, such as "the parameter"
    */
   static String checked(String text, String what) throws SQLException {
     for (int i = 0; i < text.length(); i++) {
@@ -279,8 +283,9 @@ final class Parameters {
   }
 
   /**
-   * Converts a value for a text type. Numbers become strings, decimals without an exponent; other
-   * values are converted as if no type had been requested.
+   * Converts a parameter that the application binds as a character type such as VARCHAR. Numbers
+   * become strings, and decimals are written without an exponent. Other values get their default
+   * conversion.
    */
   private static Object ofText(Object value, MomentFormat moments) throws SQLException {
     if (value instanceof BigDecimal decimal) {
@@ -373,8 +378,9 @@ final class Parameters {
   }
 
   /**
-   * Converts a decimal to a number, so that SQLite compares and adds it numerically, or to a {@link
-   * LongDecimal} if some column could lose digits.
+   * Converts a decimal parameter to a Long or Double, so that SQLite treats it as a number. If that
+   * could lose digits, returns a {@link LongDecimal}, which defers the conversion until the target
+   * column is known.
    */
   static Object ofDecimal(BigDecimal value) {
     if (value == null) {

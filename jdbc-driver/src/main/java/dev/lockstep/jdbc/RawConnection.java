@@ -4,11 +4,12 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A connection without JDBC's escapes and conversions, for gateways to other protocols. Get it by
- * {@code connection.unwrap(RawConnection.class)}.
+ * A low-level view of a connection that skips JDBC's escape processing and type conversions. It is
+ * meant for gateways from other protocols. Obtain it with {@code
+ * connection.unwrap(RawConnection.class)}.
  *
- * <p>Values are those that SQLite stores: null, {@link Long}, {@link Double}, {@link String} and
- * {@code byte[]}. Used by one thread at a time, but {@link #cancel} by any.
+ * <p>Values have SQLite's storage types: null, {@link Long}, {@link Double}, {@link String} and
+ * {@code byte[]}. Not thread-safe, except for {@link #cancel}.
  */
 public interface RawConnection {
   /**
@@ -58,6 +59,9 @@ public interface RawConnection {
   /** Stops the running statement, if there is one. */
   void cancel() throws SQLException;
 
-  /** Rolls back, and restores the settings of a new connection. Named locks are kept. */
+  /**
+   * Rolls back any open transaction and resets the connection's settings to their initial values.
+   * Does not release named locks that the connection holds.
+   */
   void reset() throws SQLException;
 }

@@ -51,7 +51,7 @@ public final class RawResult implements AutoCloseable {
     return rows != null && rows.next(0);
   }
 
-  /** The stored values of the row that {@link #next} has moved to. */
+  /** Returns the values of the current row as SQLite stores them. Call {@link #next} first. */
   public Object[] row() {
     Object[] values = new Object[rows.columns().size()];
     Arrays.setAll(values, rows.row()::value);

@@ -8,9 +8,15 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Turns the connection properties {@code replica} and {@code replicaFeed} into options. */
+/**
+ * Builds the configuration of a local replica (a client-side copy of some tables) from the
+ * connection properties {@code replica} and {@code replicaFeed}.
+ */
 final class RequestedReplica {
-  /** The properties that the replica's own connection takes over from the application. */
+  /**
+   * The properties that are copied from the application's connection to the separate connection
+   * over which the local replica fetches changes.
+   */
   private static final List<ConnectionProperty<?>> INHERITED =
       List.of(
           ConnectionProperty.USER,

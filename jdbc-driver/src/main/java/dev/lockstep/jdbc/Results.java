@@ -131,7 +131,10 @@ final class Results {
     return keys;
   }
 
-  /** Concatenates the keys of several statements, using the columns of the first. */
+  /**
+   * Merges the generated keys of several statements into one row set, which has the columns of the
+   * first statement's keys.
+   */
   private RowSet merged(List<RowSet> sets, List<Execution> from, int fetchSize)
       throws SQLException {
     List<Column> columns = sets.get(0).columns();

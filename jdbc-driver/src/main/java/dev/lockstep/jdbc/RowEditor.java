@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Writes the changes of an updatable result set to its table, with one statement per row. Rows are
- * matched on all selected columns, so that concurrent changes are not overwritten. Not thread-safe.
+ * Writes the changes of an updatable result set to its table, with one statement per row. The WHERE
+ * clause compares every selected column with the value that was read, so that another client's
+ * change is not overwritten. Not thread-safe.
  */
 final class RowEditor {
   /** The number of WHERE conditions per parenthesized group; see {@link #allOf}. */
@@ -245,8 +246,9 @@ final class RowEditor {
             "the row cannot be identified: its key " + column.name() + " is NULL");
       }
       if (column.key() || !onlyKey) {
-        // Compare in BINARY, since other collations treat different texts as equal. Also compare a
-        // key in its own collation, so that its index is used.
+        // Use the BINARY collation to detect any concurrent change; NOCASE, for example, would miss
+        // a change of case. A key column gets a second condition with its declared collation, so
+        // that SQLite can use the key's index.
         conditions.add(column.quoted() + " COLLATE BINARY IS ?");
         change.values.add(value);
         if (column.key()) {

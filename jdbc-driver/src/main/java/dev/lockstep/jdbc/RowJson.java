@@ -11,7 +11,7 @@ import java.util.Map;
  * Its values are null, numbers, strings, {@code {"hex":…}} for a BLOB, and {@code {"omitted":…}}.
  */
 final class RowJson {
-  /** Stands for a value that is too large for a feed. */
+  /** The placeholder for a column value that the change feed left out because it was too large. */
   static final Object OMITTED = new Object();
 
   private final String json;
@@ -21,7 +21,10 @@ final class RowJson {
     this.json = json;
   }
 
-  /** Returns the values by column name, in the order of the text. */
+  /**
+   * Parses a row and returns its values by column name, in the order in which they appear in the
+   * JSON.
+   */
   static Map<String, Object> parse(String json) throws SQLException {
     RowJson parser = new RowJson(json);
     try {
@@ -66,7 +69,10 @@ final class RowJson {
     return json.charAt(position) == '"' ? string() : number();
   }
 
-  /** Reads a number. SQLite writes every REAL with a point or an exponent, and no INTEGER. */
+  /**
+   * Parses a number as a Double if it has a decimal point or an exponent, and otherwise as a Long.
+   * SQLite's output distinguishes REAL from INTEGER in the same way.
+   */
   private Object number() {
     int start = position;
     boolean real = false;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The rows of one result, fetched batch by batch; holds one batch, or two while it looks ahead.
- * Used by one thread at a time.
+ * Iterates over the rows of one result, fetching them from the node in batches. Buffers the current
+ * batch, and also the next batch if {@code hasNext} had to fetch it. Not thread-safe.
  */
 final class RowStream {
   private final List<Column> columns;
@@ -54,7 +54,7 @@ final class RowStream {
     return columns;
   }
 
-  /** Returns the batch that arrived with the result. */
+  /** Returns the first batch of rows, which the node sent in its response to the statement. */
   RowBatch firstBatch() {
     return first;
   }

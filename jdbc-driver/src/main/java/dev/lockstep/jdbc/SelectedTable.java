@@ -68,7 +68,8 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
   }
 
   /**
-   * Returns whether the list calls an aggregate. The scalar max and min count as aggregates too.
+   * Returns whether the select list calls an aggregate function. The check goes by name, so the
+   * scalar {@code max(a, b)} and {@code min(a, b)} also count.
    */
   private static boolean aggregates(List<SqlToken> list) {
     for (int i = 0; i + 1 < list.size(); i++) {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
-/** Finds the optional artifacts that extend the driver. */
+/** Loads the driver's optional extensions, such as lockstep-embedded, from the class path. */
 final class ServiceProviders {
   private ServiceProviders() {}
 

@@ -89,7 +89,8 @@ final class SqlText {
   static int endOfOpaque(String sql, int start) {
     char c = sql.charAt(start);
     if (c == '\'' || c == '"' || c == '`') {
-      // A doubled quote is scanned as two adjacent literals, which has the same effect.
+      // An escaped quote needs no special handling: 'it''s' is skipped as the two literals 'it' and
+      // 's'.
       return after(sql, String.valueOf(c), start + 1);
     }
     if (c == '[') {

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the parameters that a statement turns into texts, as in {@code name || ?} and {@code CAST(?
- * AS TEXT)}. A node receives true as 1 and 1.50 as 1.5, so only the driver can spell such values as
- * the standard mode requires. Numbered and named parameters are not supported.
+ * Finds the parameters that a statement converts to strings, as in {@code name || ?} and {@code
+ * CAST(? AS TEXT)}. The standard SQL mode requires strings such as "true" and "1.50" there. The
+ * driver must format these values itself, because a node would receive only the numbers 1 and 1.5.
+ * Numbered and named parameters are not supported.
  */
 final class TextParameters {
   private static final Set<String> TYPES = Set.of("TEXT", "VARCHAR", "CHAR", "CHARACTER");
@@ -19,9 +20,13 @@ final class TextParameters {
     tokens = SqlToken.of(sql);
   }
 
-  /** Returns the numbers of the parameters, counted from 1. */
+  /**
+   * Returns the one-based indexes of the parameters that the SQL converts to strings, as in {@code
+   * name || ?}.
+   */
   static BitSet of(String sql) {
-    // Most statements have none of these constructs, and need not be split into tokens.
+    // Skip tokenizing unless the SQL may concatenate or cast a parameter. Most statements do
+    // neither.
     boolean possible =
         sql.contains("||") || sql.contains("?::") || sql.contains("? AS") || sql.contains("? as");
     return possible && SqlText.parameterNames(sql).stream().allMatch(name -> name == null)

@@ -3,7 +3,10 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.metadata.SqlToken;
 import java.util.List;
 
-/** A statement that begins or ends a transaction, as scripts and tools write it. */
+/**
+ * The SQL statements that begin or end a transaction. Scripts and tools execute them instead of
+ * calling JDBC's transaction methods.
+ */
 enum TransactionControl {
   BEGIN,
   COMMIT,
@@ -55,8 +58,8 @@ enum TransactionControl {
   }
 
   /**
-   * Returns whether the tokens from {@code start} on are at most an optional {@code TRANSACTION
-   * [name]} and semicolons.
+   * Returns whether the statement ends at token {@code start}, ignoring an optional {@code
+   * TRANSACTION [name]} and trailing semicolons.
    */
   private static boolean isEnd(List<SqlToken> tokens, int start) {
     int end = start;

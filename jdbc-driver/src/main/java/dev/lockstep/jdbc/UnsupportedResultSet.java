@@ -10,7 +10,10 @@ import java.sql.SQLXML;
 
 /** The unsupported result set methods, mostly for types that SQLite lacks. */
 abstract class UnsupportedResultSet implements ResultSet {
-  /** The error message for {@link RowId}. SQLite's rowid is an ordinary number and may change. */
+  /**
+   * The error message of all {@link RowId} methods. They are unsupported because SQLite's rowid is
+   * an ordinary number that may change.
+   */
   static final String ROW_IDS =
       "RowId is not supported: select rowid, or the INTEGER PRIMARY KEY, as a number";
 

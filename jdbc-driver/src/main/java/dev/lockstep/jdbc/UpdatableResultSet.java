@@ -89,7 +89,10 @@ abstract class UpdatableResultSet extends MovingResultSet {
         : value;
   }
 
-  /** A column that a value is stored in. */
+  /**
+   * Describes the target column of a result set update, so that the new value can be converted to
+   * suit the column's declared type.
+   */
   private record Stored(String type) implements DependentValue.Place {
     @Override
     public boolean mayStore() {

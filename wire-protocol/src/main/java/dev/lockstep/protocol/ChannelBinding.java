@@ -15,7 +15,10 @@ public final class ChannelBinding {
 
   private ChannelBinding() {}
 
-  /** Hashes a certificate with the hash function of its signature, but at least SHA-256. */
+  /**
+   * Returns the certificate's hash for channel binding. Uses SHA-384 or SHA-512 if the
+   * certificate's signature does, and otherwise SHA-256.
+   */
   public static byte[] of(Certificate certificate) {
     String signature =
         certificate instanceof X509Certificate x509

@@ -132,7 +132,10 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Opens the session through a log entry. Idempotent. Answered by {@code Done}. */
+  /**
+   * Opens a session, which the cluster needs to detect retried writes. The session is replicated
+   * through the Raft log. Idempotent. Answered by {@code Done}.
+   */
   record OpenSession(SessionId session) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -234,7 +237,10 @@ public sealed interface ClientMessage extends Message {
       List<StatementCall> calls,
       boolean fitsAnswer)
       implements ClientMessage {
-    /** The first version of the protocol that has {@code fitsAnswer}. */
+    /**
+     * The first protocol version with the flag {@code fitsAnswer}, which requires all result rows
+     * to fit into one response.
+     */
     public static final int FITS_ANSWER_VERSION = 2;
 
     private static final int BEGINS = 1;
@@ -423,8 +429,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Commits a transaction. The commit counts as one write of the session, identified by {@code
-   * sequence}. Answered by {@code Done}.
+   * Commits a transaction. Like any write, the commit carries a session and a sequence number, so
+   * that a retry is not applied twice. Answered by {@code Done}.
    */
   record Commit(SessionId session, long sequence, long transaction) implements ClientMessage {
     @Override
@@ -780,8 +786,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Requests the digest of a range of rows in the state pinned by {@link FixState}. Answered by
-   * {@code Content}.
+   * Requests a hash of a range of rows, in order to compare replicas. The rows are read from the
+   * snapshot that {@link FixState} created. Answered by {@code Content}.
    *
    * @param fixedIndex the log index that {@code FixState} returned
    * @param place the start of the range, from the previous {@code Content}; empty for the first

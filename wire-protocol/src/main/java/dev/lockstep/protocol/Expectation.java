@@ -1,8 +1,8 @@
 package dev.lockstep.protocol;
 
 /**
- * The kind of result that the application's call accepts. Checked before the statement takes
- * effect.
+ * The kind of result (rows or an update count) that the calling JDBC method requires. A statement
+ * of the wrong kind is rejected before it takes effect.
  */
 public enum Expectation {
   /** Accepts either rows or an update count, as JDBC's {@code execute} does. */

@@ -17,7 +17,10 @@ public enum FailureKind {
   BUSY(3),
   /** A write needs a session. Open one and send the write again. */
   SESSION_REQUIRED(4),
-  /** The session is not known (any more). Nothing was changed by this request. */
+  /**
+   * The node does not know the request's session, for example because the session has expired. The
+   * request changed nothing.
+   */
   SESSION_UNKNOWN(5),
   /**
    * The transaction was rolled back because data that it read has changed, it timed out, or its

@@ -25,7 +25,8 @@ public record Frame(int requestId, Message message) {
   public static final int UNASKED = 0;
 
   /**
-   * Appends the whole frame, the length included.
+   * Appends the message to {@code out} as a complete frame, including the length prefix, in the
+   * newest protocol version.
    *
    * @throws ProtocolException if the message is larger than the writer allows; nothing is appended
    */

@@ -5,7 +5,7 @@ package dev.lockstep.protocol;
  * the bytes left in the frame, before they allocate memory.
  */
 public final class Limits {
-  /** The size up to which a text, BLOB or whole row can always be written and read: 32 MiB. */
+  /** The largest string, BLOB or row that is guaranteed to be writable and readable: 32 MiB. */
   public static final int ROW_BYTES_MAX = 32 << 20;
 
   /** The maximum size of a transaction's statements and parameters: the largest row plus 1 MiB. */

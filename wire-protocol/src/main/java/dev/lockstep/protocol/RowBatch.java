@@ -90,7 +90,7 @@ public final class RowBatch {
           Long.toUnsignedString(rowCount) + " rows, the limit is " + Limits.ROWS_MAX);
     }
     int length = in.readCount(Limits.FRAME_BYTES_MAX, "bytes of rows");
-    // Every row has at least one column, and every value takes at least one byte.
+    // Reject an impossible row count: every row takes at least one byte.
     if (rowCount > length) {
       throw new ProtocolException(rowCount + " rows in " + length + " bytes");
     }

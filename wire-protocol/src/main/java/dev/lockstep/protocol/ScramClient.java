@@ -37,8 +37,9 @@ public final class ScramClient {
 
   ScramClient(ScramPassword password, byte[] binding, String nonce) {
     this.password = password;
-    // The SCRAM flag "y" says that the client supports channel binding but sees no TLS. A node that
-    // does use TLS can then detect that a man in the middle has removed it.
+    // The SCRAM flag "y" says that the client supports channel binding but is connected without
+    // TLS. A node that receives this flag over TLS knows that a man in the middle has stripped the
+    // encryption.
     this.header = binding == null ? "y,," : "p=" + ChannelBinding.TYPE + ",,";
     this.binding = binding == null ? new byte[0] : binding;
     this.nonce = nonce;

@@ -24,9 +24,9 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   public static final String MECHANISM = "SCRAM-SHA-256";
 
   /**
-   * The marker that a node sends along with the mechanism name when clients must use the node's own
-   * secret as their password. Such a node is private to one process, and its cluster has no user
-   * accounts.
+   * A marker in a node's list of authentication mechanisms. It tells the client to log in with the
+   * node's secret instead of a user's password. Only a node that is private to one process and has
+   * no user accounts sends it.
    */
   public static final String NODE_SECRET = "NODE-SECRET";
 

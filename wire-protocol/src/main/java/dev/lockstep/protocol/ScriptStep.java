@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A completed transaction step, as sent for replay when the transaction is resumed: the client's
- * request and a fingerprint of the result. {@code keys}, {@code fetchSize}, {@code maxRows} and
- * {@code calls} come from the step's {@link ClientMessage.Execute}; {@code seen}, {@code numbers}
- * and {@code lockedRows} come from its {@link Receipt}.
+ * One completed request of a transaction (a step), with a hash of its result. After a failover the
+ * client sends all steps to another node, which replays them and compares the results. {@code
+ * keys}, {@code fetchSize}, {@code maxRows} and {@code calls} come from the step's {@link
+ * ClientMessage.Execute}; {@code seen}, {@code numbers} and {@code lockedRows} come from its {@link
+ * Receipt}.
  *
  * @param fetched how far the client has read each result that has a cursor
  */

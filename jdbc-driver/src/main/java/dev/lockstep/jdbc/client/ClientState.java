@@ -29,7 +29,10 @@ final class ClientState {
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;
 
-  /** The floor of this connection's replica, or null; see {@link ReplicaReads}. */
+  /**
+   * The Raft log index that this connection's local replica must have reached before it may answer
+   * a query. Null if the connection has no replica. See {@link ReplicaReads}.
+   */
   AtomicLong replicaFloor;
 
   private final Cluster cluster;
@@ -47,7 +50,10 @@ final class ClientState {
     this.cluster = cluster;
   }
 
-  /** Records the log index of a response. */
+  /**
+   * Records the Raft log index that a response reported, so that later reads can ask for data that
+   * is at least as recent.
+   */
   void applied(long index) {
     appliedIndex = Math.max(appliedIndex, index);
     cluster.applied(index, replicaFloor);
@@ -62,9 +68,11 @@ final class ClientState {
   }
 
   /**
-   * Records that a query had a large result.
+   * Remembers that a query had a large result, so that the driver can decide whether to stream the
+   * result next time.
    *
-   * @param written whether the query's transaction wrote afterwards
+   * @param text the query's SQL
+   * @param written whether the query's transaction executed a write afterwards
    */
   void hadLargeResult(String text, boolean written) {
     if (largeResults.size() >= LARGE_RESULTS_MAX && !largeResults.containsKey(text)) {

@@ -54,7 +54,10 @@ final class Cluster {
   /** The highest log index seen in a response to any connection. */
   private final AtomicLong appliedIndex = new AtomicLong();
 
-  /** The log indexes that this process's replicas must have reached; see {@link ReplicaReads}. */
+  /**
+   * For each local replica in this process, the Raft log index that it must have reached before it
+   * may answer a query. See {@link ReplicaReads}.
+   */
   private final List<AtomicLong> replicaFloors = new CopyOnWriteArrayList<>();
 
   /** Whether the last node contacted required TLS, so that the plaintext attempt can be skipped. */
@@ -244,10 +247,11 @@ final class Cluster {
   }
 
   /**
-   * Records that a connection has seen this log index.
+   * Records that a connection has seen data as of this Raft log index. Local replicas must then
+   * catch up to that index before they answer queries.
    *
-   * @param ownFloor the floor of the connection's replica, which the connection raises itself; null
-   *     if it has no replica
+   * @param ownFloor the minimum index of the calling connection's replica, which is skipped because
+   *     the connection updates it separately; null if the connection has no replica
    */
   void applied(long index, AtomicLong ownFloor) {
     raise(appliedIndex, index);
@@ -264,7 +268,11 @@ final class Cluster {
     }
   }
 
-  /** Returns the floor for a new replica, which begins at the highest log index seen. */
+  /**
+   * Registers and returns a counter for a new local replica. The counter holds the Raft log index
+   * that the replica must reach before it may answer queries, initially the highest index that any
+   * connection has seen.
+   */
   AtomicLong addReplicaFloor() {
     AtomicLong floor = new AtomicLong();
     replicaFloors.add(floor);

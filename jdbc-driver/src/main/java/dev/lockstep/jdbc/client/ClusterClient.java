@@ -45,7 +45,10 @@ public final class ClusterClient implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean released = new AtomicBoolean();
 
-  /** The session that may hold named locks; {@code NONE} until a lock has been requested. */
+  /**
+   * The session to keep alive because it may hold named locks (acquired with the SQL function
+   * {@code lockstep_lock}). {@code NONE} until the connection requests such a lock.
+   */
   private volatile SessionId lockSession = SessionId.NONE;
 
   /**
@@ -62,7 +65,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Whether this client shares its {@link Cluster} with the other connections of the process. */
   private final boolean sharesCluster;
 
-  /** Null unless the connection has a replica. */
+  /** Routes queries to the connection's local replica. Null if the connection has no replica. */
   private volatile ReplicaReads replicaReads;
 
   private ClusterClient(ClientOptions options, boolean sharesCluster) {
@@ -86,7 +89,10 @@ public final class ClusterClient implements AutoCloseable {
     return establish(new ClusterClient(options, true));
   }
 
-  /** Like {@link #connect}, but the other connections do not learn what this client sees. */
+  /**
+   * Like {@link #connect}, but the new client does not share its view of the cluster, such as the
+   * highest log index seen, with the other connections of this process.
+   */
   static ClusterClient connectIsolated(ClientOptions options) throws SQLException {
     return establish(new ClusterClient(options, false));
   }
@@ -105,7 +111,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Lets a replica answer the queries that it can. Call once, before any request. */
+  /**
+   * Attaches a local replica, which then answers queries instead of the cluster where possible.
+   * Call at most once, before the first request.
+   */
   public void useReplica(ReplicaOptions replica) {
     replicaReads = new ReplicaReads(this, state, replica);
   }
@@ -115,7 +124,11 @@ public final class ClusterClient implements AutoCloseable {
     return replicaReads == null ? null : replicaReads.replica();
   }
 
-  /** Sets the listener that gets a node's announcement before the answer that follows it. */
+  /**
+   * Sets the listener for {@code FeedMoved} messages, by which a node reports that the replica's
+   * change feed has advanced. The listener runs before the response to the current request is
+   * returned.
+   */
   void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
     links.onFeedMoved(listener);
   }
@@ -440,7 +453,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Asks a node for a description. The caller must hold {@code lock}. */
+  /**
+   * Asks a node for a statement's parameter and column types, bypassing the local replica's cache.
+   * The caller must hold {@code lock}.
+   */
   Described describeAtNode(String sql, int statement, boolean readOnly) throws SQLException {
     ServerMessage answer =
         exchange(
@@ -454,7 +470,10 @@ public final class ClusterClient implements AutoCloseable {
     throw unexpected(answer);
   }
 
-  /** Runs a query of a few rows linearizably, whatever the connection's read consistency is. */
+  /**
+   * Runs a query on the leader with linearizable consistency, regardless of the connection's {@code
+   * readConsistency}. Returns only the first batch of rows, so the result must be small.
+   */
   public RowBatch queryLeader(String sql) throws SQLException {
     lock.lock();
     try {
@@ -708,7 +727,10 @@ public final class ClusterClient implements AutoCloseable {
     links.cancel();
   }
 
-  /** Whether the connection was closed, by the application or for an error. */
+  /**
+   * Returns whether the connection is closed, either by the application or because of a fatal
+   * error.
+   */
   public boolean isClosed() {
     return closed.get() || links.isAborted();
   }

@@ -5,10 +5,11 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Retries an autocommit DDL statement whose {@code IF [NOT] EXISTS} was evaluated against an
- * outdated schema. Where SQLite lacks the clause, as in {@code ADD COLUMN IF NOT EXISTS}, the
- * leader evaluates it before appending the statement to the log, and another client may change the
- * schema in between. The failed request has no effect, and the retry sees the new schema.
+ * Retries an autocommit DDL statement with {@code IF [NOT] EXISTS} that lost a race with another
+ * client's schema change. SQLite lacks some of these clauses, such as {@code ADD COLUMN IF NOT
+ * EXISTS}, so the leader checks the condition before it appends the statement to the Raft log. If
+ * another client adds the column in between, the statement fails without effect, and the retry sees
+ * the new schema.
  *
  * <p>The retry is the driver's job because it needs a new sequence number in the client's session.
  */

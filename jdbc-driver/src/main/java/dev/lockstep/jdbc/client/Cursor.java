@@ -43,8 +43,9 @@ public final class Cursor {
   private boolean detached;
 
   /**
-   * The rows for the next fetch to return, or null. They were prefetched when an {@link Upgrade} to
-   * a read-write transaction ran the query again.
+   * Rows that have already been fetched and that the next fetch must return, or null. Such rows are
+   * left over when an {@link Upgrade} from a read-only to a read-write transaction reruns the
+   * query.
    */
   private Rows pending;
 
@@ -142,10 +143,11 @@ public final class Cursor {
   }
 
   /**
-   * Redirects this cursor to another result that starts with the rows already received.
+   * Makes this cursor continue with the result of a rerun of its query. The caller has already
+   * skipped the rows that the application received from the first run.
    *
-   * @param rows further rows that were already fetched from the other result
-   * @param rest the other result's cursor, or null if it has no more rows
+   * @param rows the next rows, already fetched from the rerun
+   * @param rest the cursor for the rerun's remaining rows, or null if there are none
    */
   void continueWith(RowBatch rows, Cursor rest) {
     pending = rest == null || rows.rowCount() > 0 ? new Rows(rows, rest == null) : null;

@@ -114,8 +114,9 @@ final class Exchange {
   /** Returns a setup message that must precede the operation, or null if none is needed. */
   private ClientMessage preparation(Link link) throws SQLException {
     if (opens) {
-      // Use a new id for every attempt. A delayed duplicate could otherwise reopen a closed session
-      // and let a write be applied twice.
+      // Use a new session ID for every attempt. If the ID were reused, a delayed OpenSession
+      // message could reopen the session after it was closed, and a retried write could then be
+      // applied twice.
       return new OpenSession(SessionId.random());
     }
     if (operation.foreignKeys(link) == link.foreignKeys()) {

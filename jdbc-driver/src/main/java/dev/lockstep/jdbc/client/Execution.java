@@ -43,8 +43,9 @@ public final class Execution {
   }
 
   /**
-   * Returns a copy whose result list is padded with update counts of 0: {@code before} of them at
-   * the start and {@code after} at the end.
+   * Returns a copy with extra update counts of 0: {@code before} at the start of the results and
+   * {@code after} at the end. They stand for PRAGMA statements of a script that the driver handled
+   * itself.
    */
   public Execution between(int before, int after) {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));

@@ -28,8 +28,9 @@ final class ForeignKeysTrial {
   private static final Request CHANGES = query("SELECT total_changes()");
 
   /**
-   * Counts rows that violate a foreign key. This detects foreign key actions triggered by DROP
-   * TABLE: {@code total_changes()} does not count them, but skipping them leaves orphaned rows.
+   * A query that counts rows which violate a foreign key. It reveals whether a DROP TABLE relied on
+   * an action such as ON DELETE CASCADE: without enforcement, orphaned rows remain. {@code
+   * total_changes()} cannot reveal that, because it ignores the changes made by DROP TABLE.
    */
   private static final Request ORPHANS = query("SELECT count(*) FROM pragma_foreign_key_check");
 

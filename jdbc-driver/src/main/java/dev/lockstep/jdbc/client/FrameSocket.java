@@ -92,7 +92,10 @@ final class FrameSocket implements Closeable {
     }
   }
 
-  /** Returns the TLS channel binding for the login, or null without TLS. */
+  /**
+   * Returns a hash of the node's TLS certificate, which ties the SCRAM login to this connection
+   * (channel binding). Returns null without TLS.
+   */
   byte[] channelBinding() throws IOException {
     return stream instanceof SSLSocket tls
         ? ChannelBinding.of(tls.getSession().getPeerCertificates()[0])

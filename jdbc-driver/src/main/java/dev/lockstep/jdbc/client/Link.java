@@ -139,7 +139,10 @@ final class Link implements Closeable {
     return welcome;
   }
 
-  /** Returns what the node has announced about the client's feed since the last call, or null. */
+  /**
+   * Returns and clears the latest notification that the client's change feed has advanced. Returns
+   * null if the node has sent none since the last call.
+   */
   ServerMessage.FeedMoved takeFeedMoved() {
     ServerMessage.FeedMoved moved = feedMoved;
     feedMoved = null;

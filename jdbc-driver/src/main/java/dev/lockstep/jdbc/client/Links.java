@@ -67,7 +67,10 @@ final class Links {
     return aborted;
   }
 
-  /** Connects to the first node, within the login timeout. */
+  /**
+   * Opens the initial connection to the cluster, and throws if that does not succeed within the
+   * login timeout.
+   */
   void establish() throws SQLException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.loginTimeoutMillis());
     Optional<Link> link =

@@ -95,7 +95,8 @@ final class LockLeases {
     List<ClusterClient> present = next();
     while (!present.isEmpty()) {
       renewal.accept(present);
-      // The list is not used during the wait, so leaked connections can be garbage collected.
+      // The old list is not read again, so it does not prevent leaked connections from being
+      // garbage collected while next() waits.
       present = next();
     }
   }

@@ -37,7 +37,10 @@ public final class NodeFailure extends Exception {
     return failure.kind() == FailureKind.TRANSACTION_LOST;
   }
 
-  /** Returns whether the transaction was rolled back for a conflict rather than for a limit. */
+  /**
+   * Returns whether the transaction was rolled back because of a conflict (SQLSTATE class 40), as
+   * opposed to exceeding a limit such as its timeout.
+   */
   boolean isConflict() {
     return isTransactionLost() && failure.sqlState().startsWith("40");
   }
@@ -51,8 +54,9 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Returns whether this error means that the driver's inquiry about a write (an {@code Outcome}
-   * request) failed, and not the write itself. Applying a write never produces these errors.
+   * Returns whether this error, received when asking the leader whether a write was applied, means
+   * that the inquiry itself failed. Examples are a rejected login and a cancellation. Any other
+   * error is the stored result of the write.
    */
   boolean isOfTheQuestion() {
     String state = failure.sqlState();
@@ -90,8 +94,9 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Returns whether {@link #statement} and {@link #row} identify the cause. False for foreign key
-   * violations, which may be detected only after the last statement.
+   * Returns whether {@link #statement} and {@link #row} reliably say which statement and parameter
+   * row caused this error. False for foreign key violations, which may be detected only after the
+   * last statement.
    */
   public boolean isOfAStatement() {
     String state = failure.sqlState();

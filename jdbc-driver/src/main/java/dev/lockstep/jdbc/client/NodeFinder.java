@@ -241,9 +241,9 @@ final class NodeFinder {
   }
 
   /**
-   * Returns whether the failures to connect may be temporary. That is the case if some nodes said
-   * they are joining or stopping and others did not respond, since one of the latter may be a slow
-   * leader.
+   * Returns whether connecting is worth retrying although every node failed. That is so if some
+   * nodes reported that they are joining or stopping while others did not respond: an unresponsive
+   * node may just be a slow leader.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;

@@ -83,12 +83,18 @@ abstract class Operation {
    */
   void sessionUnknown(Exception reason) throws SQLException {}
 
-  /** Whether a healthy node may keep the operation for a long time, because of a WAIT clause. */
+  /**
+   * Returns whether this is a query with a WAIT clause, which may block for a long time even on a
+   * healthy node.
+   */
   boolean waits() {
     return false;
   }
 
-  /** Whether something that was sent may have changed the database, or may do so later. */
+  /**
+   * Returns whether an earlier attempt of this operation may have changed the database, or may
+   * still do so.
+   */
   boolean mayBeApplied() {
     return false;
   }

@@ -6,11 +6,12 @@ import java.sql.Connection;
 import java.util.function.Function;
 
 /**
- * The configuration of a connection's replica.
+ * The configuration of a local replica, a client-side copy of some tables.
  *
- * @param idleTimeoutMillis how long the replica stays open after its last connection
- * @param upstream the options of the connection that keeps the replica current
- * @param toConnection wraps that connection's client in a JDBC connection
+ * @param idleTimeoutMillis how long the replica stays open after the last connection that uses it
+ *     has closed
+ * @param upstream the options of the connection over which the replica fetches changes
+ * @param toConnection wraps the client of the upstream connection in a JDBC connection
  */
 public record ReplicaOptions(
     ReplicaProvider provider,

@@ -20,13 +20,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Offers one connection's queries to its replica. Guarded by the client's lock, except for {@link
- * #close}.
+ * Routes a connection's queries to its local replica (a client-side copy of some tables) where
+ * possible. Guarded by the client's lock, except for {@link #close}.
  *
- * <p>A read must not miss what the application has written or seen, so the replica must have
- * reached a log index, the <em>floor</em>. Nodes tell this connection by {@link FeedMoved} at which
- * index its feed last changed, so writes to other tables leave the floor alone. Connections without
- * this replica are not told, and raise the floor to the index of each answer.
+ * <p>A query must not miss data that the application has already written or read. The replica may
+ * therefore answer only after it has reached a certain Raft log index, called the <em>floor</em>.
+ * This connection raises the floor only when a {@link FeedMoved} message reports a change in the
+ * replica's feed, so writes to other tables do not affect the floor. Connections that do not use
+ * this replica get no such messages, and raise the floor to the log index of every response.
  */
 final class ReplicaReads {
   private final ClusterClient client;
@@ -36,7 +37,10 @@ final class ReplicaReads {
   private final ReadConsistency consistency;
   private final boolean supportsStandardMode;
 
-  /** The floor for session consistency. */
+  /**
+   * The Raft log index that the local replica must have reached before it may answer this
+   * connection's queries under session consistency.
+   */
   private long sessionFloor;
 
   /** The read-only transaction that runs on the replica, or null. */
@@ -63,7 +67,10 @@ final class ReplicaReads {
     Cluster.raise(shared.floor(), moved.changeIndex());
   }
 
-  /** Runs a request in autocommit mode, or returns null if a node must run it. */
+  /**
+   * Tries to run an autocommit request on the local replica. Returns null if the request must be
+   * sent to a node instead.
+   */
   Execution execute(Request request) {
     if (!request.onlyReads()) {
       return null;
@@ -74,10 +81,12 @@ final class ReplicaReads {
   }
 
   /**
-   * Runs a request of a transaction, or returns null if the transaction continues at a node.
+   * Tries to run a request of the current transaction on the local replica. Returns null if the
+   * request must be sent to a node instead; any queries that the transaction ran locally have then
+   * been replayed on that node.
    *
    * @param first whether the request begins the transaction
-   * @throws SQLException 40001 if the transaction's earlier queries have other results at the node
+   * @throws SQLException 40001 if a replayed query returns different rows on the node
    */
   Execution executeStep(Request request, boolean first, boolean follower) throws SQLException {
     if (first && request.readOnly() && !shared.shouldBeginAtNode(request.text())) {
@@ -103,7 +112,9 @@ final class ReplicaReads {
     return null;
   }
 
-  /** Releases the snapshot of the transaction, if there is one. */
+  /**
+   * Ends the transaction that is running on the local replica, if any, and releases its snapshot.
+   */
   void endTransaction() {
     ReplicaTransaction transaction = local;
     if (transaction != null) {
@@ -112,7 +123,10 @@ final class ReplicaReads {
     }
   }
 
-  /** Describes a text's first statement. For a local query, a node's earlier answer is reused. */
+  /**
+   * Returns the parameter and column types of the first statement in {@code sql}. The types come
+   * from a node, but are cached for queries that the local replica can answer.
+   */
   Described describe(String sql, boolean readOnly) throws SQLException {
     boolean atNode =
         consistency == ReadConsistency.LINEARIZABLE || (state.transaction != null && local == null);
@@ -131,7 +145,8 @@ final class ReplicaReads {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return remote(RemoteReason.LINEARIZABLE);
     }
-    // A batch expects counts, so any other request has one call with one row of parameters.
+    // Leave requests for update counts to a node. That includes all batches, so the code below can
+    // assume one statement with one row of parameters.
     if (request.expectation() == Expectation.COUNT) {
       return remote(RemoteReason.UNSUPPORTED);
     }

@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A read-only transaction on a snapshot of the replica. It keeps its queries and their results, so
- * that it can move to a node whose state gives the same results. Guarded by the client's lock.
+ * A read-only transaction that runs on a snapshot of the local replica. It records its queries and
+ * their results. If a later query needs a cluster node, the recorded queries are replayed there and
+ * must return the same rows. Guarded by the client's lock.
  */
 final class ReplicaTransaction {
-  /** A transaction moves to a node when its queries and results take this much memory. */
+  /**
+   * The memory limit for the recorded queries and results. A transaction that exceeds it is moved
+   * from the local replica to a cluster node.
+   */
   private static final int BYTES_MAX = 16 << 20;
 
   private record Step(Request request, RowSet rows) {}
@@ -54,9 +58,11 @@ final class ReplicaTransaction {
   }
 
   /**
-   * Runs all queries again as steps of a transaction at a node. Any failure ends that transaction.
+   * Moves this transaction to a cluster node by rerunning its queries in the transaction {@code
+   * remote}. Any failure rolls {@code remote} back.
    *
-   * @throws SQLException 40001 if a result differs in more than the order of its rows
+   * @throws SQLException 40001 if a query returns different rows than it did on the replica,
+   *     ignoring row order
    */
   void replay(ClusterClient client, Transaction remote, boolean follower) throws SQLException {
     try {

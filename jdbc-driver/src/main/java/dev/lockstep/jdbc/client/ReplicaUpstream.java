@@ -5,8 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * The connection that keeps a replica current. It has a {@link Cluster} of its own, so that its
- * polls do not count as reads of the application. Used by one thread.
+ * The connection over which a local replica polls the cluster for changes. It does not share the
+ * application's {@link Cluster} object, so the log indexes that it sees do not count as data that
+ * the application has read. Not thread-safe.
  */
 final class ReplicaUpstream implements ReplicaProvider.Upstream {
   private final ClusterClient client;
@@ -32,7 +33,8 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
       if (!client.welcome().clusterId().equals(clusterId)) {
         throw new ReplicaProvider.ClusterReplacedException();
       }
-      // The first answer brings the first announcement.
+      // Send a dummy request. A node that supports replicas sends a FeedMoved message before its
+      // first response, and that message sets definitionIndex.
       client.describe("", 0, true);
       if (upstream.definitionIndex < 0) {
         throw SqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");

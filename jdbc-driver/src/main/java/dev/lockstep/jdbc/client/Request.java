@@ -26,7 +26,7 @@ public record Request(
     long maxRows,
     int timeoutMillis,
     List<StatementCall> calls) {
-  /** Every WITH statement that writes contains one of these keywords. */
+  /** The keywords that distinguish a write from a query in a statement that starts with WITH. */
   private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
   /** Matches row locks and sequence calls, which a read-only transaction cannot run. */
@@ -148,7 +148,10 @@ public record Request(
     return onlyReads() && WAIT_CLAUSE.matcher(text()).find();
   }
 
-  /** Returns whether this request may acquire a named lock. */
+  /**
+   * Returns whether the SQL mentions the function {@code lockstep_lock}, and so may acquire a named
+   * lock.
+   */
   boolean namesLocks() {
     for (StatementCall call : calls) {
       if (names(call.sql())) {

@@ -19,7 +19,10 @@ final class Retry {
    */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** A node that kept a waiting query this long was in service, so the last failover had ended. */
+  /**
+   * How long a query with a WAIT clause must have blocked on a node for the previous failover to
+   * count as finished. The next failure then gets a fresh failover timeout.
+   */
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
   private final Operation operation;
@@ -79,8 +82,8 @@ final class Retry {
   }
 
   /**
-   * Returns whether time has run out for finding out whether a write that is no longer retried was
-   * applied.
+   * Returns whether the driver is asking the leader whether a write was applied, and the deadline
+   * for that inquiry has passed.
    */
   boolean isQuestionOver() {
     return operation.isAsking() && System.nanoTime() - questionDeadline() >= 0;
@@ -108,14 +111,18 @@ final class Retry {
     }
   }
 
-  /** Gives a query that has waited at a node the whole failover timeout for its next failure. */
+  /**
+   * Restarts the failover timeout if the attempt was a query with a WAIT clause that blocked on a
+   * node for at least a second. Otherwise normal waiting would use up the time that is meant for
+   * the next failover.
+   */
   void attemptEnded(long attemptNanos) {
     if (lastFailure != null && attemptNanos >= PARKED_NANOS_MIN && operation.waits()) {
       failoverDeadline = System.nanoTime() + failoverNanos;
     }
   }
 
-  /** Throws {@link #over} if there is no time for another attempt. */
+  /** Throws the exception from {@link #over} if the deadline for retries has passed. */
   void checkNotOver() throws SQLException {
     if (searchDeadline() - System.nanoTime() <= 0) {
       throw over();

@@ -10,19 +10,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A replica and what its connections share, in a reference-counted registry. Thread-safe. */
+/**
+ * A local replica that is shared by all connections with the same cluster, user, directory and
+ * feed. Instances are reference-counted, and close after an idle timeout. Thread-safe.
+ */
 final class SharedReplica {
   private static final int TEXTS_MAX = 1_000;
 
   /**
-   * How long transactions begin at a node, after one with the same first query had to move there.
+   * How long the driver remembers that a transaction had to move from the local replica to a node.
+   * During this time, transactions that start with the same query go directly to a node.
    */
   private static final long REMOTE_START_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Descriptions expire, because a lagging follower may have described an older schema. */
+  /**
+   * How long a query's parameter and column types stay cached. Entries must expire, because they
+   * may have come from a lagging follower with an outdated schema.
+   */
   private static final long DESCRIPTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Guards itself, and {@link #connections} and {@link #acquisitions} of all replicas. */
+  /**
+   * All open replicas of this process. Synchronize on this map to access it, or to access {@link
+   * #connections} and {@link #acquisitions} of any replica.
+   */
   private static final Map<Key, SharedReplica> OPEN = new HashMap<>();
 
   private record Key(Cluster cluster, String user, Path directory, String feed) {}
@@ -32,15 +42,24 @@ final class SharedReplica {
   private final Key key;
   private final LocalReplica replica;
 
-  /** The log index that the replica needs for a read with process consistency. */
+  /**
+   * The Raft log index that the replica must have reached before it may answer a query with {@code
+   * readConsistency=process}.
+   */
   private final AtomicLong floor;
 
-  /** When a transaction last moved to a node, by the text of its first query. */
+  /**
+   * Maps the SQL of a transaction's first query to the {@code System.nanoTime()} at which such a
+   * transaction last had to move from the replica to a node.
+   */
   private final Map<String, Long> movedNanos = new ConcurrentHashMap<>();
 
   private final Map<String, CachedDescription> descriptions = new ConcurrentHashMap<>();
 
-  /** The options of the newest connection, whose password is the most likely to be valid. */
+  /**
+   * The options with which the replica reconnects to the cluster. They come from the application's
+   * newest connection, whose password is the most likely to be still valid.
+   */
   private volatile ReplicaOptions options;
 
   private int connections;
@@ -53,7 +72,8 @@ final class SharedReplica {
         first
             .provider()
             .open(key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, clusterId));
-    // The replica outlives its connections, and must keep learning what the process writes.
+    // Take a reference to the shared Cluster object, which tracks this process's writes. The
+    // replica needs that object even while it stays open after its last connection has closed.
     this.floor =
         Clusters.acquire(first.upstream().seeds(), first.upstream().database()).addReplicaFloor();
   }
@@ -109,7 +129,10 @@ final class SharedReplica {
     return floor;
   }
 
-  /** Records that a transaction which began with this query had to move to a node. */
+  /**
+   * Records that a transaction which began with this query could not finish on the local replica
+   * and had to move to a cluster node.
+   */
   void movedToNode(String firstSql) {
     putBounded(movedNanos, firstSql, System.nanoTime());
   }
@@ -119,7 +142,10 @@ final class SharedReplica {
     return moved != null && System.nanoTime() - moved < REMOTE_START_NANOS;
   }
 
-  /** Returns the cached description of a query under a schema, or null. */
+  /**
+   * Returns the cached parameter and column types of a query. Returns null if there is no entry, or
+   * if the entry has expired or belongs to another schema version.
+   */
   Described description(String sql, long schemaId) {
     CachedDescription cached = descriptions.get(sql);
     return cached != null

@@ -37,7 +37,7 @@ public enum SqlState {
   OUTCOME_UNKNOWN("08007"),
   PROTOCOL_VIOLATION("08P01"),
   NOT_SUPPORTED("0AL01"),
-  /** A feed lacks the value, because the value is too large. */
+  /** A column value was left out of a change feed because it is too large. */
   VALUE_OMITTED("22001"),
   NUMBER_OUT_OF_RANGE("22003"),
   INVALID_DATE("22007"),
@@ -61,7 +61,7 @@ public enum SqlState {
   /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),
   UNKNOWN_COLUMN("42703"),
-  /** JDBC has no such function. */
+  /** A JDBC function escape names a function that JDBC does not define. */
   UNKNOWN_FUNCTION("42883"),
   /** The statement or batch is larger than a message may be. */
   TOO_LARGE("54000"),
@@ -70,7 +70,10 @@ public enum SqlState {
   /** The database is in an SQL mode that does not suit the connection's properties. */
   WRONG_SQL_MODE("55000"),
   CANCELED("57014"),
-  /** A feed cannot continue from a position. PostgreSQL uses this code for "snapshot too old". */
+  /**
+   * A change feed cannot continue from the requested position without missing changes. PostgreSQL
+   * uses this code for "snapshot too old".
+   */
   CHANGES_MISSED("72000"),
   /** A statement returned rows where none are allowed, or none where they are expected. */
   WRONG_KIND_OF_RESULT("HY000");

@@ -33,7 +33,7 @@ final class StreamedReads {
    * @param atOnce the count and digest of the rows if there is no cursor, otherwise null
    */
   record Shown(List<Column> columns, Cursor cursor, RowsSeen atOnce) {
-    /** The rows that were received so far. */
+    /** Returns the count and hash of the rows received so far. */
     RowsSeen rows() {
       return cursor == null ? atOnce : cursor.seen();
     }
@@ -57,8 +57,9 @@ final class StreamedReads {
   private final List<Read> steps = new ArrayList<>();
 
   /**
-   * Failed requests that are not recorded in the transaction's replay script. They still count as
-   * reads, because their errors depend on the schema or data.
+   * Requests that the node rejected, for example because a table does not exist. They are not
+   * replayed after a failover, but still count as reads, because their errors told the application
+   * something about the schema or data.
    */
   private final List<Read> refusals = new ArrayList<>();
 

@@ -28,8 +28,8 @@ public final class TlsClient {
   private final SslMode mode;
 
   /**
-   * The TLS context. If certificates are not verified, it is created on first use, since few
-   * clusters need such a context.
+   * The TLS context. In modes that do not verify certificates it is null until first used, because
+   * most such connections never use TLS.
    */
   private volatile SSLContext context;
 

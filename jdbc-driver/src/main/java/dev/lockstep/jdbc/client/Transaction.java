@@ -27,8 +27,9 @@ final class Transaction {
   private boolean onlyRead = true;
 
   /**
-   * Whether this transaction may switch to read-only to stream a large result. Requires that large
-   * results are allowed and that all requests so far can be replayed read-only.
+   * Whether the driver may make this transaction read-only, which is required for streaming a large
+   * result. False if the application has limited the result size, or if an earlier request could
+   * not be replayed in a read-only transaction.
    */
   private boolean mayStream;
 
@@ -133,9 +134,11 @@ final class Transaction {
   }
 
   /**
-   * Switches to read-only, where results are streamed, if this transaction has only read so far.
+   * Tries to make this transaction read-only, because only read-only transactions can stream a
+   * large result. This is possible only if the transaction has not written anything.
    *
-   * @param large the request whose result was too large, which is removed from the script
+   * @param large the request whose result was too large; it is removed from the requests recorded
+   *     for replay
    * @return false if the switch is impossible; the transaction is then unchanged
    */
   boolean becomeReadOnly(Request large) {
@@ -304,9 +307,10 @@ final class Transaction {
   }
 
   /**
-   * Builds the request that replays this transaction on another node.
+   * Builds the message that replays this transaction on another node.
    *
-   * @throws SQLException 40001 if the script was discarded
+   * @throws SQLException 40001 if the transaction's recorded requests were discarded for exceeding
+   *     {@code failoverScriptSizeMax}
    */
   ClientMessage resume(int timeoutMillis) throws SQLException {
     if (!script.isKept()) {

@@ -202,7 +202,10 @@ final class Upgrade {
     return digest.seen().equals(shown.rows()) && !(shown.isComplete() && longer);
   }
 
-  /** Returns the write's remaining timeout, or 0 if it has none. */
+  /**
+   * Returns the milliseconds left of the timeout of the write statement that triggered this
+   * upgrade, or 0 if that statement has no timeout.
+   */
   private int millisLeft() throws SQLException {
     checkWanted();
     return write.timeoutMillis() == 0 ? 0 : (int) Math.max(1, write.timeoutMillis() - millisUsed());

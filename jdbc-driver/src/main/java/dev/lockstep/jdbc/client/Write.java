@@ -35,7 +35,10 @@ abstract class Write extends Operation {
    */
   abstract ClientMessage attempt(Link link, int timeoutMillis) throws SQLException;
 
-  /** Returns whether the last message could change the database, unlike a preparatory message. */
+  /**
+   * Returns whether the message sent last could change the database. For example, this is true for
+   * a commit, but false for the replay of a transaction that precedes the commit.
+   */
   abstract boolean isAttempted();
 
   /**

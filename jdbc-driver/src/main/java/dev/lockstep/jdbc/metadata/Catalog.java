@@ -117,7 +117,9 @@ final class Catalog {
         pattern(namePattern));
   }
 
-  /** The tables of the schema {@link #SYSTEM_SCHEMA}. */
+  /**
+   * Returns the names of the tables in the schema {@link #SYSTEM_SCHEMA} that match the pattern.
+   */
   List<String> systemTables(String namePattern) throws SQLException {
     return query(
         "SELECT t.name " + SYSTEM_TABLES + " ORDER BY t.name",

@@ -650,7 +650,8 @@ abstract class DatabaseFacts implements DatabaseMetaData {
 
   @Override
   public final boolean supportsConvert(int fromType, int toType) {
-    // SQLite converts from any type. A test checks this list against {fn CONVERT}.
+    // Only the target type matters, because SQLite can convert from any type. A test checks that
+    // this list matches the types that the JDBC escape {fn CONVERT} rejects.
     return switch (toType) {
       case Types.ARRAY,
           Types.DATALINK,

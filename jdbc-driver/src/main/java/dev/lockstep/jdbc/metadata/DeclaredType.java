@@ -179,7 +179,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     };
   }
 
-  /** Whether values are texts. */
+  /** Returns whether this is a character type, such as VARCHAR or CLOB. */
   public boolean isText() {
     return switch (jdbcType) {
       case Types.CHAR, Types.VARCHAR, Types.CLOB, Types.NCHAR, Types.NVARCHAR -> true;

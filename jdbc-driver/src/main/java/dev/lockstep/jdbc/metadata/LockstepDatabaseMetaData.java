@@ -364,8 +364,8 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
       List<Catalog.TableColumn> key = catalog.rowIdentifier(table);
       if (key.isEmpty()
           || (!nullable && key.stream().anyMatch(LockstepDatabaseMetaData::mayBeNull))) {
-        // A rowid that is not the primary key is not valid for a whole session: VACUUM may change
-        // it.
+        // Fall back to the hidden rowid, unless the caller needs an identifier that stays valid for
+        // the whole session: VACUUM may renumber rowids.
         if (scope != bestRowSession && catalog.hasRowid(table)) {
           DeclaredType type = DeclaredType.of("INTEGER").asRowid();
           rows.add(identifierRow(bestRowTransaction, "rowid", type, bestRowPseudo));

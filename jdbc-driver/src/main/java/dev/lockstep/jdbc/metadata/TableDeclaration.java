@@ -20,8 +20,9 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
       Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
   /**
-   * The keywords that begin constraints other than primary and foreign keys. A {@code CONSTRAINT
-   * name} before such a keyword does not name a later key.
+   * The keywords that begin constraints other than primary and foreign keys. They use up a
+   * preceding constraint name: in {@code CONSTRAINT c UNIQUE REFERENCES t}, {@code c} does not name
+   * the foreign key.
    */
   private static final Set<String> OTHERS =
       Set.of("UNIQUE", "CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");

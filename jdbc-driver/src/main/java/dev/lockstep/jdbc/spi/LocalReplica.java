@@ -3,33 +3,40 @@ package dev.lockstep.jdbc.spi;
 import java.util.List;
 
 /**
- * A copy of a feed's tables in this process. Thread-safe. Values are those that SQLite stores:
- * null, {@link Long}, {@link Double}, {@link String} and {@code byte[]}.
+ * A client-side copy of the tables of a change feed, which answers queries without contacting the
+ * cluster. Thread-safe. Parameters and results have SQLite's storage types: null, {@link Long},
+ * {@link Double}, {@link String} and {@code byte[]}.
  */
 public interface LocalReplica extends AutoCloseable {
-  /** Returns a snapshot, which its first query pins. */
+  /** Opens a snapshot. All its queries see the data as it was when the first of them ran. */
   Snapshot snapshot();
 
   /**
-   * Identifies the schema under which the replica would answer a query now; 0 if a node must
-   * answer.
+   * Returns an ID of the replica's current schema, for use as a cache key. Returns 0 if the replica
+   * cannot answer the given query now.
    */
   long schemaId(String sql, Requirements requirements);
 
-  /** Counts a read that the driver sends to a node without asking the replica. */
+  /**
+   * Records in the replica's statistics that the driver sent a query directly to a cluster node,
+   * and why.
+   */
   void countRemote(RemoteReason reason);
 
   /** Stops the replica and releases its directory. */
   @Override
   void close();
 
-  /** One state of the replica. Any thread may close a snapshot. */
+  /**
+   * A consistent view of the replica's data at one point in time. Any thread may close a snapshot.
+   */
   interface Snapshot extends AutoCloseable {
     /**
      * Runs a query on the caller's thread.
      *
-     * @param rowsMax 0 for all rows
-     * @return the whole result, or null if a node must answer. Then close the snapshot
+     * @param rowsMax the maximum number of rows, or 0 for no limit
+     * @return the complete result, or null if the query must be sent to a cluster node instead.
+     *     After a null result the caller must close this snapshot
      */
     Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements);
 
@@ -38,22 +45,27 @@ public interface LocalReplica extends AutoCloseable {
   }
 
   /**
-   * What a connection demands of the replica.
+   * The conditions that the replica must meet to answer a connection's query.
    *
-   * @param logIndexMin the replica must have all changes up to this log index
-   * @param ageNanosMax how long ago the cluster may last have confirmed the replica
-   * @param standardMode the SQL mode for which the driver has converted the parameters
+   * @param logIndexMin the replica must have all changes up to this Raft log index
+   * @param ageNanosMax the maximum time since the cluster last confirmed that the replica was up to
+   *     date
+   * @param standardMode whether the driver has converted the parameters for the standard SQL mode
    */
   record Requirements(long logIndexMin, long ageNanosMax, boolean standardMode) {}
 
-  /** A result column. Table and declared type are empty if there is none. */
+  /**
+   * A result column. {@code table} and {@code declaredType} are empty strings if they do not apply,
+   * as for an expression.
+   */
   record Column(String label, String table, String declaredType) {}
 
   /**
-   * The answer to a query.
+   * The result of a query on the replica.
    *
-   * @param warning empty if there is none
-   * @param logIndex a node that has applied this index has all changes that the rows show
+   * @param warning a warning message, or an empty string
+   * @param logIndex the Raft log index that a node must have applied to be at least as up to date
+   *     as these rows
    */
   record Result(List<Column> columns, List<Object[]> rows, String warning, long logIndex) {}
 }

@@ -1,16 +1,28 @@
 package dev.lockstep.jdbc.spi;
 
-/** Why a node answered a read, although the connection has a replica. */
+/**
+ * The reasons why a query is sent to a cluster node instead of being answered by the connection's
+ * local replica.
+ */
 public enum RemoteReason {
-  /** The replica has no usable copy. */
+  /**
+   * The local replica has no usable copy of the tables, for example because the initial copy is
+   * still running.
+   */
   NOT_READY,
-  /** The cluster has not confirmed the replica within {@code maxStaleness}. */
+  /**
+   * More than {@code maxStaleness} has passed since the cluster last confirmed that the local
+   * replica was up to date.
+   */
   STALE,
   /** The replica lacks a change that the application has written or seen. */
   BEHIND,
   /** The connection has {@code readConsistency=linearizable}. */
   LINEARIZABLE,
-  /** The read belongs to a transaction that may write, or that needs a node for another query. */
+  /**
+   * The query is part of a transaction that runs on a node, either because the transaction may
+   * write or because the replica could not answer another of its queries.
+   */
   TRANSACTION,
   /** The query uses a table or a feature that the replica does not have. */
   UNSUPPORTED,

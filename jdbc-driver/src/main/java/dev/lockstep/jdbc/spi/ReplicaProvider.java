@@ -5,11 +5,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * The service behind the connection property {@code replica}. The artifact {@code lockstep-replica}
- * provides it.
+ * The service that creates local replicas for connections with the property {@code replica}. The
+ * artifact {@code lockstep-replica} implements it.
  */
 public interface ReplicaProvider {
-  /** Starts a replica without waiting for its first copy. Problems show in the replica's status. */
+  /**
+   * Starts a replica and returns without waiting for the initial copy of the tables. Errors are
+   * reported in the replica's status instead of being thrown.
+   */
   LocalReplica open(Path directory, String feed, Source source);
 
   /** Opens the connections on which a replica reads from the cluster. */
@@ -17,7 +20,10 @@ public interface ReplicaProvider {
     Upstream connect() throws SQLException;
   }
 
-  /** Says that the nodes belong to a new cluster, which the application's connections refuse. */
+  /**
+   * Thrown when the nodes report a different cluster ID than before, because the cluster was
+   * restored or replaced. The application's open connections also reject these nodes.
+   */
   final class ClusterReplacedException extends SQLException {
     private static final long serialVersionUID = 1;
 
@@ -27,18 +33,26 @@ public interface ReplicaProvider {
     }
   }
 
-  /** A read-only, linearizable connection, and what the nodes have told it beside the rows. */
+  /**
+   * The read-only, linearizable connection over which a replica reads from the cluster. Also
+   * exposes the cluster's identity and the log indexes that nodes report with their responses.
+   */
   interface Upstream {
     /** Returns the connection, which the replica must close. */
     Connection connection();
 
-    /** Returns a text that differs between clusters, databases and users. */
+    /**
+     * Returns a string that identifies this connection's combination of cluster, database and user.
+     */
     String identity();
 
     /** Returns the highest log index that a query on the connection has seen. */
     long logIndex();
 
-    /** Returns a log index that changes whenever the schema, the rights or the SQL mode change. */
+    /**
+     * Returns a Raft log index that serves as a version number of the schema, the privileges and
+     * the SQL mode. It changes whenever any of them changes.
+     */
     long definitionIndex();
   }
 }
