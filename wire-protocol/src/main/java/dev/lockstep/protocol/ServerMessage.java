@@ -144,7 +144,10 @@ public sealed interface ServerMessage extends Message {
           decodeStandardMode(in));
     }
 
-    /** Reads the optional last field, which is sent only if it is true. */
+    /**
+     * Reads the flag that says whether the database is in the standard SQL mode. The flag is the
+     * message's last field, and is omitted if it is false.
+     */
     private static boolean decodeStandardMode(WireReader in) {
       boolean present = in.remaining() > 0;
       if (present && !in.readBoolean()) {
@@ -192,16 +195,21 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * Tells a client how current a replica of its feed must be to include all that the next answer
-   * shows. Precedes an answer whenever the indexes have changed. Either index may be higher than
-   * necessary.
+   * Tells a client that has a local replica when the replica's change feed last changed. The
+   * replica must catch up to that point to be as current as the response that follows this message.
+   * The node sends the message before a response whenever either index has changed. Both indexes
+   * are upper bounds.
    *
-   * @param changeIndex the log index of the feed's last change; at least {@code definitionIndex}
-   * @param definitionIndex the log index of the last change of the schema, the rights or the SQL
-   *     mode
+   * @param changeIndex the Raft log index of the feed's last change; at least {@code
+   *     definitionIndex}
+   * @param definitionIndex the Raft log index of the last change of the schema, the privileges or
+   *     the SQL mode
    */
   record FeedMoved(long changeIndex, long definitionIndex) implements ServerMessage {
-    /** The property of {@code Hello} by which a client names its feed and asks for this message. */
+    /**
+     * The name of the {@code Hello} property that subscribes a client to these messages. Its value
+     * is the name of the change feed.
+     */
     public static final String PROPERTY = "replicaFeed";
 
     @Override
@@ -288,7 +296,10 @@ public sealed interface ServerMessage extends Message {
           decodeWarning(in));
     }
 
-    /** Reads the optional last field, which is sent only if it is not empty. */
+    /**
+     * Reads the warning, which is the message's optional last field. Returns an empty string if the
+     * field is absent.
+     */
     private static String decodeWarning(WireReader in) {
       if (in.remaining() == 0) {
         return "";
@@ -301,7 +312,8 @@ public sealed interface ServerMessage extends Message {
     }
 
     /**
-     * Writes only the results. Sessions store the result of their last write in this format too.
+     * Writes a list of statement results without the message's other fields. The server also uses
+     * this format to store the result of each session's last write.
      */
     public static void encodeResults(WireWriter out, List<StatementResult> results) {
       out.writeVarInt(results.size());

@@ -22,7 +22,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
    */
   private static final int LENGTH_BYTES_MAX = 3;
 
-  /** Parameters of messages up to this size are decoded eagerly. */
+  /**
+   * The maximum size of a message whose parameters are decoded immediately. In larger messages the
+   * parameters stay encoded until they are accessed.
+   */
   private static final int SMALL_MESSAGE_BYTES = 1 << 10;
 
   public StatementCall {

@@ -8,12 +8,16 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A time zone's UTC offsets from 1970 to 2038. SQLite's {@code localtime} needs no more, since it
- * maps other years into this range. The driver sends the offsets once per connection, and writes
- * carry them in the log, so that results do not depend on a node's time zone database.
+ * A time zone's UTC offsets from 1970 to 2038. That range suffices for SQLite's {@code localtime}
+ * modifier, which maps all other years into it. The driver sends the offsets once per connection.
+ * They are also stored with writes in the Raft log, so that results do not depend on a node's own
+ * time zone database.
  */
 public final class ZoneOffsets {
-  /** The {@link ClientMessage.Hello} property that carries the offsets, as {@link #toText}. */
+  /**
+   * The name of the {@link ClientMessage.Hello} property in which the client sends its time zone
+   * offsets, in the format of {@link #toText}.
+   */
   public static final String PROPERTY = "localtime";
 
   /** 2038-01-18 00:00 UTC in epoch seconds. SQLite never looks up a later time. */

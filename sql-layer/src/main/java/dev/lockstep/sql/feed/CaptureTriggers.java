@@ -11,11 +11,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The three TEMP triggers that write one table's changes into its feeds. SQLite fires TEMP triggers
- * before the user's, but in no fixed order among themselves, so one trigger serves all feeds.
+ * Creates the TEMP triggers (for INSERT, UPDATE and DELETE) that record a table's changes in its
+ * change feeds. SQLite fires TEMP triggers before the user's triggers, but in no fixed order among
+ * themselves. To keep the order deterministic, each trigger writes to all feeds of the table.
  */
 final class CaptureTriggers {
-  /** Begins the name of every trigger. Users' DDL cannot contain the internal prefix. */
+  /**
+   * The name prefix of all change capture triggers. It cannot clash with a user's trigger, because
+   * users' DDL may not contain Lockstep's internal prefix.
+   */
   static final String PREFIX = "capture_" + TextRules.INTERNAL_PREFIX;
 
   static final String DELETE_PREFIX = PREFIX + "delete_";
@@ -34,14 +38,17 @@ final class CaptureTriggers {
     new CaptureTriggers(connection, table).createAll();
   }
 
-  /** Drops the triggers of a table, if they exist. */
+  /** Drops a table's change capture triggers, if they exist. */
   static void remove(Connection connection, String table) throws SQLException {
     for (String operation : List.of("insert", "update", "delete")) {
       Feeds.execute(connection, "DROP TRIGGER IF EXISTS temp." + name(operation, table));
     }
   }
 
-  /** Returns an SQL expression that fails its statement, even one with OR IGNORE. */
+  /**
+   * Returns an SQL expression that raises the given error when evaluated. Even OR IGNORE does not
+   * suppress the error.
+   */
   static String error(SqlState state, String message) {
     String encoded = new InvalidValueException(state.code(), message).encoded();
     return "lockstep_error(" + Words.string(encoded) + ")";
@@ -75,9 +82,12 @@ final class CaptureTriggers {
   }
 
   /**
-   * Returns a statement that fails if the change is stale. Foreign key actions run before the
-   * triggers of the row that causes them. If they change that row again, the feed would have the
-   * two changes in the wrong order.
+   * Returns a trigger statement that raises an error if the row was changed again before the
+   * trigger could record the first change. This can happen because foreign key actions, such as ON
+   * UPDATE CASCADE, run before the triggers of the row that caused them. The feed would then list
+   * the two changes in the wrong order.
+   *
+   * @param isStale an SQL condition that detects the second change
    */
   private String guard(String isStale) {
     String message =

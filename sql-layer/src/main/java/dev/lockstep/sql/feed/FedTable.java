@@ -16,12 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A table that at least one feed covers, with all that its triggers and {@code schema} rows depend
- * on.
+ * A table whose changes are recorded in at least one change feed. Holds the schema details from
+ * which the table's capture triggers and the feeds' {@code schema} events are generated.
  *
  * @param sql the CREATE TABLE statement
- * @param indexes the CREATE INDEX statements, in the order of their names
- * @param rootPage differs between nodes; only whether a rebuild has changed it may be used
+ * @param indexes the CREATE INDEX statements, ordered by name
+ * @param rootPage the table's root page in the database file. It differs between nodes, so use it
+ *     only to detect that the table was rebuilt
  * @param cascadesUpdates whether a foreign key to this table has an ON UPDATE action
  * @param cascadesDeletes whether a foreign key to this table has an ON DELETE action
  */
@@ -120,7 +121,10 @@ record FedTable(
     }
   }
 
-  /** Returns the quoted columns of the primary key in its order; empty if there is none. */
+  /**
+   * Returns the quoted names of the primary key's columns in key order, or an empty list if the
+   * table has no primary key.
+   */
   static List<String> primaryKey(List<Field> columns) {
     return columns.stream()
         .filter(column -> column.key() > 0)
@@ -129,9 +133,13 @@ record FedTable(
         .toList();
   }
 
-  /** Returns the columns that identify a row: the rowid if it has a name, or the primary key. */
+  /**
+   * Returns the columns that identify a row. This is normally the rowid. The primary key is used
+   * instead if the table is WITHOUT ROWID, or if real columns hide all three names of the rowid.
+   */
   List<String> locator(Connection connection, List<Field> columns) throws SQLException {
-    // SQLite describes a table like an index only if the table is WITHOUT ROWID.
+    // Test whether the table has a rowid: given a table name, pragma_index_info returns rows only
+    // for a WITHOUT ROWID table.
     if (Feeds.texts(connection, "SELECT 1 FROM temp.pragma_index_info(?)", name).isEmpty()) {
       for (String rowid : List.of("rowid", "_rowid_", "oid")) {
         if (columns.stream().noneMatch(column -> SqlNames.same(column.name(), rowid))) {

@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The definition of a change feed. In the schema, a feed is a view of an internal table. The view's
- * text ends with the CREATE FEED statement as a string. So a definition is replicated, copied and
- * rolled back with the schema, and changing it invalidates all schema caches.
+ * The definition of a change feed, which records the row changes of a set of tables. A feed is
+ * stored in the schema as a view of an internal table, and the view's SQL embeds the CREATE FEED
+ * statement as a string literal. The definition is therefore replicated, copied and rolled back
+ * like any other schema object, and changing it invalidates all schema caches.
  *
  * @param tables the names of the covered tables, which need not exist; empty for all tables
  * @param retention how long changes are kept, in whole hours
  */
 public record Feed(String name, List<String> tables, Duration retention) {
-  /** The first log format that has feeds. */
+  /** The first version of the Raft log format that supports change feeds. */
   public static final int FORMAT = 3;
 
   static final String STORAGE_PREFIX = TextRules.INTERNAL_PREFIX + "feed_";
@@ -38,7 +39,10 @@ public record Feed(String name, List<String> tables, Duration retention) {
     return table.startsWith(STORAGE_PREFIX);
   }
 
-  /** Whether a CREATE VIEW statement defines a feed. Users' views cannot name internal tables. */
+  /**
+   * Returns whether a CREATE VIEW statement represents a feed, that is, refers to a feed's internal
+   * table. Views created by users cannot refer to such tables.
+   */
   public static boolean isView(String sql) {
     if (!sql.contains(STORAGE_PREFIX)) {
       return false;
@@ -54,7 +58,10 @@ public record Feed(String name, List<String> tables, Duration retention) {
     return tables.isEmpty();
   }
 
-  /** Whether an ordinary table of this name belongs to the feed. */
+  /**
+   * Returns whether this feed records the changes of the named table. Assumes that the name is not
+   * that of a virtual or internal table.
+   */
   public boolean covers(String table) {
     return coversAllTables() || tables.stream().anyMatch(each -> SqlNames.same(each, table));
   }
@@ -77,7 +84,9 @@ public record Feed(String name, List<String> tables, Duration retention) {
         .formatted(SqlNames.quoted(name), SqlNames.quoted(storage()), Words.string(definition()));
   }
 
-  /** The reverse of {@link #createView}. */
+  /**
+   * Parses a feed's definition from the CREATE VIEW statement that {@link #createView} generated.
+   */
   static Feed ofView(String sql) {
     StatementShape view = StatementShape.of(sql);
     String definition = view.text(view.tokens().size() - 4);

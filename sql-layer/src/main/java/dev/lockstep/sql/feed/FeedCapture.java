@@ -11,21 +11,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Captures changes on the writing connection; see {@code docs/design/FEEDS.md}. The changes and the
- * triggers are part of SQLite's transaction, so a rollback needs only {@link #forgetSchema}.
+ * Records row changes in the change feeds, by means of triggers on the database's write connection;
+ * see {@code docs/design/FEEDS.md}. SQLite rolls back both the recorded changes and the triggers
+ * with the transaction, so after a rollback the caller only needs to call {@link #forgetSchema}.
  * Confined to the writer's thread.
  */
 public final class FeedCapture {
   private final SqliteWriter writer;
   private final Connection connection;
 
-  /** The rules for REPLACE, by whether foreign keys are enforced. */
+  /**
+   * Caches the rules that decide how to capture rows deleted by REPLACE. The key is whether foreign
+   * keys are enforced.
+   */
   private final Map<Boolean, ReplaceRule> replaceRules = new HashMap<>();
 
   /** The feeds in the current schema; null if they have not been read. */
   private List<Feed> feeds;
 
-  /** Whether recursive triggers may be on. Turning them off can fail for lack of memory. */
+  /**
+   * Whether {@code PRAGMA recursive_triggers} may be on. Stays true if turning the pragma off
+   * fails, as it can when memory runs out, so that the next write tries again.
+   */
   private boolean recursive;
 
   private FeedCapture(SqliteWriter writer) {
@@ -43,7 +50,9 @@ public final class FeedCapture {
     return capture;
   }
 
-  /** Clears the caches. Call after DDL and after its rollback. */
+  /**
+   * Discards all cached schema information. Call after executing DDL, and after rolling DDL back.
+   */
   public void forgetSchema() {
     feeds = null;
     replaceRules.clear();
@@ -71,10 +80,11 @@ public final class FeedCapture {
   }
 
   /**
-   * Prepares the capture of rows that a write deletes by REPLACE.
+   * Turns on recursive triggers if the statement may delete rows through REPLACE. Without that
+   * setting, SQLite would not fire the triggers that record those deletions in the feeds.
    *
-   * @return whether {@link #endReplace} must follow the write
-   * @throws StatementException if those rows cannot be captured
+   * @return whether the caller must call {@link #endReplace} after the statement
+   * @throws StatementException if the deletions cannot be recorded
    */
   public boolean beginReplace(String sql) throws SQLException, StatementException {
     if (recursive) {
@@ -88,7 +98,8 @@ public final class FeedCapture {
       rule = new ReplaceRule(connection);
       replaceRules.put(writer.enforcesForeignKeys(), rule);
     }
-    // The rule turns recursion on for a moment, and may throw.
+    // Set the flag first: needsRecursion() briefly enables recursive triggers, and could leave them
+    // enabled if it throws.
     recursive = true;
     recursive = rule.needsRecursion(sql);
     if (recursive) {
@@ -112,9 +123,10 @@ public final class FeedCapture {
   }
 
   /**
-   * Records the fed tables before a definition runs.
+   * Records the schema of the tables that feeds cover, before a DDL statement runs.
    *
-   * @return null if the definition cannot concern a feed
+   * @return an object that updates the feeds after the statement, or null if the statement cannot
+   *     affect any feed
    */
   public FeedReconciliation beforeDefinition(String sql) throws SQLException {
     return feeds().isEmpty() && !FeedStatement.isMeantBy(sql)

@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares the fed tables before and after one definition, renews their triggers, and writes the
- * differences into the feeds. A definition that fails must be rolled back to a savepoint.
+ * Updates the change feeds after a DDL statement. Compares the covered tables before and after the
+ * statement, recreates their capture triggers, and records the differences in the feeds. If the
+ * statement fails, the caller must roll back to a savepoint.
  *
- * <p>Lockstep's translations of ALTER TABLE edit {@code sqlite_schema} between two settings of
- * {@code writable_schema}. Such an edit counts as one definition, because SQLite loads the new
- * schema only at its end.
+ * <p>Lockstep implements some forms of ALTER TABLE as several statements that edit {@code
+ * sqlite_schema} while {@code writable_schema} is on. Such a sequence counts as one DDL statement,
+ * because SQLite loads the new schema only at its end.
  */
 public final class FeedReconciliation {
   private static final String WRITABLE_SCHEMA = "PRAGMA writable_schema = ";
@@ -42,7 +43,10 @@ public final class FeedReconciliation {
     this.tablesBefore = FedTable.read(connection, feedsBefore);
   }
 
-  /** Returns null for a statement that changes no definition, such as ANALYZE. */
+  /**
+   * Records the state of the feeds and their tables before a DDL statement runs. Returns null if
+   * the statement does not change the schema, as with ANALYZE.
+   */
   static FeedReconciliation begin(SqliteWriter writer, FeedCapture capture, String sql)
       throws SQLException {
     StatementShape shape = StatementShape.of(sql);
@@ -53,18 +57,22 @@ public final class FeedReconciliation {
     FeedReconciliation reconciliation = new FeedReconciliation(writer, capture, editsSchema);
     writer.expectDefinition();
     if (shape.word(0).equals("ALTER") && shape.word(1).equals("TABLE")) {
-      // The triggers would prevent DROP COLUMN, and would follow a renamed table.
+      // Drop the table's capture triggers until the ALTER TABLE is done. They would make DROP
+      // COLUMN fail, and would stay attached to the table after a RENAME.
       reconciliation.altered = shape.text(shape.isSymbol(3, '.') ? 4 : 2);
       CaptureTriggers.remove(writer.connection(), reconciliation.altered);
     }
     return reconciliation;
   }
 
-  /** Call before each further statement of an edit of {@code sqlite_schema}. */
+  /**
+   * Prepares for the next statement of a sequence that edits {@code sqlite_schema} directly. Call
+   * before each statement except the first.
+   */
   public void continueWith(String sql) throws SQLException {
     if (endsWith(sql)) {
-      // SQLite would not load the triggers of a table that the edit has renamed, and so could
-      // never drop them.
+      // Drop the capture triggers of renamed tables before the schema is reloaded. SQLite does not
+      // load a trigger whose table no longer exists, so the triggers could not be dropped later.
       Set<String> remaining = Set.copyOf(Feeds.ordinaryTables(connection));
       for (String table : tablesBefore.keySet()) {
         if (!remaining.contains(table)) {
@@ -74,15 +82,20 @@ public final class FeedReconciliation {
     }
   }
 
-  /** Whether the definition is complete once this statement has run. */
+  /**
+   * Returns whether this statement completes the schema change. Ordinary DDL is a single statement,
+   * whereas a direct edit of {@code sqlite_schema} lasts until {@code writable_schema} is turned
+   * off.
+   */
   public boolean endsWith(String sql) {
     return !editsSchema || (sql.startsWith(WRITABLE_SCHEMA) && !sql.equals(BEGIN_EDIT));
   }
 
   /**
-   * Brings triggers and feeds up to date with the new schema.
+   * Updates the capture triggers and the feeds to match the new schema.
    *
-   * @param clockMillis the command's clock, at which a new feed starts
+   * @param clockMillis the timestamp of the replicated command, which determines the start position
+   *     of a new feed
    */
   public void finish(long clockMillis) throws SQLException {
     capture.forgetSchema();
@@ -146,7 +159,11 @@ public final class FeedReconciliation {
     }
   }
 
-  /** Whether a name stands for the same rows in the feed before and after the definition. */
+  /**
+   * Returns whether the feed's consumers can keep their copy of a table's rows after a schema
+   * change. That requires that the feed covers the table both before and after the change, and that
+   * the table was not rebuilt.
+   */
   private boolean keepsRows(Feed feed, FedTable before, FedTable after) {
     return before != null
         && after != null

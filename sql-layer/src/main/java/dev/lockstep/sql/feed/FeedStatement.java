@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A parsed CREATE FEED, ALTER FEED or DROP FEED. The log holds the statement as the user wrote it,
- * and each replica checks it against the schema at its place in the log.
+ * A parsed CREATE FEED, ALTER FEED or DROP FEED statement. The Raft log stores the statement as the
+ * user wrote it, and each replica validates it against the schema when applying the log entry.
  */
 public final class FeedStatement {
   private static final long DAYS_MAX = 3_650;
@@ -36,7 +36,9 @@ public final class FeedStatement {
   /** The tables of the ON clause: empty for ALL TABLES, and null without the clause. */
   private List<String> tables;
 
-  /** The time of the KEEP clause, or null. */
+  /**
+   * How long the feed keeps changes, as in KEEP 3 DAYS. Null if the statement has no KEEP clause.
+   */
   private Duration retention;
 
   private FeedStatement(String sql) {
@@ -54,7 +56,10 @@ public final class FeedStatement {
         && (first.isWord(sql, "CREATE") || first.isWord(sql, "ALTER") || first.isWord(sql, "DROP"));
   }
 
-  /** Parses a statement for which {@link #isMeantBy} holds. */
+  /**
+   * Parses a CREATE FEED, ALTER FEED or DROP FEED statement. The caller must first check the SQL
+   * with {@link #isMeantBy}.
+   */
   public static FeedStatement parse(String sql) throws StatementException {
     FeedStatement statement = new FeedStatement(sql);
     statement.parseClauses();
@@ -66,8 +71,9 @@ public final class FeedStatement {
   }
 
   /**
-   * Changes the feed's view, and creates the table for its changes. {@link FeedCapture} does the
-   * rest, which a schema copy does not need.
+   * Applies this statement to the schema: creates, replaces or drops the feed's view, and creates a
+   * new feed's internal table. Triggers and feed contents are left to {@link FeedCapture}, because
+   * a schema-only copy of the database does not need them.
    */
   public void define(Connection connection) throws StatementException, SQLException {
     Feed present = Feeds.find(connection, name);
@@ -201,7 +207,8 @@ public final class FeedStatement {
     if (next >= shape.tokens().size() || !shape.tokens().get(next).isName()) {
       throw expected(what);
     }
-    // An unclosed quote would swallow a token that is appended to it.
+    // Detect an unclosed quote by appending a word to the name. If the result is still one token,
+    // the quote was not closed.
     SqlToken token = shape.tokens().get(next);
     if (SqlTokens.of(shape.sql().substring(token.start(), token.end()) + " x").size() == 1) {
       throw Refusal.of(Refusal.SYNTAX, verb + " FEED: a quote is not closed");

@@ -18,18 +18,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The internal table that holds one feed's changes. Its rowid is the position. Its first row is
- * always {@code start}, so the table is never empty and SQLite assigns consecutive positions.
+ * The internal table that stores one feed's changes. A change's position in the feed is its rowid.
+ * The first row is always a marker with the operation {@code start}. The marker keeps the table
+ * from becoming empty, which would make SQLite restart the rowids.
  */
 public final class FeedStorage {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** An SQL expression for the size of a change's two rows. */
+  /**
+   * An SQL expression for the combined size in bytes of a change's old and new row, both stored as
+   * JSON.
+   */
   private static final String JSON_BYTES =
       "ifnull(octet_length(old_row), 0) + ifnull(octet_length(new_row), 0)";
 
-  /** The size limit of one change, which lets every change fit into an answer. */
+  /**
+   * The maximum size of one change, chosen so that any change fits into a single response to a
+   * client.
+   */
   private static final int CHANGE_BYTES_MAX = 16 << 20;
 
   /** The approximate size of a change without its JSON. */
@@ -37,7 +44,8 @@ public final class FeedStorage {
 
   private static final int SIZE_SAMPLES = 64;
 
-  // These two limits keep the log entry that trims a feed short to apply.
+  // The maximum number of expired changes that one Raft log entry deletes. Together with the byte
+  // limit below, this ensures that the entry is applied quickly.
   private static final int TRIMMED_ROWS_MAX = 10_000;
   private static final int TRIMMED_BYTES_MAX = 32 << 20;
 
@@ -65,7 +73,7 @@ public final class FeedStorage {
     this.table = SqlNames.quoted(feed.storage());
   }
 
-  /** Applies {@link #restart} to every feed of a database. */
+  /** Discards the stored changes of every feed in the database; see {@link #restart}. */
   public static void restartAll(Connection connection, long clockMillis) throws SQLException {
     for (Feed feed : Feeds.read(connection)) {
       new FeedStorage(connection, feed).restart(clockMillis);
@@ -81,7 +89,8 @@ public final class FeedStorage {
   }
 
   /**
-   * Drops the table under another name, because SQLite does not drop tables with reserved names.
+   * Drops the feed's internal table. The table is renamed first, because SQLite refuses to drop a
+   * table whose name begins with {@code sqlite_}.
    */
   void drop() throws SQLException {
     String name = "dropped_" + Feed.STORAGE_PREFIX;
@@ -102,8 +111,10 @@ public final class FeedStorage {
   }
 
   /**
-   * Replaces all changes by a {@code start} row at the clock in microseconds. No feed gets a change
-   * per microsecond, so that position is beyond all that consumers of an earlier history have.
+   * Deletes all changes and inserts a new {@code start} marker, whose position is at least the
+   * current time in microseconds. A feed grows by less than one change per microsecond, so this
+   * position exceeds any that a consumer saved earlier, for example before the database was
+   * restored. Such a consumer thus notices that it has missed changes.
    */
   void restart(long clockMillis) throws SQLException {
     long position = Math.max(number("max(position)") + 1, clockMillis * 1_000);
@@ -113,7 +124,10 @@ public final class FeedStorage {
             .formatted(table, position, TIME.format(Instant.ofEpochMilli(clockMillis))));
   }
 
-  /** Returns the INSERT of one change for a trigger. The rows are SQL expressions. */
+  /**
+   * Returns an INSERT statement that appends one change to the feed. {@code oldRow} and {@code
+   * newRow} are SQL expressions that yield JSON or NULL.
+   */
   String insertion(String changedTable, String operation, String oldRow, String newRow) {
     return "INSERT INTO %s VALUES (%s)"
         .formatted(table, values(changedTable, operation, oldRow, newRow));
@@ -158,7 +172,10 @@ public final class FeedStorage {
     }
   }
 
-  /** Appends an {@code insert} for each row of a table, in the order of its key. */
+  /**
+   * Copies a table's existing rows into the feed as {@code insert} changes, ordered by rowid or
+   * primary key.
+   */
   void appendRows(FedTable source) throws SQLException {
     long end = number("max(position)");
     List<FedTable.Field> columns = source.columns(connection);
@@ -174,8 +191,8 @@ public final class FeedStorage {
   }
 
   /**
-   * Returns the position up to which the feed should be trimmed next, or 0 if its oldest change is
-   * within the retention.
+   * Returns the position of the last expired change that the next trim should delete, or 0 if no
+   * change has outlived the feed's retention period.
    */
   public long expiredPosition(long clockMillis) throws SQLException {
     String limit = TIME.format(Instant.ofEpochMilli(clockMillis).minus(feed.retention()));
@@ -194,7 +211,10 @@ public final class FeedStorage {
     }
   }
 
-  /** Makes the change at this position the {@code start} row. Does nothing if there is none. */
+  /**
+   * Deletes all changes up to and including this position, whose row becomes the feed's new {@code
+   * start} marker. Does nothing if the position does not exist.
+   */
   void trim(long position) throws SQLException {
     if (position <= number("max(position)")) {
       execute("DELETE FROM " + table + " WHERE position < " + position);
@@ -207,7 +227,10 @@ public final class FeedStorage {
     }
   }
 
-  /** Measures the feed with a fixed number of lookups. The connection must be in a snapshot. */
+  /**
+   * Returns the feed's range of positions and its estimated size, without scanning all changes.
+   * Call inside a transaction, so that all queries see the same snapshot.
+   */
   public Extent extent() throws SQLException {
     long start = number("min(position)");
     long end = number("max(position)");
@@ -218,7 +241,8 @@ public final class FeedStorage {
         IntStream.range(0, SIZE_SAMPLES)
             .mapToObj(i -> Long.toString(start + 1 + (end - start) * i / SIZE_SAMPLES))
             .collect(Collectors.joining(", "));
-    // With min(), SQLite takes the time from the row that has the lowest position.
+    // The query selects min(position) only so that SQLite takes the non-aggregated column "time"
+    // from that row, which is the oldest change.
     String sql =
         "SELECT avg(%s), time, min(position) FROM %s WHERE position IN (%s)"
             .formatted(JSON_BYTES, table, sample);

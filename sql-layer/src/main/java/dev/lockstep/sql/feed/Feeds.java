@@ -56,14 +56,16 @@ public final class Feeds {
   }
 
   /**
-   * Returns the lower-case names that virtual tables reserve for their shadow tables. SQLite's own
-   * list depends on when a connection loaded the schema, so replicas could disagree about it.
+   * Returns the lower-case names of the shadow tables in which virtual tables store their data,
+   * such as {@code docs_idx} for the FTS5 table {@code docs}. SQLite's own list is not used,
+   * because it depends on when a connection loaded the schema and so could differ between replicas.
    */
   private static Set<String> shadowNames(Connection connection) throws SQLException {
     Set<String> names = new HashSet<>();
     String sql = "SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage = 0";
     for (String definition : texts(connection, sql)) {
-      // SQLite stores every definition as CREATE VIRTUAL TABLE name USING module.
+      // SQLite normalizes the stored SQL to "CREATE VIRTUAL TABLE name USING module", so token 3 is
+      // the name and token 5 is the module.
       StatementShape shape = StatementShape.of(SqlNames.lower(definition));
       List<String> endings =
           switch (shape.text(5)) {

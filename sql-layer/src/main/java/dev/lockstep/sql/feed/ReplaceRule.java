@@ -19,15 +19,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides how a statement that may resolve conflicts by REPLACE runs. SQLite fires delete triggers
- * for replaced rows only with {@code recursive_triggers}, which would also change what the user's
- * triggers do. Valid for one schema and one setting of foreign keys.
+ * Decides whether a statement needs {@code PRAGMA recursive_triggers} for change feeds to see the
+ * rows that REPLACE deletes. SQLite fires delete triggers for such rows only with that setting. It
+ * cannot simply stay on, because it also changes how the user's triggers behave. An instance is
+ * valid only until the schema or the foreign key setting changes.
  */
 final class ReplaceRule {
   private static final int KNOWN_TEXTS_MAX = 512;
   private static final String REPLACE = "replace";
 
-  /** Precedes the name of a trigger in the first instruction of its bytecode. */
+  /**
+   * The text that precedes a trigger's name in the output of EXPLAIN, in the first instruction of
+   * the trigger's bytecode.
+   */
   private static final String TRIGGER = "-- TRIGGER ";
 
   private enum Verdict {
@@ -36,7 +40,12 @@ final class ReplaceRule {
     REFUSED
   }
 
-  /** The number of calls of triggers and foreign key actions, and the names of the triggers. */
+  /**
+   * The triggers that a compiled statement can fire, according to EXPLAIN.
+   *
+   * @param count the number of instructions that call a trigger or a foreign key action
+   * @param names the names of the triggers
+   */
   private record TriggerCalls(int count, List<String> names) {}
 
   private final Connection connection;
@@ -50,9 +59,11 @@ final class ReplaceRule {
   }
 
   /**
-   * Whether the statement must be compiled and run with recursive triggers.
+   * Returns whether the statement needs recursive triggers, so that feeds capture the rows that
+   * REPLACE deletes.
    *
-   * @throws StatementException if it must, but also runs a trigger of the user
+   * @throws StatementException if the statement needs that setting but also fires a user's trigger,
+   *     whose behavior the setting could change
    */
   boolean needsRecursion(String sql) throws SQLException, StatementException {
     if (!schemaReplaces && !SqlNames.lower(sql).contains(REPLACE)) {
@@ -77,8 +88,9 @@ final class ReplaceRule {
   }
 
   /**
-   * Sets {@code recursive_triggers}. Compiling the PRAGMA sets the flag; running it would also
-   * invalidate all compiled statements.
+   * Turns {@code recursive_triggers} on or off. The PRAGMA is deliberately prepared but not
+   * executed: preparing already sets the flag, and executing would also invalidate all prepared
+   * statements.
    */
   static void setRecursion(Connection connection, boolean on) throws SQLException {
     connection.prepareStatement("PRAGMA recursive_triggers = " + on).close();
@@ -120,7 +132,10 @@ final class ReplaceRule {
     return trigger.startsWith(CaptureTriggers.PREFIX);
   }
 
-  /** Returns null if the statement does not compile. */
+  /**
+   * Runs EXPLAIN to find the triggers and foreign key actions that a statement can fire. Returns
+   * null if the statement does not compile.
+   */
   private TriggerCalls explain(String sql) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(Program.EXPLAIN + sql);
         ResultSet row = statement.executeQuery()) {

@@ -8,14 +8,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Builds the JSON in a feed's rows. SQLite's {@code json_object} is not used: it embeds texts that
- * came from JSON functions, reads blobs as JSONB, and prints reals differently in each version.
+ * Builds the JSON in which a change feed stores rows and table definitions. SQLite's {@code
+ * json_object} is unsuitable: it does not quote strings that came from JSON functions, interprets
+ * BLOBs as JSONB, and formats REALs differently between versions.
  */
 final class RowJson {
-  /** The size above which a value is replaced by its length. */
+  /**
+   * The maximum size of a column value in a feed. A larger value is replaced by {@code
+   * {"omitted":length}}.
+   */
   private static final int VALUE_BYTES_MAX = 1 << 20;
 
-  /** Each column takes two arguments, and a function takes 100 in some builds of SQLite. */
+  /**
+   * The maximum number of columns per generated concat() call. Each column needs two arguments, and
+   * some builds of SQLite allow only 100 arguments per call.
+   */
   private static final int COLUMNS_PER_CALL = 48;
 
   private static final String VALUE =
@@ -49,7 +56,10 @@ final class RowJson {
     return sql.append(", '}')").toString();
   }
 
-  /** Returns the {@code new_row} of a {@code schema} change. */
+  /**
+   * Returns a table's definition (SQL, columns and indexes) as JSON. A feed stores this JSON in
+   * {@code new_row} when it reports a schema change.
+   */
   static String schema(FedTable table, List<FedTable.Field> columns) {
     return "{\"sql\":%s,\"columns\":[%s],\"indexes\":%s}"
         .formatted(

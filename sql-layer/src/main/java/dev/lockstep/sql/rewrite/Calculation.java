@@ -10,18 +10,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An exact calculation, in two forms. For {@code price * qty} with a price of scale 2 they are:
+ * An arithmetic expression that must be computed exactly, without floating-point errors. It is kept
+ * in two alternative SQL forms. For {@code price * qty}, where the price has two decimal places,
+ * they are:
  *
  * <ul>
- *   <li>whole units, {@code CAST(round(price * 100) AS INTEGER) * qty}. SQLite computes them
- *       quickly and without our functions, but only sums and products of known scales;
- *   <li>a formula, {@code lockstep_number('d i *', price, qty)}, which can do everything.
+ *   <li>the <em>units</em> form, which uses scaled integers such as cents: {@code CAST(round(price
+ *       * 100) AS INTEGER) * qty}. It is fast and needs no Lockstep functions, but supports only
+ *       operations such as sums and products, on operands of known scale;
+ *   <li>the <em>formula</em> form, in postfix notation: {@code lockstep_number('d i *', price,
+ *       qty)}. It supports all operations.
  * </ul>
  *
- * @param units the value times ten to the type's scale, as an integer; null if there is no such
- *     form
- * @param mayOverflow whether a step of the units may exceed 64 bits, which makes them a REAL
- * @param repeatable see {@link Operand#isRepeatable}
+ * @param units the SQL of the units form, which yields the value times 10^scale; null if that form
+ *     is unavailable
+ * @param mayOverflow whether an intermediate result of the units form may exceed 64 bits, in which
+ *     case SQLite switches to a REAL
+ * @param repeatable whether the SQL may be duplicated; see {@link Operand#isRepeatable}
  */
 record Calculation(
     OperandType type,
@@ -32,8 +37,9 @@ record Calculation(
     boolean repeatable) {
 
   /**
-   * The type name in a cast of a decimal to a scaled integer (such as cents). The type's argument
-   * records the scale that the SQL relies on.
+   * The type name that marks the conversion of a decimal to a scaled integer, as in {@code
+   * CAST(round(price * 100) AS LOCKSTEP_INTEGER_UNITS(2))}. The number in parentheses records the
+   * scale for which the SQL was generated.
    */
   static final String UNITS_TYPE = "LOCKSTEP_INTEGER_UNITS";
 
@@ -44,8 +50,9 @@ record Calculation(
   private static final int SCALE_MAX = 300;
 
   /**
-   * The maximum number of arguments of a formula that may still be extended. Two such formulas
-   * combined must stay within the limits of SQLite and of lockstep_number().
+   * The maximum number of arguments that a lockstep_number() call may have and still be merged into
+   * the call for the enclosing operator. Merging two such calls must not exceed the argument limits
+   * of SQLite and of lockstep_number().
    */
   private static final int ARGUMENTS_MAX = 45;
 
@@ -61,8 +68,9 @@ record Calculation(
   }
 
   /**
-   * Returns the calculation that produced the operand. If there is none or it is too large to
-   * extend, starts a new calculation from the operand.
+   * Converts an operand to a calculation. If the operand is itself the result of a calculation, as
+   * {@code a * b} is in {@code a * b + c}, returns that calculation so that it can be extended,
+   * unless it is already too large.
    */
   static Calculation of(Operand operand) {
     Calculation before = operand.calculation();
@@ -119,7 +127,8 @@ record Calculation(
   }
 
   /**
-   * Returns the calculation for a decimal whose unscaled value is the SQL expression {@code units}.
+   * Creates a calculation from SQL that yields a scaled integer. For example, with a scale of 2,
+   * {@code units} yields cents and the calculation's value is {@code units / 100}.
    */
   static Calculation ofUnits(String units, int scale, boolean repeatable) {
     String unit = scale == 0 ? "1." : BigDecimal.ONE.movePointLeft(scale).toPlainString();
@@ -127,7 +136,10 @@ record Calculation(
     return new Calculation(type, "i " + unit + " *", List.of(units), units, true, repeatable);
   }
 
-  /** Applies one of {@code + - * / %}. */
+  /**
+   * Returns the calculation {@code this operator right}, where the operator is one of {@code + - *
+   * / %}.
+   */
   Calculation apply(String operator, Calculation right) {
     OperandType result = resultType(operator, type, right.type);
     String combined = null;
@@ -165,7 +177,8 @@ record Calculation(
   }
 
   /**
-   * Returns whether this is a constant other than 0 and -1, and thus a divisor that cannot fail.
+   * Returns whether this is a constant by which division cannot fail. That excludes 0, and also -1,
+   * which can cause an overflow.
    */
   boolean isNonZeroConstant() {
     return arguments.isEmpty()
@@ -174,7 +187,11 @@ record Calculation(
         && type.magnitude().signum() != 0;
   }
 
-  /** Applies {@code round} or {@code trunc} to a fixed number of digits. */
+  /**
+   * Returns this calculation rounded or truncated to {@code digits} decimal places.
+   *
+   * @param step {@code round} or {@code trunc}
+   */
   Calculation toScale(String step, long digits) {
     if (digits < 0 || digits > SCALE_MAX) {
       return then(constant(digits), step, OperandType.NUMERIC, null);
@@ -195,7 +212,12 @@ record Calculation(
     return then(constant(digits), step, OperandType.decimal(scale, magnitude), rounded);
   }
 
-  /** Appends a step with two operands. */
+  /**
+   * Returns a calculation that applies the binary operation {@code step}, such as {@code +}, to
+   * this calculation and {@code right}.
+   *
+   * @param resultUnits SQL for the result as a scaled integer, or null if there is none
+   */
   Calculation then(Calculation right, String step, OperandType result, String resultUnits) {
     return new Calculation(
         result,
@@ -206,17 +228,24 @@ record Calculation(
         repeatable && right.repeatable);
   }
 
-  /** Appends a step with one operand. */
+  /**
+   * Returns a calculation that applies the unary operation {@code step}, such as {@code abs}, to
+   * this calculation.
+   *
+   * @param resultUnits SQL for the result as a scaled integer, or null if there is none
+   */
   Calculation then(String step, OperandType result, String resultUnits) {
     return new Calculation(
         result, formula + " " + step, arguments, resultUnits, mayOverflow, repeatable);
   }
 
   /**
-   * Writes the calculation in its cheapest form.
+   * Generates the SQL for this calculation. Uses SQLite's fast integer arithmetic where possible,
+   * and otherwise calls lockstep_number().
    *
-   * @param portable whether the text goes into the schema, where other programs should be able to
-   *     compute it. A result that is too large for units then fails instead of using the formula
+   * @param portable whether the SQL is stored in the schema, where programs without Lockstep's
+   *     functions should be able to evaluate it. An integer overflow then causes an error instead
+   *     of falling back to lockstep_number()
    */
   Operand write(Expression node, boolean portable) {
     OperandType result = type;
@@ -238,9 +267,11 @@ record Calculation(
   }
 
   /**
-   * Returns a call that does not round a quotient to 15 digits.
+   * Returns the SQL of a lockstep_number() call for this calculation that skips the usual rounding
+   * of a quotient to 15 digits.
    *
-   * @param form {@code digits} or {@code comparand}
+   * @param form {@code digits} if an aggregate uses the result, or {@code comparand} if a
+   *     comparison does
    */
   String unrounded(String form) {
     return then(form, type, null).call();

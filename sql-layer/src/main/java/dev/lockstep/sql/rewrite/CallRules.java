@@ -149,7 +149,8 @@ final class CallRules {
   }
 
   /**
-   * Returns the results from a list of condition-result pairs with an optional final ELSE result.
+   * Returns the THEN and ELSE values of a CASE or {@code iif}. For example, returns [a, b, c] for
+   * the operands [condition1, a, condition2, b, c].
    */
   static List<Operand> results(List<Operand> branches) {
     return IntStream.range(0, branches.size())
@@ -172,8 +173,9 @@ final class CallRules {
   }
 
   private Operand changeCase(Expression node, Operand text) throws StatementException {
-    // Keep SQLite's function: hex() yields only ASCII, and the common column default
-    // lower(hex(randomblob(n))) should also work in other programs.
+    // Keep SQLite's ASCII-only upper() or lower(), because hex() yields only ASCII. The common
+    // column default lower(hex(randomblob(n))) then also works in programs that lack Lockstep's
+    // functions.
     if (text.node().isCallOf("hex")) {
       return context.keep(node, OperandType.TEXT);
     }

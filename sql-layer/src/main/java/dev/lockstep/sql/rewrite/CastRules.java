@@ -56,8 +56,9 @@ final class CastRules {
   }
 
   /**
-   * Refuses a literal with an offset for a timestamp without a zone. PostgreSQL ignores the offset,
-   * whereas SQLite and MySQL apply it, so either result would surprise somebody.
+   * Rejects a literal with a UTC offset, such as '2026-01-31 10:00+02:00', if the target type is
+   * TIMESTAMP without time zone. PostgreSQL ignores the offset, whereas SQLite and MySQL apply it,
+   * so either behavior would surprise some users.
    */
   private static void refuseIgnoredOffset(Object literal, ColumnType type)
       throws StatementException {
@@ -81,9 +82,10 @@ final class CastRules {
   }
 
   /**
-   * Converts an operand for assignment to a column.
+   * Converts a value to the type of the column that it is assigned to.
    *
-   * @param checked whether the column's CHECK fails the statement for a number that is too large
+   * @param checked whether the column's CHECK constraint will reject a number that is too large, so
+   *     that no separate range check is needed
    */
   Operand assign(Operand operand, ColumnType target, String column, boolean checked)
       throws StatementException {
@@ -98,7 +100,9 @@ final class CastRules {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
     Operand value = approach(operand, type);
-    // A generated column cannot call Lockstep's functions, so rely on the CHECK where possible.
+    // Expressions in a table definition, such as generated columns, cannot call Lockstep's
+    // conversion functions. Where possible, skip the conversion and let the column's CHECK
+    // constraint reject invalid values.
     boolean inTable = context.destination == Destination.TABLE;
     if (fits(value.type(), type, type.isNumber() ? checked : inTable)
         || (inTable && type.isNumber() && value.type().isUntyped())) {
@@ -158,7 +162,11 @@ final class CastRules {
         || (from.is(Kind.TIMESTAMP) && to.is(Kind.TIME));
   }
 
-  /** Does the part of a conversion that depends on the operand's static type. */
+  /**
+   * Performs the conversion steps that can be chosen from the operand's static type, such as
+   * rounding a decimal to the target's scale or cutting the time off a timestamp. The caller must
+   * still check that the value fits the target type.
+   */
   private Operand approach(Operand operand, OperandType target) throws StatementException {
     OperandType type = operand.type();
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
@@ -181,8 +189,10 @@ final class CastRules {
   }
 
   /**
-   * Whether an operand is like {@code version + 1}. If an increment overflows, the result fits no
-   * integer type. Other expressions can overflow and come back into range with digits lost.
+   * Returns whether the operand is a column plus an integer literal, as in {@code version + 1}.
+   * Such a sum needs no overflow check of its own, because an overflowed result fails the range
+   * check of every integer type. Other expressions could overflow, lose digits, and then return
+   * into the valid range.
    */
   private static boolean isIncrement(Operand operand) {
     if (!operand.is(Form.ARITHMETIC)) {

@@ -11,7 +11,10 @@ import dev.lockstep.sql.value.ColumnType;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Rewrites one INSERT, UPDATE or DELETE, and converts the values to their columns' types. */
+/**
+ * Rewrites one INSERT, UPDATE or DELETE for the standard SQL mode, converting each assigned value
+ * to the type of its column.
+ */
 final class ChangeRewriter {
   private final RewriteContext context;
   private final SchemaTypes schema;
@@ -43,8 +46,8 @@ final class ChangeRewriter {
             : insert.columns();
     QueryTree rows = insert.rows();
     if (rows != null && rows.hasIndependentResults()) {
-      // Convert each value in place, so that it is rounded only once and parameters need no
-      // wrapping function.
+      // Convert each value directly in the VALUES or SELECT list instead of in an enclosing query.
+      // Values are then rounded only once, and parameters need no conversion function in the SQL.
       NameScope scope = queries.with(rows.with(), outer);
       for (QueryTree.Select row : rows.selects()) {
         assign(names, RowOperand.of(queries.values(row, scope)));
@@ -61,8 +64,8 @@ final class ChangeRewriter {
 
   private void upsert(StatementTree.Upsert upsert) throws StatementException, SQLException {
     NameScope scope = scopeOfTable(target.alias());
-    // Rewrite the conflict target like an index definition: SQLite finds the index only if the
-    // expressions are identical.
+    // Rewrite the expressions in ON CONFLICT (...) exactly as they were rewritten in CREATE INDEX.
+    // SQLite finds the unique index only if the expressions are identical.
     Destination destination = context.destination;
     context.destination = Destination.TABLE;
     expressions.rewriteAll(upsert.index(), scope);

@@ -7,8 +7,8 @@ import dev.lockstep.sql.syntax.QueryTree;
 import java.sql.SQLException;
 
 /**
- * The columns of a common table expression. They are worked out at the first use, because the
- * tables of one WITH clause may refer to each other in any order.
+ * Infers the column types of a common table expression (CTE). Inference happens on first use,
+ * because the CTEs of one WITH clause may refer to each other in any order.
  */
 final class CommonTableType {
   private final QueryTree.CommonTable table;
@@ -44,8 +44,8 @@ final class CommonTableType {
   }
 
   /**
-   * Returns the column types to assume for a recursive reference: the types of the first SELECT,
-   * widened because values may grow with each iteration.
+   * Returns the column types to assume where a recursive common table expression refers to itself.
+   * These are the types of its first SELECT, widened because values may grow with each iteration.
    */
   private Relation assumeForRecursion() throws StatementException {
     if (firstSelect == null) {

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Brings operands to one type without rounding them: the sides of a comparison, and the
- * alternatives of CASE, UNION and {@code coalesce}.
+ * Converts operands to a common type without rounding them. Applies to the sides of a comparison,
+ * the branches of a CASE or UNION, and the arguments of {@code coalesce}.
  */
 final class ComparisonRules {
   private final RewriteContext context;
@@ -43,7 +43,8 @@ final class ComparisonRules {
       if (!isCompatible(operand, anchor.type())) {
         throw TypeErrors.noOperator(anchor, operator, operand);
       }
-      // In SQLite's idiom text_column > datetime('now'), a function would hide the column's index.
+      // Leave the column unconverted in comparisons like text_column > datetime('now'). Wrapping
+      // the column in a conversion function would prevent SQLite from using its index.
       boolean stays = operand.is(Kind.TEXT) && operand.column() != null && anchor.column() == null;
       converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
     }
@@ -51,8 +52,10 @@ final class ComparisonRules {
   }
 
   /**
-   * Compares a quotient with all its digits if the other operands are exact. An operand without a
-   * scale, such as a parameter, may be the same quotient after rounding, and must then be equal.
+   * Returns the operands of a comparison, with a division rewritten to skip the usual rounding to
+   * 15 digits. This is done only if all other operands have a known scale. In {@code a / b = ?},
+   * for example, the parameter may be the rounded quotient from an earlier query, and must still
+   * compare equal.
    */
   private List<Operand> withUnroundedQuotient(List<Operand> operands) {
     if (operands.stream().filter(operand -> operand.type().scale() < 0).count() != 1) {
@@ -99,8 +102,8 @@ final class ComparisonRules {
   private Operand adapt(Operand operand, OperandType type, String column)
       throws StatementException {
     if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
-      // Only midnight must be shortened to a date. Any other timestamp already sorts correctly
-      // between two date strings.
+      // To compare a timestamp with a date as strings, remove the time if it is midnight, so that
+      // the two can be equal. Any other timestamp already sorts correctly between two dates.
       return operand.marked("replace(" + operand.sql() + ", ' 00:00:00', '')", type);
     } else if (operand.is(Kind.DATE) && type.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", type);
@@ -115,7 +118,8 @@ final class ComparisonRules {
     if (operand.adapts()
         || longLiteral
         || (spelled && !operand.is(type.kind()) && !operand.is(Kind.NULL))) {
-      // PostgreSQL casts a literal that is compared with a date, dropping the time of day.
+      // As in PostgreSQL, a string literal that is compared with a date is cast to DATE, which
+      // drops any time of day.
       Use use = type.is(Kind.DATE) && operand.is(Form.STRING) ? Use.CAST : Use.COMPARE;
       return operand.with(casts.convert(operand, type.toColumnType(), use, column), type);
     }
@@ -174,7 +178,11 @@ final class ComparisonRules {
     return common;
   }
 
-  /** Widens a type so that it also covers a value of unknown size and scale. */
+  /**
+   * Widens the result type of a CASE, UNION or {@code coalesce} to allow for a branch whose type is
+   * known only at run time. For example, {@code coalesce(price, ?)} may have more decimal places
+   * than {@code price}.
+   */
   private static OperandType withUnknownValue(OperandType type, Operand value) {
     return switch (type.kind()) {
       case BOOLEAN -> value.adapts() ? type : OperandType.ANY;

@@ -16,7 +16,10 @@ import java.util.Map;
 
 /** Rewrites the operators and functions of dates, times and intervals. */
 final class DateTimeRules {
-  /** The position and length of each field in a stored date, as arguments of {@code substr}. */
+  /**
+   * Maps year, month and day to the {@code substr} arguments (position and length) that extract the
+   * field from a date stored as YYYY-MM-DD.
+   */
   private static final Map<String, String> DATE_FIELDS =
       Map.of("year", "1, 4", "month", "6, 2", "day", "9, 2");
 
@@ -51,8 +54,8 @@ final class DateTimeRules {
   }
 
   /**
-   * Converts an untyped operand to a date. A timestamp value fails at run time, because it would
-   * change the type of the result.
+   * Wraps an operand of unknown type in a run-time conversion to DATE. The conversion rejects
+   * timestamps, because the enclosing expression has already been given the type DATE.
    */
   static Operand requireDate(Operand operand) {
     return operand.marked(call("m+n", operand.sql(), "0"), OperandType.DATE);
@@ -103,7 +106,10 @@ final class DateTimeRules {
     return new Operand(node, TypeMarker.around(sql, type), type);
   }
 
-  /** Gives an untyped operand the type that the operator and the other operand suggest. */
+  /**
+   * Infers the type of an untyped operand in date arithmetic from the operator and the other
+   * operand. For example, the parameter in {@code due_date + ?} is an integer number of days.
+   */
   private Operand inferred(Operand operand, String operator, OperandType other)
       throws StatementException {
     if (!operand.type().isUntyped()) {
@@ -201,8 +207,9 @@ final class DateTimeRules {
       return new Operand(node, TypeMarker.around(wholeField(field, source), FIELD), FIELD);
     }
     String micros = wholeField(field.equals("epoch") ? field : "microsecond", source);
-    // Convert from microseconds with a division, because a quotient is allowed to be rounded. Epoch
-    // seconds with microseconds have 16 digits, and a decimal keeps only 15.
+    // Convert from microseconds by dividing, since the result of a division may be rounded.
+    // Rounding is necessary: epoch seconds with six decimal places have 16 digits, but a decimal
+    // holds only 15.
     return Calculation.of(new Operand(node, micros, OperandType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
         .write(node, context.isPortable());
@@ -233,8 +240,8 @@ final class DateTimeRules {
       return OperandType.DATE;
     }
     for (Operand argument : arguments) {
-      // Treat the result as plain text: the subsec modifier can append ".000", which a stored time
-      // never ends with.
+      // With the subsec modifier the result may end in ".000", unlike any stored TIME or TIMESTAMP
+      // value. It must therefore be typed as plain text.
       if (argument.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec")) {
         return OperandType.TEXT;
       }

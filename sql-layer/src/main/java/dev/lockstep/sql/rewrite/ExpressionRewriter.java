@@ -12,7 +12,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Walks an expression from the leaves up, and hands each node to the rules for its form. */
+/**
+ * Rewrites an expression for the standard SQL mode. Traverses the syntax tree bottom-up, and
+ * delegates each node to the matching rule class, such as {@code NumberRules} for arithmetic.
+ */
 final class ExpressionRewriter {
   final CastRules casts;
   final ComparisonRules comparisons;
@@ -41,12 +44,18 @@ final class ExpressionRewriter {
     return operands;
   }
 
-  /** Like {@link #rewrite}, but an integer that exceeds 64 bits fails the statement. */
+  /**
+   * Like {@link #rewrite}, but also adds a run-time check that raises an error if an integer result
+   * overflows 64 bits.
+   */
   Operand rewriteChecked(Expression node, NameScope scope) throws StatementException, SQLException {
     return context.put(casts.withoutOverflow(rewrite(node, scope)));
   }
 
-  /** Rewrites an expression in the text, and returns it with its type. */
+  /**
+   * Rewrites an expression in place in the statement's SQL. Returns the expression's new SQL and
+   * its inferred type.
+   */
   Operand rewrite(Expression node, NameScope scope) throws StatementException, SQLException {
     OperandType marked = node.form() == Form.CAST ? TypeMarker.read(node.name()) : null;
     if (marked != null) {
@@ -65,7 +74,8 @@ final class ExpressionRewriter {
   }
 
   /**
-   * Whether the overflow of an operand shows in the node's result, so that one check serves both.
+   * Returns whether an integer overflow in an operand of this node can still be detected in the
+   * node's result. If so, only the result needs an overflow check, as in {@code a * b + c}.
    */
   private static boolean passesOverflowOn(Expression node) {
     return switch (node.form()) {
@@ -133,14 +143,19 @@ final class ExpressionRewriter {
       String advice = mayPassForText ? "; a text needs single quotes" : "";
       throw Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + sql + advice);
     } else if (mayPassForText && context.destination != Destination.TABLE) {
-      // Quote with backticks, so that SQLite rejects an unknown name instead of reading it as a
-      // string. This also covers tables whose columns the rewriter does not know.
+      // Replace the double quotes with backticks. SQLite treats an unknown "name" as a string
+      // literal, but rejects an unknown `name`. SQLite thus catches typos even for tables whose
+      // columns the rewriter does not know.
       sql = "`" + node.name().replace("`", "``") + "`";
     }
     return new Operand(node, sql, column.type(), null, column.label(), null);
   }
 
-  /** Resolves the names inside a {@link TypeMarker}, and checks that their scales still hold. */
+  /**
+   * Validates an expression that was rewritten earlier, and is therefore wrapped in a {@link
+   * TypeMarker}. Its columns must still exist, and must still have the decimal scales for which the
+   * SQL was generated.
+   */
   private void checkRewritten(Expression node, NameScope scope)
       throws StatementException, SQLException {
     if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER || node.query() != null) {
@@ -189,7 +204,8 @@ final class ExpressionRewriter {
           "SQLite computes || before " + node.name() + ", and PostgreSQL after; add parentheses");
     }
     if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
-      // A floating-point result would hide the overflow of an integer operand.
+      // Check integer operands for overflow now. An overflow is detected by the value turning into
+      // a REAL, which would go unnoticed in a result that is a REAL anyway.
       left = context.put(casts.withoutOverflow(left));
       right = context.put(casts.withoutOverflow(right));
     }
@@ -207,7 +223,10 @@ final class ExpressionRewriter {
     return context.keep(node, OperandType.INTEGER.withMagnitude(OperandType.LONG_MAGNITUDE));
   }
 
-  /** Makes {@code ->>} give a text also for JSON's numbers and booleans, as in PostgreSQL. */
+  /**
+   * Rewrites the JSON operator {@code ->>} so that it always returns text, as in PostgreSQL. SQLite
+   * would return numbers for JSON numbers and booleans. The operator {@code ->} is left unchanged.
+   */
   private Operand jsonElement(Expression node, Operand document, Operand path) {
     Operand element = context.keep(node, OperandType.ANY);
     if (node.name().equals("->")) {
@@ -260,7 +279,10 @@ final class ExpressionRewriter {
     return context.keep(node, OperandType.ANY);
   }
 
-  /** Compares rows column by column. A single value is a row of one column. */
+  /**
+   * Rewrites a comparison so that its sides have matching types. Row values, as in {@code (a, b) =
+   * (1, 2)}, are converted column by column; a scalar is treated as a row with one column.
+   */
   private Operand comparison(Expression node, NameScope scope)
       throws StatementException, SQLException {
     List<RowOperand> rows = new ArrayList<>();
@@ -284,7 +306,10 @@ final class ExpressionRewriter {
     return context.keep(node, OperandType.BOOLEAN);
   }
 
-  /** Rewrites an expression that may have several columns. */
+  /**
+   * Rewrites a row value such as {@code (a, b)}, a subquery or a scalar expression, and returns its
+   * columns.
+   */
   RowOperand row(Expression node, NameScope scope) throws StatementException, SQLException {
     Expression inner = node.ungrouped();
     return switch (inner.form()) {

@@ -8,13 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Follows types through the translation of LATERAL. That translation packs each row of a query into
- * a JSON array, with a flag for blobs before each value, and joins the arrays by {@code json_each}.
+ * Recovers the column types of LATERAL subqueries. SQLite lacks LATERAL, so an earlier pass has
+ * replaced each such subquery with a {@code json_each} call over JSON arrays, one per row. In an
+ * array, each value is preceded by a flag that says whether it is a BLOB.
  */
 final class LateralRows {
   private LateralRows() {}
 
-  /** The query whose rows a source unpacks; null if the source is no translated LATERAL. */
+  /**
+   * If this FROM item is a {@code json_each} call that was generated to emulate LATERAL, returns
+   * the query that produces its rows. Otherwise returns null.
+   */
   static QueryTree queryOf(QueryTree.Named source) {
     if (!SqlNames.same("json_each", source.name()) || source.arguments().size() != 1) {
       return null;
@@ -29,8 +33,9 @@ final class LateralRows {
   }
 
   /**
-   * Returns the columns of {@code json_each} plus one hidden column for each packed value, named
-   * after the value's JSON path.
+   * Returns the columns of {@code json_each}, plus one hidden column for each column of the
+   * emulated LATERAL subquery. Each hidden column records a value's type under the value's JSON
+   * path, such as {@code $[1]}.
    */
   static Relation withElements(Relation jsonEach, Relation rows) {
     List<Relation.Column> columns = new ArrayList<>(jsonEach.columns());
@@ -41,8 +46,9 @@ final class LateralRows {
   }
 
   /**
-   * Returns the column of a LATERAL subquery that a {@code CASE … ELSE json_extract(row, path) END}
-   * unpacks, or null for any other CASE.
+   * Returns the column of a LATERAL subquery that this CASE expression reads, or null for an
+   * ordinary CASE. The emulation of LATERAL replaces each column reference with {@code CASE … ELSE
+   * json_extract(row, path) END}.
    */
   static Relation.Column elementReadBy(Expression choice, NameScope scope) {
     Expression last = choice.operand(choice.operands().size() - 1).ungrouped();

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The names visible to an expression: first in its own query, then in the enclosing queries. */
+/**
+ * Resolves the table and column names that an expression can use. A name is looked up first in the
+ * expression's own query, and then in the enclosing queries.
+ */
 final class NameScope {
   private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
 
@@ -19,7 +22,10 @@ final class NameScope {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, CommonTableType> commonTables = new HashMap<>();
 
-  /** The columns that need no qualifier. A column named in a USING clause appears only once. */
+  /**
+   * The columns that can be referenced without a table name. A column named in a join's USING
+   * clause appears only once.
+   */
   private final List<Column> columns = new ArrayList<>();
 
   private Relation aliases = Relation.UNKNOWN;
@@ -37,7 +43,12 @@ final class NameScope {
     this.outer = outer;
   }
 
-  /** Adds an entry of FROM, without the columns that USING merges with earlier ones. */
+  /**
+   * Adds a table or subquery of the FROM clause to this scope.
+   *
+   * @param merged the join columns of USING or NATURAL, whose unqualified names keep referring to
+   *     an earlier table
+   */
   void add(String alias, Relation relation, List<String> merged) {
     addQualified(alias, relation);
     complete &= relation.complete();
@@ -48,14 +59,18 @@ final class NameScope {
     }
   }
 
-  /** Adds a row whose columns need the qualifier, such as {@code new} or {@code excluded}. */
+  /**
+   * Adds a table whose columns can be referenced only with the table's name, such as {@code new.id}
+   * in a trigger or {@code excluded.id} in an upsert.
+   */
   void addQualified(String alias, Relation relation) {
     entries.add(new Entry(alias, relation));
   }
 
   /** Makes the tables inside a parenthesized join visible. */
   void addQualified(NameScope nested) {
-    // The parenthesized join may itself be the optional side of an outer join.
+    // Treat all columns as nullable, because the parenthesized join may be the nullable side of an
+    // outer join.
     nested.entries.forEach(entry -> addQualified(entry.alias(), entry.relation().nullable()));
   }
 
@@ -72,7 +87,10 @@ final class NameScope {
     where = condition;
   }
 
-  /** Whether an expression is a column that is NULL in none of the query's rows. */
+  /**
+   * Returns whether the expression is a column that cannot be NULL in this query, because of a NOT
+   * NULL constraint or the WHERE clause.
+   */
   boolean isNotNull(Expression value) {
     Expression name = value.bare();
     Column column =
@@ -95,7 +113,10 @@ final class NameScope {
     return table != null || outer == null ? table : outer.commonTable(name);
   }
 
-  /** The columns of one entry of FROM, or of all entries if the qualifier is null. */
+  /**
+   * Returns the columns of the FROM item with the given name or alias, or the columns of all FROM
+   * items if {@code qualifier} is null.
+   */
   Relation relation(String qualifier) {
     if (qualifier == null) {
       return new Relation(columns, complete);
@@ -111,12 +132,17 @@ final class NameScope {
     return new Relation(found, known);
   }
 
-  /** Looks a name up in SQLite's order; null if there is no such column. */
+  /**
+   * Resolves a column name as SQLite does: tries the columns of the FROM clause, then the rowid,
+   * then the aliases of the select list, then the enclosing queries. Returns null if there is no
+   * such column.
+   */
   Column resolve(String qualifier, String name) {
     Relation relation = relation(qualifier);
     Column column = relation.column(name);
     if (column == null && !relation.columns().isEmpty() && ROWID.contains(SqlNames.lower(name))) {
-      // If any column is never NULL, then no outer join has added rows without a rowid.
+      // A rowid can be NULL only on the nullable side of an outer join. There all columns are
+      // nullable, so one non-null column proves that the rowid is not NULL either.
       boolean notNull =
           (qualifier != null || entries.size() == 1)
               && relation.columns().stream().anyMatch(Column::notNull);

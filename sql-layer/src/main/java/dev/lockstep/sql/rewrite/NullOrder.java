@@ -8,8 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Sorts NULL after all values, as PostgreSQL does. SQLite can take that order from an index only
- * for the first sort key, so keys that are never NULL stay as written and keep their plans.
+ * Adds NULLS FIRST or NULLS LAST to sort keys, so that NULL sorts as the largest value, as in
+ * PostgreSQL. Keys that cannot be NULL are left unchanged, because such a clause on any key but the
+ * first prevents SQLite from sorting by an index.
  */
 final class NullOrder {
   /** The comparisons that are never true if one of their operands is NULL. */
@@ -18,11 +19,15 @@ final class NullOrder {
 
   private NullOrder() {}
 
-  /** Returns a sort key with the NULLS clause that it needs. */
+  /**
+   * Returns the sort key with NULLS LAST appended, or NULLS FIRST for DESC. Returns the key
+   * unchanged if it already has a NULLS clause or needs none.
+   */
   static Operand explicit(
       RewriteContext context, Expression key, OperandType type, boolean notNull) {
     Operand written = context.keep(key, type);
-    // A view or trigger can outlive a column's NOT NULL.
+    // Rely on NOT NULL only in a statement that runs now. A view or trigger must still sort
+    // correctly if the constraint is dropped later.
     if (key.name().equals("NULLS") || (notNull && context.destination == Destination.STATEMENT)) {
       return written;
     }
@@ -30,7 +35,10 @@ final class NullOrder {
         written.sql() + (key.name().equals("DESC") ? " NULLS FIRST" : " NULLS LAST"), type);
   }
 
-  /** Whether a condition rejects every row in which a column is NULL. */
+  /**
+   * Returns whether the condition filters out all rows in which the column is NULL, as {@code a >
+   * 0} does for column {@code a}.
+   */
   static boolean excludesNull(Expression condition, String qualifier, String column) {
     Expression test = condition.ungrouped();
     if (test.form() == Form.PREDICATE && test.name().equals("AND")) {

@@ -59,14 +59,20 @@ final class NumberRules {
   }
 
   /**
-   * Returns whether untyped arithmetic is left to SQLite. That is the case in table definitions,
-   * which cannot call Lockstep's functions and have no parameters that would need them.
+   * Returns whether arithmetic of this result type is left to SQLite without rewriting. That
+   * applies if the type is unknown and the expression is part of a table definition, such as a
+   * CHECK. Such expressions cannot call Lockstep's functions, and contain no parameters that would
+   * require them.
    */
   private boolean staysDynamic(OperandType type) {
     return type.is(Kind.ANY) && context.destination == Destination.TABLE;
   }
 
-  /** Whether an operand may yield an integer although PostgreSQL would make it a decimal. */
+  /**
+   * Returns whether the operand has an unknown type and is not simply a parameter or string
+   * literal. For example, {@code coalesce(qty, ?)} with a decimal parameter is always a decimal in
+   * PostgreSQL, but may yield an integer in SQLite.
+   */
   private static boolean hidesType(Operand operand) {
     return operand.is(Kind.ANY) && !operand.adapts();
   }
@@ -154,7 +160,8 @@ final class NumberRules {
     if (type.is(Kind.REAL) || type.is(Kind.DURATION)) {
       return context.keep(node, OperandType.of(type.kind()));
     } else if (type.isInteger()) {
-      // SQLite's sum fails when it overflows. In PostgreSQL, a sum of BIGINT is a decimal.
+      // SQLite's sum() already raises an error on overflow, so it can usually be kept. The result
+      // type follows PostgreSQL: a decimal for BIGINT arguments, and BIGINT for smaller integers.
       OperandType sum =
           type.size() == Long.SIZE
               ? OperandType.decimal(0, OperandType.LONG_MAGNITUDE)
@@ -173,8 +180,9 @@ final class NumberRules {
           type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
     }
-    // Prefer lockstep_number() unless the SQL must be portable: the call runs only once per group,
-    // and is shorter than an overflow check in plain SQL.
+    // Marking the sum as not repeatable makes write() use lockstep_number(), which is shorter than
+    // an overflow check in plain SQL and runs only once per group. Plain SQL is preferred only
+    // where other programs must evaluate it, as in a view.
     boolean repeatable = context.isPortable() && units.isRepeatable();
     return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
   }
@@ -211,7 +219,10 @@ final class NumberRules {
     return context.keep(aggregate, OperandType.NUMERIC);
   }
 
-  /** Passes a quotient to an aggregate unrounded, so that rounding errors do not add up. */
+  /**
+   * If the aggregate's argument contains a division, as in {@code sum(a / b)}, rewrites the
+   * argument to skip the usual rounding to 15 digits. Otherwise rounding errors would add up.
+   */
   private void keepAllDigits(Operand term) {
     if (term.isQuotient()) {
       context.put(term.with(term.calculation().unrounded("digits"), term.type()));

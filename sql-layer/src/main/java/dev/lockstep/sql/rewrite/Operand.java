@@ -7,13 +7,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * An expression that has been rewritten.
+ * An expression after rewriting: its new SQL and its inferred type.
  *
- * @param node null if the statement does not spell the expression, as for the columns of {@code *}
- * @param calculation how a number was computed, so that the next operator can go on from the exact
- *     value; may be null
+ * @param node the original syntax node; null if the expression does not appear in the SQL, as for
+ *     the columns of {@code *}
+ * @param calculation the arithmetic that produced the value, which an enclosing operator can extend
+ *     without intermediate rounding; may be null
  * @param column {@code table.column} if the expression is a column; otherwise null
- * @param constant the converted literal or the parameter inside a cast; otherwise null
+ * @param constant for a cast of a literal or parameter, the SQL of the converted value without the
+ *     cast; otherwise null
  */
 record Operand(
     Expression node,
@@ -23,7 +25,10 @@ record Operand(
     String column,
     String constant) {
 
-  /** The maximum length of SQL that may be duplicated. Limits the growth of nested expressions. */
+  /**
+   * The maximum length of an expression that the rewriter may emit more than once, for example in
+   * an overflow check. Without a limit, nested expressions would grow exponentially.
+   */
   static final int REPEATED_CHARACTERS_MAX = 1000;
 
   private static final Set<String> VOLATILE =
@@ -65,12 +70,18 @@ record Operand(
         && calculation.formula().contains("/");
   }
 
-  /** Whether this is a text literal or a parameter, which take their type from their context. */
+  /**
+   * Returns whether this is a string literal or a parameter. Both take their type from their
+   * context: in {@code due_date = ?}, the parameter is a date.
+   */
   boolean adapts() {
     return is(Form.STRING) || is(Form.PARAMETER);
   }
 
-  /** The String, Long or BigDecimal of a literal; otherwise null. */
+  /**
+   * Returns this operand's value as a String, Long or BigDecimal if it is a literal, otherwise
+   * null.
+   */
   Object literal() {
     return is(Form.STRING)
         ? node.ungrouped().name()

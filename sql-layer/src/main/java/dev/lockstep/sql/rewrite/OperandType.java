@@ -11,17 +11,18 @@ import java.math.RoundingMode;
 /**
  * The static type of an expression.
  *
- * @param size the bits of an integer, or the most characters of a text
- * @param scale the most digits after the point, of a number or of seconds.
- * @param magnitude an upper bound of a number's absolute value. It tells where no overflow can
- *     happen, so that the rewritten text needs no check
+ * @param size the width of an integer in bits, or the maximum length of a string
+ * @param scale the maximum number of decimal places of a number, or of the seconds of a time
+ * @param magnitude an upper bound of a number's absolute value, used to omit unnecessary overflow
+ *     checks
  * @param ignoresCase whether the collation is NOCASE
  */
 record OperandType(
     Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase, Variant variant) {
   /**
-   * The type families. Order matters: among numeric kinds, and between DATE and TIMESTAMP, the
-   * constant declared later is the common type.
+   * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
+   * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
+   * give DECIMAL.
    */
   enum Kind {
     NULL,
@@ -38,9 +39,15 @@ record OperandType(
     TIME,
     DATE,
     TIMESTAMP,
-    /** An interval without months, as an integer of microseconds. */
+    /**
+     * An interval of fixed length (without months or years), represented as an integer number of
+     * microseconds.
+     */
     DURATION,
-    /** An interval that may have months, as a text. It cannot be compared. */
+    /**
+     * An interval that may include months, and so has no fixed length. It is represented as a
+     * string, and cannot be used in comparisons.
+     */
     PERIOD
   }
 
@@ -106,7 +113,7 @@ record OperandType(
         Kind.DECIMAL, UNLIMITED, scale, scale == UNLIMITED ? UNBOUNDED : magnitude);
   }
 
-  /** The largest decimal of a precision and scale. */
+  /** Returns the largest value of DECIMAL(precision, scale), such as 999.99 for DECIMAL(5, 2). */
   static BigDecimal largest(int precision, int scale) {
     return BigDecimal.TEN.pow(precision).subtract(BigDecimal.ONE).movePointLeft(scale);
   }
@@ -132,8 +139,8 @@ record OperandType(
   }
 
   /**
-   * Returns whether this is an integer or a boolean. Frameworks write booleans as 0 and 1 for
-   * SQLite.
+   * Returns whether this is an integer type. BOOLEAN counts as one, because frameworks that
+   * generate SQL for SQLite write booleans as 0 and 1.
    */
   boolean isInteger() {
     return kind == Kind.INTEGER || kind == Kind.BOOLEAN;
@@ -155,7 +162,10 @@ record OperandType(
     return kind == Kind.DURATION || kind == Kind.PERIOD;
   }
 
-  /** Returns whether this is ANY, TEXT or NULL, whose values may represent any other type. */
+  /**
+   * Returns whether this is ANY, TEXT or NULL. Such a value may stand for another type: for
+   * example, a string may hold a date.
+   */
   boolean isUntyped() {
     return kind == Kind.ANY || kind == Kind.TEXT || kind == Kind.NULL;
   }
@@ -170,7 +180,10 @@ record OperandType(
     return kind == other.kind || (isNumber() && other.isNumber()) || (hasDate() && other.hasDate());
   }
 
-  /** The type that holds the values of this type and of a {@linkplain #matches matching} one. */
+  /**
+   * Returns a type that is wide enough for the values of both this type and {@code other}. The two
+   * types must be {@linkplain #matches compatible}.
+   */
   OperandType or(OperandType other) {
     return new OperandType(
         kind.compareTo(other.kind) > 0 ? kind : other.kind,

@@ -13,10 +13,10 @@ record Relation(List<Column> columns, boolean complete) {
   static final Relation UNKNOWN = new Relation(List.of(), false);
 
   /**
-   * A column.
+   * A column of a table, view or query.
    *
-   * @param label the name for messages
-   * @param hidden whether {@code *} leaves the column out
+   * @param label the name to show in error messages
+   * @param hidden whether {@code SELECT *} omits the column
    * @param notNull whether the column is known never to be NULL
    */
   record Column(String name, String label, OperandType type, boolean hidden, boolean notNull) {
@@ -32,7 +32,10 @@ record Relation(List<Column> columns, boolean complete) {
       return new Column(name, label, type, hidden, known);
     }
 
-    /** Returns this column as an operand without a syntax node, as for an expanded {@code *}. */
+    /**
+     * Returns an operand for this column where the SQL does not name the column explicitly, as in
+     * {@code SELECT *}. The operand has no syntax node.
+     */
     Operand operand(String sql) {
       return new Operand(null, sql, type, null, label, null);
     }
@@ -56,13 +59,16 @@ record Relation(List<Column> columns, boolean complete) {
     return complete && index >= 0 && index < columns.size() && columns.get(index).notNull();
   }
 
-  /** The same columns, any of which may be NULL. */
+  /** Returns a copy in which every column is nullable, as on the optional side of an outer join. */
   Relation nullable() {
     return new Relation(
         columns.stream().map(column -> column.withNotNull(false)).toList(), complete);
   }
 
-  /** The same columns under other names; unchanged if there are no names. */
+  /**
+   * Returns a copy with the given column names, as for {@code WITH t(a, b)}. Returns this relation
+   * if the list is empty.
+   */
   Relation renamed(List<String> names) {
     return names.isEmpty()
         ? this

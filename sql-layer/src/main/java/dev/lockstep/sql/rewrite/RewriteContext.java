@@ -28,7 +28,10 @@ final class RewriteContext {
     STATEMENT,
     VIEW,
     TRIGGER,
-    /** A CHECK, default, generated column or index. */
+    /**
+     * The SQL is stored in a table or index definition: a CHECK constraint, a default, a generated
+     * column or an index expression.
+     */
     TABLE
   }
 
@@ -39,22 +42,30 @@ final class RewriteContext {
   private final Set<Integer> unconvertedParameters;
 
   /**
-   * Maps each parameter number to the conversion that each occurrence needs, or to null for none.
+   * For each parameter number, maps each place where the parameter occurs in the SQL to the type
+   * conversion needed there, or to null if none is needed.
    */
   private final Map<Integer, Map<Span, ParameterCoercion>> parameters = new TreeMap<>();
 
   /**
-   * The numbers of the parameters that no conversion gives a type, by their offsets in the text.
+   * The parameters for which no type has been inferred. Maps each one's character offset in the SQL
+   * to its parameter number.
    */
   private final NavigableMap<Integer, Integer> untypedParameters = new TreeMap<>();
 
-  /** The parameters that stand in for an integer, as in {@code coalesce(qty, ?)}. */
+  /**
+   * The numbers of the parameters whose value may take the place of an integer, as in {@code
+   * coalesce(qty, ?)}.
+   */
   private final Set<Integer> integerAlternatives = new TreeSet<>();
 
   private final List<ParameterCheck> checks = new ArrayList<>();
 
   /**
-   * @param unconvertedParameters the {@link #conflictingParameters} of an earlier pass
+   * Creates the context for one rewriting pass.
+   *
+   * @param unconvertedParameters the parameters that must be converted in the SQL instead of when
+   *     they are bound; these are the {@link #conflictingParameters} of the previous pass
    */
   RewriteContext(String sql, Destination destination, Set<Integer> unconvertedParameters) {
     this.text = new EditedText(sql);
@@ -100,7 +111,8 @@ final class RewriteContext {
   }
 
   /**
-   * Refuses bound dates that meet bound timestamps, unless one of the compared operands has a type.
+   * If none of the compared operands has a known type, as in {@code ? < ?}, adds a check that runs
+   * when the parameters are bound. The check rejects a mix of dates and timestamps.
    */
   void requireOneDateType(List<Operand> compared) {
     if (compared.stream().allMatch(operand -> operand.is(Kind.ANY) && operand.column() == null)) {
@@ -117,8 +129,9 @@ final class RewriteContext {
   }
 
   /**
-   * Refuses decimals for all parameters that stand in for integers so far. Any of them may reach a
-   * division through a subquery.
+   * Adds a bind-time check that rejects decimals for parameters that take the place of an integer,
+   * as in {@code coalesce(qty, ?) / 2}. The check covers all such parameters seen so far, because
+   * any of them could reach the division through a subquery.
    */
   void requireIntegerAlternatives() {
     if (!integerAlternatives.isEmpty()) {
@@ -127,13 +140,17 @@ final class RewriteContext {
     }
   }
 
-  /** The parameters whose values may decide the type of an operand. */
+  /**
+   * Returns the numbers of the parameters whose bound values may determine the operand's type at
+   * run time.
+   */
   private Collection<Integer> parametersOf(Operand operand) {
     Expression node = operand.node();
     if (operand.is(Expression.Form.PARAMETER)) {
       return List.of(Integer.valueOf(node.ungrouped().name()));
     }
-    // An operand without a node is a column of a subquery, whose place in the text is unknown.
+    // An operand without a syntax node is a column of a subquery. Its position in the SQL is
+    // unknown, so assume that it depends on all untyped parameters.
     return node == null
         ? untypedParameters.values()
         : untypedParameters.subMap(node.span().start(), node.span().end()).values();
@@ -164,7 +181,10 @@ final class RewriteContext {
         Integer.parseInt(parameter.name()), number -> new LinkedHashMap<>());
   }
 
-  /** The parameters that occur several times and need different conversions. */
+  /**
+   * Returns the numbers of the parameters that occur several times and need different conversions,
+   * as in {@code due_date = ?1 OR name = ?1}.
+   */
   Set<Integer> conflictingParameters() {
     Set<Integer> conflicting = new HashSet<>();
     parameters.forEach(

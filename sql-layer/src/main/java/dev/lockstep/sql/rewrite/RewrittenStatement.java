@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A statement as SQLite must run it in the standard mode. Labels and parameters are unchanged.
+ * A statement after rewriting for the standard SQL mode, ready for SQLite to run. It has the same
+ * result column labels and parameters as the original.
  *
  * @param parameters the conversions of bound values, at most one for each parameter
  * @param resultTypes the type of each result column; empty if the columns are not known

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A row of values whose types are converted one by one: either a list of expressions or the columns
- * of a query. A query's columns are converted in an enclosing SELECT, so that its DISTINCT, GROUP
- * BY and ORDER BY see the original values.
+ * A row whose values can be converted to other types individually: either a list of expressions
+ * such as {@code (a, b)}, or the columns of a query. A query is converted by wrapping it in another
+ * SELECT, so that its own DISTINCT, GROUP BY and ORDER BY see the original values.
  */
 final class RowOperand {
   private final QueryTree query;

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The types of the columns of tables and views, for one state of the schema. */
+/**
+ * Looks up and caches the column types of tables and views. An instance is valid only until the
+ * schema changes.
+ */
 final class SchemaTypes {
   private final SqlCatalog catalog;
   private final Map<String, Relation> relations = new HashMap<>();
@@ -40,7 +43,10 @@ final class SchemaTypes {
     return table;
   }
 
-  /** Whether a name, in lower case, is an ordinary table or a view of the user. */
+  /**
+   * Returns whether the lower-case name refers to a user's table or view, as opposed to an internal
+   * or virtual table.
+   */
   boolean isUserTable(String name) throws SQLException {
     CatalogTable table = name.startsWith("sqlite_") ? null : catalog.table(name);
     return table != null && !table.virtual();
@@ -66,7 +72,9 @@ final class SchemaTypes {
       String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
       OperandType type = OperandType.of(declaredType(table, column)).withCollation(collation);
       String label = table.name() + "." + column.name();
-      // A full-text table sorts by its hidden column "rank" itself, but not with NULLS LAST.
+      // Treat hidden columns of virtual tables as NOT NULL, so that no NULLS LAST is added when
+      // sorting by them. That clause would disable a full-text table's built-in handling of ORDER
+      // BY rank.
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
       columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
     }
@@ -79,7 +87,10 @@ final class SchemaTypes {
         : ColumnType.ofColumn(column.declaration(), column.rowid() || table.strict());
   }
 
-  /** The type to which a statement converts a value for a column. */
+  /**
+   * Returns the type to which an INSERT or UPDATE must convert the values that it assigns to the
+   * named column.
+   */
   ColumnType targetType(CatalogTable table, String name) throws StatementException, SQLException {
     CatalogTable.Column column = table.column(name);
     if (column == null) {

@@ -15,9 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Walks queries: builds the scopes of their names, and finds the types of their columns. */
+/**
+ * Rewrites queries for the standard SQL mode. Resolves their table and column names, and infers the
+ * types of their result columns.
+ */
 final class SelectRewriter {
-  /** The results of one SELECT, with {@code *} expanded. */
+  /** The result columns of one SELECT, with {@code *} expanded to individual columns. */
   private record Results(List<Operand> values, Relation relation) {}
 
   final ExpressionRewriter expressions;
@@ -35,9 +38,10 @@ final class SelectRewriter {
   }
 
   /**
-   * Rewrites a query in the text, and returns its columns.
+   * Rewrites a query in place in the statement's SQL, and returns its result columns.
    *
-   * @param afterFirstSelect learns the columns that the rest of a recursive query refers to
+   * @param afterFirstSelect receives the columns of the first SELECT before the rest of a UNION is
+   *     rewritten; a recursive query needs them for its references to itself
    */
   Relation query(QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
       throws StatementException, SQLException {
@@ -63,7 +67,10 @@ final class SelectRewriter {
     return result;
   }
 
-  /** Rewrites a key of a query's ORDER BY, which may name a result by its position or alias. */
+  /**
+   * Rewrites one ORDER BY key. The key may be an expression, or the position or alias of a result
+   * column.
+   */
   private void sortBy(Expression key, Relation result, List<NameScope> scopes)
       throws StatementException, SQLException {
     NameScope scope = scopeOfKey(key, scopes);
@@ -103,7 +110,9 @@ final class SelectRewriter {
     return scopes.get(0);
   }
 
-  /** Rewrites a WITH clause, and returns the scope that has its tables. */
+  /**
+   * Rewrites a WITH clause, and returns a scope in which its common table expressions are visible.
+   */
   NameScope with(List<QueryTree.CommonTable> tables, NameScope outer)
       throws StatementException, SQLException {
     NameScope scope = new NameScope(outer);
@@ -114,7 +123,10 @@ final class SelectRewriter {
     return scope;
   }
 
-  /** Rewrites one SELECT or row of VALUES, and returns its results. */
+  /**
+   * Rewrites one SELECT or one row of a VALUES clause, and returns an operand for each result
+   * column.
+   */
   List<Operand> values(Select select, NameScope outer) throws StatementException, SQLException {
     return select(select, new NameScope(outer), outer).values();
   }
@@ -131,9 +143,10 @@ final class SelectRewriter {
   }
 
   /**
-   * Adds the entries of FROM to a scope.
+   * Adds the tables and subqueries of a FROM clause to {@code scope}.
    *
-   * @return the conditions and arguments, which can be rewritten once the scope is complete
+   * @return the ON conditions and the arguments of table-valued functions, which the caller must
+   *     rewrite once all names are in scope
    */
   List<Expression> from(List<Join> joins, NameScope scope, NameScope outer)
       throws StatementException, SQLException {
@@ -186,7 +199,10 @@ final class SelectRewriter {
     return schema.relation(name);
   }
 
-  /** Gives the columns of USING or NATURAL their common types, and returns their names. */
+  /**
+   * Returns the names of the columns that a USING or NATURAL join matches. Also sets each such
+   * column's type in the scope to the common type of the join's two sides.
+   */
   private List<String> merge(Join join, Relation right, NameScope scope) throws StatementException {
     List<String> names =
         join.natural() ? visible(right).stream().map(Column::name).toList() : join.using();

@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rewrites statements that SQLite has accepted, so that each gives PostgreSQL's result or fails.
- * Rewriting a view, trigger or index a second time keeps its meaning. Valid for one state of the
- * schema, and for one thread at a time.
+ * Rewrites statements for the standard SQL mode, so that SQLite either computes the same result as
+ * PostgreSQL or reports an error. The input must be valid SQLite SQL. It is safe to rewrite an
+ * already rewritten view, trigger or index. An instance is valid only until the schema changes, and
+ * is not thread-safe.
  */
 public final class StatementRewriter {
 
@@ -81,9 +82,9 @@ public final class StatementRewriter {
   }
 
   /**
-   * Rewrites an expression in a table's definition.
+   * Rewrites the expression of a CHECK constraint, a column default or a generated column.
    *
-   * @param targetColumn the column whose default or generated value it is; null for a CHECK
+   * @param targetColumn the column that receives the expression's value; null for a CHECK
    */
   public RewrittenExpression rewriteExpression(
       String expression, CatalogTable table, String targetColumn)

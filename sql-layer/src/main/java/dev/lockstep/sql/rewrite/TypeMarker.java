@@ -19,7 +19,8 @@ final class TypeMarker {
   private TypeMarker() {}
 
   static String around(String sql, OperandType type) {
-    // SQLite casts to a number unless the type's name contains TEXT.
+    // Types that are stored as strings get the suffix _TEXT. Without TEXT in the type name,
+    // SQLite's CAST would convert the value to a number.
     String suffix =
         switch (type.kind()) {
           case NULL, ANY -> null;
@@ -34,7 +35,8 @@ final class TypeMarker {
   }
 
   /**
-   * Parses the type name of a marker cast. Returns null if the name belongs to an ordinary cast.
+   * Returns the type that a generated type name such as {@code LOCKSTEP_DECIMAL(11,2)} stands for.
+   * Returns null for an ordinary type name.
    */
   static OperandType read(String typeName) {
     Matcher name = NAME.matcher(typeName);
