@@ -2,7 +2,7 @@ package dev.lockstep.protocol;
 
 /** The concurrency control of read-write transactions. */
 public enum TransactionMode {
-  /** Transactions wait for each other, first come first served, from their first statement on. */
+  /** A transaction that needs rows which another transaction has locked waits for those locks. */
   QUEUED(0),
   /** Transactions do not wait. In a conflict, the later committer is rolled back with 40001. */
   OPTIMISTIC(1);
