@@ -9,19 +9,21 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Knows how fresh the file is. A linearizable poll that reaches the end of the feed
- * <em>confirms</em> the file, once its changes are stored. A read that needs a newer confirmation
- * wakes the follower and waits briefly. Thread-safe.
+ * Tracks how up to date the replica's file is. The file is <em>confirmed</em> as current when a
+ * linearizable poll has reached the end of the change feed and its changes are stored. A read that
+ * needs a more recent confirmation wakes the polling thread and waits briefly. Thread-safe.
  */
 final class Confirmations {
   /**
-   * How long a read waits. Asking a node at once would show the process yet newer changes, and the
-   * next read would be behind again.
+   * How long a read waits for the replica to catch up before it is sent to a node. Without this
+   * wait, the node's response would show the application even newer changes, and the replica would
+   * be too old for the next read as well.
    */
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * The file has all changes up to a log index, and all that were committed when the poll began.
+   * Evidence that the replica's file contains all changes up to {@code logIndex}, and all changes
+   * committed before a poll that began at {@code askedNanos}.
    */
   private record Confirmation(long logIndex, long askedNanos) {}
 
@@ -31,10 +33,18 @@ final class Confirmations {
   private volatile Confirmation latest;
   private boolean hasDemand;
 
-  /** Whether the last poll took longer than a read waits, which makes waiting pointless. */
+  /**
+   * Whether the last poll of the feed took longer than a read may wait. If so, reads do not wait
+   * for the next poll.
+   */
   private boolean slow;
 
-  /** Returns if the file is fresh enough for a read that begins now. */
+  /**
+   * Checks that the replica is recent enough for a read that begins now, waiting briefly for it to
+   * catch up.
+   *
+   * @throws RemoteReadException if the replica is still too old
+   */
   void require(Requirements requirements) throws RemoteReadException {
     long startNanos = System.nanoTime();
     if (shortfall(requirements, startNanos) == null) {
@@ -81,7 +91,8 @@ final class Confirmations {
     try {
       latest = new Confirmation(logIndex, askedNanos);
       slow = System.nanoTime() - askedNanos > WAIT_NANOS;
-      // A read that this confirmation does not satisfy will demand another.
+      // Clear the request for a poll. A waiting read that needs still newer data will set the flag
+      // again.
       hasDemand = false;
       confirmed.signalAll();
     } finally {
@@ -89,7 +100,10 @@ final class Confirmations {
     }
   }
 
-  /** Pauses the follower until a read needs a new confirmation, or the time is over. */
+  /**
+   * Blocks the polling thread until a read requests another poll of the feed, or until the pause
+   * has elapsed.
+   */
   void awaitDemand(Duration pause) throws InterruptedException {
     lock.lockInterruptibly();
     try {

@@ -45,7 +45,8 @@ final class CopiedTable {
     String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
     this.select = "SELECT " + join(columns, "", ", ") + " FROM " + quotedName;
     this.selectByKey = select + byKey;
-    // OR ABORT overrides a table's ON CONFLICT clause, which would hide a divergence.
+    // OR ABORT overrides the table's ON CONFLICT clause. A conflict means that the copy differs
+    // from the cluster, and must not be resolved silently.
     this.insert = "INSERT OR ABORT INTO " + quotedName + " VALUES (" + parameters + ")";
     this.update = "UPDATE OR ABORT " + quotedName + " SET " + join(columns, " = ?", ", ") + byKey;
     this.delete = "DELETE FROM " + quotedName + byKey;
@@ -72,7 +73,10 @@ final class CopiedTable {
     return StoredRows.hash(row);
   }
 
-  /** Whether a change has all new values, and a key that names its old row. */
+  /**
+   * Whether a change from the feed is complete enough to apply: no new value is omitted, and no
+   * primary key value of the old row is omitted or NULL.
+   */
   boolean canApply(Change change) throws SQLException {
     if (change.oldRow() != null) {
       for (String column : keyColumns) {
@@ -144,7 +148,10 @@ final class CopiedTable {
     }
   }
 
-  /** Counts the table's rows, in the file or at a node. */
+  /**
+   * Counts the table's rows over the given connection, which may be to the replica's file or to a
+   * cluster node.
+   */
   long countRows(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT count(*) FROM " + quotedName)) {

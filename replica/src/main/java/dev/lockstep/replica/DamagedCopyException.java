@@ -2,7 +2,9 @@ package dev.lockstep.replica;
 
 import java.io.IOException;
 
-/** Says that the replica's file does not hold what the cluster holds. */
+/**
+ * Signals that the replica's file is corrupt, or that its content differs from the cluster's data.
+ */
 final class DamagedCopyException extends IOException {
   private static final long serialVersionUID = 1;
 

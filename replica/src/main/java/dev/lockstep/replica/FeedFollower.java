@@ -10,10 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread {@code lockstep-replica}, which polls the feed and recovers from every failure.
+ * Runs the thread {@code lockstep-replica}, which polls the change feed and retries after every
+ * failure.
  *
- * <p>The polls do not use {@code WAIT}. A waiting poll could not be hurried when a read needs a
- * confirmation although the feed has not changed.
+ * <p>The thread does not use long polling ({@code WAIT}). A read may need immediate confirmation
+ * that the replica is current, and a long poll on an unchanged feed could not be made to return
+ * early.
  */
 final class FeedFollower {
   private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
@@ -24,18 +26,27 @@ final class FeedFollower {
   /** How often the warning is repeated while the replica cannot follow its feed. */
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
-  /** The first pause after a failure. It also lets a migration proceed before the next copy. */
+  /**
+   * The initial backoff after a failure. The same pause follows a schema change, so that a running
+   * migration can proceed before the tables are copied again.
+   */
   private static final long BACKOFF_MILLIS_MIN = 200;
 
-  /** The longest pause while the cluster is away, or the directory or the feed is unavailable. */
+  /**
+   * The maximum backoff while the cluster is unreachable, or the replica's directory or the feed is
+   * unavailable.
+   */
   private static final long RETRY_MILLIS_MAX = 2_000;
 
-  /** The longest pause after a refused login, or a failure that costs a new copy. */
+  /**
+   * The maximum backoff after a rejected login, or after a failure that requires copying all tables
+   * again.
+   */
   private static final long BACKOFF_MILLIS_MAX = 60_000;
 
   private static final long STOP_MILLIS = 60_000;
 
-  // Classes of SQLSTATEs.
+  // This constant and the next two are SQLSTATE classes: the first two characters of an SQLSTATE.
   private static final String DATA_EXCEPTION = "22";
   private static final String LOGIN_REFUSED = "28";
   private static final String MISSING_OR_FORBIDDEN = "42";
@@ -73,7 +84,10 @@ final class FeedFollower {
     thread.start();
   }
 
-  /** Returns the last failure, or null if the file has been confirmed since. */
+  /**
+   * Returns the message of the last failure, or null if the replica has since caught up with the
+   * feed.
+   */
   String problem() {
     return problem;
   }
@@ -138,7 +152,10 @@ final class FeedFollower {
     return System.nanoTime() - auditedNanos > AUDIT_INTERVAL.toNanos();
   }
 
-  /** Decides whether the copy stays usable after a failure, and returns the pause. */
+  /**
+   * Handles a failure, deleting the local copy if it may no longer be used. Returns the
+   * milliseconds to wait before retrying.
+   */
   private long recover(Throwable failure) {
     // Only the cluster's failures have an SQLSTATE; those of sqlite-jdbc do not.
     String state = failure instanceof SQLException e ? e.getSQLState() : null;

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The definitions of those tables of a feed that have a primary key and that the user may read.
+ * The CREATE statements of the tables and indexes that a replica copies. A table of the feed is
+ * copied if it has a primary key and the user may read it.
  *
  * @param withTriggers the lower-case names of the tables that have triggers
  */
@@ -33,7 +34,10 @@ record FeedSchema(
   private static final String FED_TABLES =
       "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t WHERE f.name = ? COLLATE NOCASE";
 
-  /** Asks a node. Fails with an SQLSTATE of class 42 if the feed is missing or not permitted. */
+  /**
+   * Reads the schema of a feed's tables from a node. Fails with an SQLSTATE of class 42 if the feed
+   * does not exist or the user may not read it.
+   */
   static FeedSchema read(Connection node, String feed) throws SQLException {
     Set<String> fed = readFedTables(node, feed);
     List<StoredDefinition> definitions =
@@ -107,7 +111,10 @@ record FeedSchema(
     }
   }
 
-  /** Returns a text that differs whenever two schemas need different copies. */
+  /**
+   * Returns the SQL mode and all CREATE statements as one string. When this string changes, the
+   * tables must be copied again.
+   */
   String signature() {
     return Stream.concat(tables.stream(), indexes.stream())
         .map(StoredDefinition::sql)

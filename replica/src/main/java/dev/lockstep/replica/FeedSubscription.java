@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Brings the copy up to date over one connection, one poll at a time. Ends with its first failure.
+ * Keeps the replica's file up to date by polling the change feed over one connection. An instance
+ * cannot be used after a failure.
  */
 final class FeedSubscription implements AutoCloseable {
   /** The version of the file's layout. A file with another version is replaced. */
@@ -29,10 +30,16 @@ final class FeedSubscription implements AutoCloseable {
   private ChangeFeed feed;
   private FeedSchema schema;
 
-  /** The node's definition index from before {@link #schema} was read. */
+  /**
+   * The log index of the node's last DDL statement, recorded just before {@link #schema} was read.
+   * If the node reports another index, the schema is read again.
+   */
   private long definitionIndex;
 
-  /** The counts to compare when the file reaches their position, or null. */
+  /**
+   * The node's row counts, to be compared with the replica's row counts when the replica reaches
+   * the same feed position. Null if no comparison is pending.
+   */
   private RowCounts expectedCounts;
 
   FeedSubscription(
@@ -45,10 +52,11 @@ final class FeedSubscription implements AutoCloseable {
   }
 
   /**
-   * Continues from the file if it fits the cluster, and otherwise copies the tables.
+   * Prepares for polling. Reuses the existing file if it matches the cluster, feed and schema, and
+   * otherwise copies the tables.
    *
-   * @param audit whether to check even a file that is already open, and to copy again if the file
-   *     had to give up a table
+   * @param audit whether to verify the file even if it is already in use, and to copy again if a
+   *     table was dropped from the file because a change could not be applied
    */
   void start(boolean audit) throws SQLException, IOException {
     boolean unverified = audit || copy.readers() == null;
@@ -77,9 +85,10 @@ final class FeedSubscription implements AutoCloseable {
   }
 
   /**
-   * Applies changes until the end of the feed, and confirms the file.
+   * Applies changes until the end of the feed, and then marks the replica as current.
    *
-   * @return false if the schema, the rights or the SQL mode call for a new copy
+   * @return false if the tables must be copied again, because the schema, the user's privileges or
+   *     the SQL mode changed
    */
   boolean catchUp() throws SQLException, DamagedCopyException {
     while (true) {

@@ -15,7 +15,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** Decides whether the file may answer a query, and counts the outcomes. Thread-safe. */
+/**
+ * A read replica in a local SQLite file. Decides for each query whether it can run locally or must
+ * go to a node, and counts both cases. Thread-safe.
+ */
 final class FileReplica implements LocalReplica {
   private static final List<FileReplica> OPEN = new CopyOnWriteArrayList<>();
 
@@ -104,7 +107,7 @@ final class FileReplica implements LocalReplica {
     OPEN.remove(this);
   }
 
-  /** Borrows a reader with its first query. */
+  /** A snapshot that borrows a SQLite connection from the pool only when its first query runs. */
   private final class LazySnapshot implements Snapshot {
     private final ReplicaReaders readers = copy.readers();
     private ReplicaReader reader;

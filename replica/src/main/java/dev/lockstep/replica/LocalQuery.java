@@ -26,10 +26,16 @@ import java.util.concurrent.TimeUnit;
  * rewritten for the standard mode, by the same code as on a node. Thread-safe.
  */
 final class LocalQuery {
-  /** Names that may mean something else in the file than at a node. */
+  /**
+   * Names that force a query to run on a node, because they may mean something else in the replica.
+   * For example, a copied row may have a different rowid.
+   */
   private static final Set<String> REMOTE_NAMES = Set.of("rowid", "_rowid_", "oid", "dual");
 
-  /** Functions of the clock and of chance, beside the date functions. */
+  /**
+   * Functions that force a query to run on a node, because they return the current time or random
+   * values. Date functions such as {@code datetime()} are checked separately.
+   */
   private static final List<String> REMOTE_FUNCTIONS =
       List.of(
           "current_date",
@@ -39,7 +45,10 @@ final class LocalQuery {
           "randomblob",
           "gen_random_uuid");
 
-  /** How long a query stays remote after it exceeded a limit, so that it rarely runs twice. */
+  /**
+   * How long a query is sent straight to a node after it exceeded the replica's time or size limit.
+   * This avoids running it twice each time, first locally and then on a node.
+   */
   private static final long BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final AnalyzedStatement statement;
@@ -56,7 +65,11 @@ final class LocalQuery {
     this.warning = String.join("; ", statement.mode().warnings());
   }
 
-  /** Whether a text is worth compiling: one query that names a copied table and nothing remote. */
+  /**
+   * Checks cheaply, without compiling, whether an SQL string might run on the replica. It must be a
+   * single query that mentions a copied table and uses nothing that needs a node, such as FOR
+   * UPDATE.
+   */
   static boolean isCandidate(String sql, Set<String> tables) {
     Words words = Words.of(sql);
     boolean namesTable = false;
@@ -82,14 +95,15 @@ final class LocalQuery {
             && (next == SqlToken.Type.NUMBER || next == SqlToken.Type.VARIABLE));
   }
 
-  /** Compiles a candidate on the file. Returns empty if a node must run the query. */
+  /** Compiles a query against the replica's file. Returns empty if a node must run the query. */
   static Optional<LocalQuery> compile(String sql, Connection file, StatementCompiler compiler)
       throws SQLException {
     AnalyzedStatement statement;
     try {
       statement = TextAnalysis.of(sql, file, compiler).statements().get(0);
     } catch (StatementException | StackOverflowError e) {
-      // A node has all tables and a deeper stack, and gives the authoritative error.
+      // Leave the query to a node. It may compile there, because a node has all tables and a larger
+      // stack; if not, the node reports the authoritative error.
       return Optional.empty();
     }
     if (statement.writes()

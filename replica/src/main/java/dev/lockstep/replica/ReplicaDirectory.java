@@ -22,8 +22,8 @@ final class ReplicaDirectory {
   private static final String FILE = "replica.db";
 
   /**
-   * The directories locked in this process. Closing a second channel to a lock file would release
-   * the lock of the first.
+   * The directories locked by this process. This set is checked before a lock file is opened,
+   * because opening and closing the file a second time would release the process's existing lock.
    */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 

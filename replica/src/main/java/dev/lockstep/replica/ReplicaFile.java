@@ -29,13 +29,19 @@ final class ReplicaFile implements AutoCloseable {
 
   private static final String STATE = "sqlite_lockstep_replica";
 
-  /** The table for {@link #origin}, which a copy writes last. */
+  /**
+   * The name of the table that stores {@link #origin}. Its row is inserted after all tables have
+   * been copied, and so marks the copy as complete.
+   */
   private static final String ORIGIN = "sqlite_lockstep_origin";
 
-  /** A copy commits after this many bytes, to keep the WAL small. */
+  /** The number of bytes after which to commit while copying a table, to keep the WAL small. */
   private static final int COPY_BATCH_BYTES = 4 << 20;
 
-  /** Smaller tables get no statistics, which would mislead the planner once the tables grow. */
+  /**
+   * The minimum number of rows for running ANALYZE on a table. Statistics of a smaller table would
+   * mislead the query planner once the table grows.
+   */
   private static final int ANALYZED_ROWS_MIN = 1_000;
 
   private static final String OLDEST_TESTED_SQLITE = "3.53.4";
@@ -43,7 +49,10 @@ final class ReplicaFile implements AutoCloseable {
   private final SqliteWriter writer;
   private final Map<String, CopiedTable> tables = new HashMap<>();
 
-  /** Says what the file is a copy of; null if the copy is incomplete. */
+  /**
+   * Identifies the cluster, feed and schema from which the file was copied; null if the copy is
+   * incomplete.
+   */
   private String origin;
 
   private long position;
@@ -119,7 +128,12 @@ final class ReplicaFile implements AutoCloseable {
     return tables.get(SqlNames.lower(name));
   }
 
-  /** Fills an empty file from a read-only transaction that sees the feed at the given position. */
+  /**
+   * Copies the feed's tables from a node into this empty file.
+   *
+   * @param node a connection with an open read-only transaction
+   * @param feedPosition the end position of the feed as that transaction sees it
+   */
   void copy(Connection node, FeedSchema schema, String newOrigin, long feedPosition)
       throws SQLException {
     if (schema.standardMode()) {

@@ -17,16 +17,20 @@ import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * A read-only connection to the file. One borrower uses it, and the follower may close it at any
- * time.
+ * A pooled read-only connection to the replica's file. One caller uses it at a time, but the thread
+ * that polls the feed may close it at any moment.
  */
 final class ReplicaReader {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
 
-  /** The version of a file that is being committed to. A snapshot of that version is not reused. */
+  /**
+   * A special version number, meaning that a commit to the file is in progress. A snapshot taken
+   * during a commit is never reused.
+   */
   static final long CHANGING = -1;
 
-  // These limits make cursors, timeouts and cancellation unnecessary.
+  // The size limit of a local query's result. Because of this limit and the time limit below, local
+  // queries need no cursors, timeouts or cancellation.
   private static final int RESULT_BYTES_MAX = 1 << 20;
   private static final long QUERY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -62,7 +66,10 @@ final class ReplicaReader {
     }
   }
 
-  /** Pins the file's present state, unless the reader still has a snapshot of this version. */
+  /**
+   * Takes a snapshot of the file by starting a read transaction. Reuses the open snapshot if it
+   * already has the given version.
+   */
   synchronized void pin(long version) throws SQLException {
     if (!closed) {
       unpinUnless(version);
@@ -71,7 +78,7 @@ final class ReplicaReader {
     }
   }
 
-  /** Releases the snapshot unless it has this version. */
+  /** Ends the read transaction, unless its snapshot is of the given version of the file. */
   synchronized void unpinUnless(long version) throws SQLException {
     if (!closed && (version == CHANGING || version != pinnedVersion)) {
       pinnedVersion = CHANGING;

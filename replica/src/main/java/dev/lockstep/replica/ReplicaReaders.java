@@ -20,10 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pool of readers and the cache of plans for a file whose schema does not change. Thread-safe.
+ * Pools the read connections to the replica's file, and caches compiled queries. An instance is
+ * valid for only one schema. Thread-safe.
  *
- * <p>Taking a snapshot costs more than a read by key. So an idle reader keeps its snapshot until
- * the follower commits.
+ * <p>An idle connection keeps its snapshot open until the next commit to the file, because taking a
+ * snapshot costs more than a lookup by key.
  */
 final class ReplicaReaders {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaReaders.class);
@@ -31,7 +32,10 @@ final class ReplicaReaders {
   private static final int READERS_MAX = 64;
   private static final int PLANS_MAX = 1_000;
 
-  /** How long a transaction may hold a snapshot of a changing file, whose WAL grows meanwhile. */
+  /**
+   * How long a connection may stay borrowed before a commit closes it. The limit is needed because
+   * the WAL keeps growing while an old snapshot is open.
+   */
   private static final long LOAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
   private static final AtomicLong LAST_SCHEMA_ID = new AtomicLong();
@@ -42,7 +46,7 @@ final class ReplicaReaders {
   private final boolean standardMode;
   private final Map<String, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
 
-  // Guarded by this.
+  // The connections that are not borrowed. Guarded by {@code this}.
   private final Deque<ReplicaReader> idle = new ArrayDeque<>();
   private final Map<ReplicaReader, Long> borrowedAtNanos = new HashMap<>();
   private boolean closed;
@@ -74,7 +78,7 @@ final class ReplicaReaders {
     return standardMode;
   }
 
-  /** Returns a log index that covers all changes which any reader has seen. */
+  /** Returns an upper bound for the log index of any change that a local query has seen. */
   long contentIndex() {
     return contentIndex;
   }
@@ -144,8 +148,8 @@ final class ReplicaReaders {
   }
 
   /**
-   * Notes a failure that is not the query's own, and returns the exception that sends the query to
-   * a node.
+   * Returns the exception that redirects a failed query to a node. If the cause is a fault such as
+   * file corruption, rather than an error in the query, also marks the file as damaged.
    */
   RemoteReadException failed(SQLException failure) {
     LOG.debug("a query failed on the replica", failure);
@@ -156,14 +160,20 @@ final class ReplicaReaders {
     return new RemoteReadException(RemoteReason.ERROR);
   }
 
-  /** Lets the follower learn that a reader has found the file damaged. */
+  /**
+   * Throws if a query has found the replica's file damaged. Called by the thread that polls the
+   * feed.
+   */
   void checkNoFault() throws DamagedCopyException {
     if (fault != null) {
       throw new DamagedCopyException("a read failed: " + fault.getMessage());
     }
   }
 
-  /** Stops the reuse of snapshots, before the follower commits changes up to a log index. */
+  /**
+   * Prepares for a commit of the changes up to a log index: releases the snapshots of idle
+   * connections, and closes connections that have been borrowed for too long.
+   */
   synchronized void beforeCommit(long logIndex) throws SQLException {
     version = ReplicaReader.CHANGING;
     contentIndex = logIndex;

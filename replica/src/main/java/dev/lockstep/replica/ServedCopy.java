@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the replica's file and its readers, and keeps them in step. Used by the follower's thread,
- * except for {@link #readers}, {@link #position} and {@link #copies}.
+ * Owns the replica's file and its pool of read connections, and tells the pool when the file
+ * changes. Only the thread that polls the feed may call this class, except for {@link #readers},
+ * {@link #position} and {@link #copies}.
  */
 final class ServedCopy {
   private static final Logger LOG = LoggerFactory.getLogger(ServedCopy.class);
@@ -27,7 +28,7 @@ final class ServedCopy {
     this.directory = directory;
   }
 
-  /** Returns the readers, or null while the file must not answer. */
+  /** Returns the pool of read connections, or null while the replica is not ready for queries. */
   ReplicaReaders readers() {
     return readers;
   }
@@ -46,7 +47,8 @@ final class ServedCopy {
   }
 
   /**
-   * Continues at the file's last commit. Returns false if there is no complete copy of this origin.
+   * Opens the existing file, or rolls the open file back to its last commit. Returns whether the
+   * file is a complete copy of the cluster, feed and schema that {@code origin} identifies.
    */
   boolean resume(String origin) throws SQLException {
     if (file != null) {
@@ -70,7 +72,10 @@ final class ServedCopy {
     LOG.info("the replica in {} has copied the tables {}", directory, file.tableNames());
   }
 
-  /** Applies a change without committing. Returns false if the change calls for a new copy. */
+  /**
+   * Applies a change without committing. Returns false if the tables must be copied again, which is
+   * the case after a schema change or TRUNCATE.
+   */
   boolean apply(Change change, FeedSchema schema) throws SQLException, DamagedCopyException {
     CopiedTable table = file.table(change.table());
     if (table == null) {
@@ -93,7 +98,12 @@ final class ServedCopy {
     return true;
   }
 
-  /** Commits the changes up to a position, which a node has read at the given log index. */
+  /**
+   * Commits the applied changes.
+   *
+   * @param newPosition the feed position of the last applied change
+   * @param logIndex the log index at which the node read these changes
+   */
   void commit(long newPosition, long logIndex) throws SQLException {
     if (readers != null) {
       readers.beforeCommit(logIndex);
@@ -105,7 +115,10 @@ final class ServedCopy {
     position = newPosition;
   }
 
-  /** Lets the file answer queries, after a confirmation at the given log index. */
+  /**
+   * Makes the file available for queries. Called whenever the replica has caught up with the feed,
+   * as of the given log index.
+   */
   void serve(boolean standardMode, long logIndex) throws DamagedCopyException {
     if (readers == null) {
       readers = new ReplicaReaders(directory.file(), file.tableNames(), standardMode, logIndex);

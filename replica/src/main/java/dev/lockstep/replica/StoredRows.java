@@ -34,8 +34,8 @@ final class StoredRows {
   }
 
   /**
-   * Returns a hash that is the same in every JVM, and whose sum over rows detects accidental
-   * changes.
+   * Returns a hash of a row that is the same in every JVM. The sum of all rows' hashes serves as a
+   * checksum against accidental changes.
    */
   static long hash(Object[] row) {
     long hash = 1;

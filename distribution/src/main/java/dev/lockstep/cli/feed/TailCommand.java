@@ -136,7 +136,8 @@ final class TailCommand implements Callable<Integer> {
       List<Change> page = feed.poll(stopsAtEnd ? Duration.ZERO : WAIT);
       page.stream().limit(remaining).forEach(change -> out.print(line(change) + "\n"));
       remaining -= page.size();
-      // Both calls flush. System.out hides its errors, such as a closed pipe, from the writer.
+      // checkError() also flushes. Check System.out too, because it swallows errors such as a
+      // closed pipe instead of passing them to the writer that wraps it.
       if (out.checkError() || System.out.checkError()) {
         throw new IOException("cannot write to the standard output");
       }

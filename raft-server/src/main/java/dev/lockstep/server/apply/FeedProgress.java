@@ -5,9 +5,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Knows the log index at which each feed last changed, for clients that read from a copy of a
- * feed's tables. An index is published before SQLite commits, so no answer can show a change that
- * is unknown here. An index that is too high only costs such a client a poll.
+ * Tracks the log index at which each change feed last changed. Clients that keep a local copy of a
+ * feed's tables use this index to tell whether their copy is out of date.
+ *
+ * <p>The index is published before SQLite commits, so no query result can contain a change that has
+ * not been recorded here. An index that is too high is harmless: the client only polls the feed
+ * once more.
  *
  * <p>Written under the writer's lock, and read by any thread.
  */
@@ -18,8 +21,8 @@ public final class FeedProgress {
   private volatile long definitionIndex;
 
   /**
-   * Records that anything may have changed up to an index: by a definition, or in a newly opened
-   * file.
+   * Marks all feeds as changed at the given log index. Called after a DDL statement or after
+   * opening a database file, when any table may have changed.
    */
   void redefined(long index, Map<String, Long> endPositions) {
     definitionIndex = Math.max(definitionIndex, index);
@@ -27,7 +30,11 @@ public final class FeedProgress {
     advanced(index, endPositions);
   }
 
-  /** Records the last position of each feed, by its name in lower case, as of a log index. */
+  /**
+   * Records the given log index as the latest change of each feed whose end position has moved.
+   *
+   * @param endPositions the last position of each feed, keyed by the feed's lower-case name
+   */
   void advanced(long index, Map<String, Long> endPositions) {
     endPositions.forEach(
         (feed, position) -> {
@@ -38,14 +45,22 @@ public final class FeedProgress {
         });
   }
 
-  /** Returns the announcement for a feed, which need not exist. The name is in lower case. */
+  /**
+   * Returns the message that tells a client the log indexes at which a feed and the schema last
+   * changed.
+   *
+   * @param feed the lower-case name of the feed, which need not exist
+   */
   public FeedMoved of(String feed) {
     End end = ends.get(feed);
     long defined = definitionIndex;
     return new FeedMoved(end == null ? defined : Math.max(end.index(), defined), defined);
   }
 
-  /** Returns the announcement for a client that may not learn when its feed changes. */
+  /**
+   * Returns a message that reports only the last schema change, for a client that lacks the
+   * privilege to read its feed.
+   */
   public FeedMoved ofDefinitions() {
     long defined = definitionIndex;
     return new FeedMoved(defined, defined);

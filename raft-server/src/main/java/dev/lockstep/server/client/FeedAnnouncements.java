@@ -10,7 +10,10 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Supplies {@link FeedMoved} for the feed that a client has named in its greeting. */
+/**
+ * Supplies the {@link FeedMoved} messages that tell a client when a change feed last changed. The
+ * client names the feed in its connection handshake.
+ */
 final class FeedAnnouncements {
   private FeedAnnouncements() {}
 

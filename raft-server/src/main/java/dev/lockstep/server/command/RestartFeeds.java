@@ -5,8 +5,9 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.feed.Feed;
 
 /**
- * Empties all feeds and moves their positions up to the clock. A node that recovers from quorum
- * loss proposes this command, because consumers may have seen commits that the node never got.
+ * A log command that empties all change feeds and advances their positions to a value derived from
+ * the current time. A node proposes this command when it recovers from quorum loss, because feed
+ * consumers may have seen commits that the node never received.
  */
 public record RestartFeeds(String database, long clockMillis) implements Command {
   @Override

@@ -6,8 +6,9 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.feed.Feed;
 
 /**
- * Removes a feed's changes up to a position, which becomes its {@code start} row. The leader
- * proposes this command for changes that are older than the feed's retention.
+ * A log command that deletes a feed's changes up to a position, which becomes the new start of the
+ * feed (its {@code start} row). The leader proposes this command for changes that are older than
+ * the feed's retention period.
  */
 public record TrimFeed(String database, String feed, long position) implements Command {
   @Override

@@ -8,11 +8,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs woken queries on the workers. Only one rerun at a time is in the workers' queue, so a write
- * that wakes thousands of queries does not displace other requests. Thread-safe.
+ * Reruns queries with a WAIT clause on the worker pool after a write has woken them. At most one
+ * rerun is in the pool's queue at a time, so a write that wakes thousands of queries does not crowd
+ * out other requests. Thread-safe.
  */
 final class RerunScheduler {
-  /** Reruns that find nothing may use one part in this many of a processor. */
+  /**
+   * Limits the CPU time of reruns after which the query keeps waiting: 4 means a quarter of one
+   * processor.
+   */
   private static final int PROCESSOR_PARTS = 4;
 
   private static final long FULL_QUEUE_RETRY_MILLIS = 10;
@@ -20,7 +24,10 @@ final class RerunScheduler {
   private final Workers workers;
   private final ScheduledExecutorService timer;
 
-  /** The reruns that are due. A worker has been requested for the first. Guarded by this. */
+  /**
+   * The queries that are ready to run again. A worker thread has already been requested for the
+   * head of the queue. Guarded by {@code this}.
+   */
   private final Queue<Runnable> due = new ArrayDeque<>();
 
   RerunScheduler(Workers workers, ScheduledExecutorService timer) {

@@ -7,19 +7,25 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One-shot watches on tables. A write costs time only for the watchers that it triggers.
- * Thread-safe.
+ * Tracks which watchers wait for a write to which tables. A watch fires once and is then removed.
+ * The cost of a write depends only on the watchers that it triggers. Thread-safe.
  *
  * @param <W> the type of the watchers
  */
 final class TableWatches<W> {
-  /** The key of those who watch all tables. It is no table's name, because names are lower case. */
+  /**
+   * The map key for watchers of all tables. It cannot collide with a table name, because table
+   * names are stored in lower case.
+   */
   private static final String ANY_TABLE = "ANY";
 
   private final Map<W, Set<String>> tablesByWatcher = new HashMap<>();
   private final Map<String, Set<W>> watchersByTable = new HashMap<>();
 
-  /** Replaces the watcher's watch. If {@code tables} is null, every write triggers the watch. */
+  /**
+   * Registers a watcher for the given tables, replacing its previous registration. If {@code
+   * tables} is null, a write to any table triggers the watcher.
+   */
   synchronized void watch(W watcher, Set<String> tables) {
     cancel(watcher);
     Set<String> keys = tables == null ? Set.of(ANY_TABLE) : tables;

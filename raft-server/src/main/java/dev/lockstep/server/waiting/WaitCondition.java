@@ -22,7 +22,10 @@ final class WaitCondition {
   private final WaitClause clause;
   private final long nanos;
 
-  /** The result that the client is not interested in, or null if there is none so far. */
+  /**
+   * For WAIT FOR CHANGE, the fingerprint of the baseline result: the query waits until its result
+   * differs. Null if there is no baseline yet.
+   */
   private Fingerprint unchanged;
 
   WaitCondition(WaitClause clause, Object[] parameters) throws RefusedException {
@@ -58,9 +61,10 @@ final class WaitCondition {
   }
 
   /**
-   * Returns the answer for the client, or null to keep waiting.
+   * Returns the response for the client if the query's result ends the wait, or null to keep
+   * waiting.
    *
-   * @param expired whether the time is over, so that any result is the answer
+   * @param expired whether the wait has timed out, in which case any result is returned
    */
   Executed answer(Executed firstBatch, OpenResults results, boolean expired)
       throws SQLException, RefusedException {

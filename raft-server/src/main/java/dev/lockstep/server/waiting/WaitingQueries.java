@@ -49,10 +49,13 @@ public final class WaitingQueries implements ReplicaListener {
   private final AtomicInteger woken = new AtomicInteger();
   private final LongAdder reruns = new LongAdder();
 
-  /** The commands of the current batch. Confined to the apply thread. */
+  /** The log commands in the batch that is being applied. Accessed only by the apply thread. */
   private final List<Command> batch = new ArrayList<>();
 
-  /** Whether this listener has seen the current batch from its start. Confined likewise. */
+  /**
+   * Whether this listener has seen the current batch of log entries from its start. Accessed only
+   * by the apply thread.
+   */
   private boolean seesWholeBatch;
 
   public WaitingQueries(ServedDatabase database, Workers workers) {
@@ -73,7 +76,7 @@ public final class WaitingQueries implements ReplicaListener {
     return query.run();
   }
 
-  // ---- for WaitingQuery
+  // ---- methods called by WaitingQuery
 
   /** Makes the next write to one of the plan's tables wake the query. May block on the disk. */
   void watch(WaitingQuery query, Plan plan) {
@@ -97,7 +100,10 @@ public final class WaitingQueries implements ReplicaListener {
     }
   }
 
-  /** Counts a query as woken until {@link #leaveWoken}, and returns the number of such queries. */
+  /**
+   * Increments the number of queries that are waiting for their rerun, and returns the new number.
+   * {@link #leaveWoken} decrements it.
+   */
   int enterWoken() {
     return woken.incrementAndGet();
   }
@@ -156,10 +162,14 @@ public final class WaitingQueries implements ReplicaListener {
 
   // ---- maintenance
 
-  /** Call periodically. Does not block. */
+  /**
+   * Does periodic maintenance without blocking: aborts the waiting queries if the node is
+   * unavailable, and starts finding out which tables newly seen statements write.
+   */
   public void sweep() {
     if (!queries.isEmpty()) {
-      // A follower without readers would apply writes late.
+      // Count the waiting queries as read activity, because a follower delays applying writes while
+      // nobody reads from it.
       database.replica().reading();
       abortIfUnavailable();
     }
@@ -168,7 +178,10 @@ public final class WaitingQueries implements ReplicaListener {
     }
   }
 
-  /** Sends the clients to other nodes if this node is stopping or out of service. */
+  /**
+   * Fails all waiting queries if this node is stopping or out of service, so that their clients
+   * retry on other nodes.
+   */
   public void abortIfUnavailable() {
     Failure unavailable = database.unavailable();
     if (unavailable != null) {

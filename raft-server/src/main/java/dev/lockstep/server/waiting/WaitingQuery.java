@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request with a WAIT clause. It holds a worker and a reader only while it runs. Thread-safe;
- * at most one thread runs the query at a time.
+ * A query with a WAIT clause, which is rerun until its result ends the wait. Between runs it holds
+ * neither a worker thread nor a SQLite connection. Thread-safe; at most one thread runs the query
+ * at a time.
  */
 final class WaitingQuery {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingQuery.class);
@@ -47,8 +48,9 @@ final class WaitingQuery {
   private boolean wokenWhileRunning;
 
   /**
-   * Whether the next run must wait for the client's read consistency. Most reruns need not, because
-   * their snapshot is newer than that of the first run.
+   * Whether the next run must first wait until this node is as up to date as the client's read
+   * consistency requires. Most reruns skip this wait, because their snapshot is newer than the
+   * first run's snapshot.
    */
   private boolean needsFreshness = true;
 
@@ -111,7 +113,8 @@ final class WaitingQuery {
       owner.watch(this, plan);
     }
     RefusedException.throwIfAny(client.permissions().refusal(execute));
-    // "Nothing has happened" must not be the answer of a node that is cut off.
+    // When the wait times out, check again that this node is up to date. A node that is partitioned
+    // from the cluster could otherwise wrongly report that nothing has changed.
     boolean fresh = takeNeedsFreshness() || expired;
     return client
         .reads()
@@ -159,7 +162,10 @@ final class WaitingQuery {
     }
   }
 
-  /** Makes the query run again as a new read, which fails if this node has been cut off. */
+  /**
+   * Reruns the query with the consistency check of a new read. The check fails if this node is
+   * partitioned from the cluster.
+   */
   synchronized void checkFreshness() {
     needsFreshness = true;
     wake();
@@ -193,7 +199,11 @@ final class WaitingQuery {
     LOG.error("a waiting query failed", cause);
   }
 
-  /** The client's timeout limits the whole request, but the node's timeout only each run. */
+  /**
+   * Reschedules the request's timeout when a run starts or ends. The client's timeout covers the
+   * whole request, including the waiting. The node's statement timeout applies to each run
+   * separately.
+   */
   private void updateTimeout(boolean running) {
     int nodeMillis = database.limits().statementMillisMax();
     if (nodeMillis == 0) {

@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 final class WrittenTables {
   private static final Logger LOG = LoggerFactory.getLogger(WrittenTables.class);
 
-  /** Limits the work for applications whose statements all differ in their literals. */
+  /**
+   * The maximum number of SQL strings queued for analysis. It bounds the work for applications that
+   * use literals instead of parameters, whose SQL strings are all different.
+   */
   private static final int UNKNOWN_MAX = 32;
 
   private final StatementAnalyzer analyzer;
@@ -33,7 +36,9 @@ final class WrittenTables {
     this.analyzer = analyzer;
   }
 
-  /** Returns the written tables, or null if anything may have changed, including rights. */
+  /**
+   * Returns the tables that the commands write, or null if any table or privilege may have changed.
+   */
   Set<String> of(List<Command> commands) {
     Set<String> tables = new HashSet<>();
     boolean complete = true;
@@ -94,7 +99,10 @@ final class WrittenTables {
     return !unknown.isEmpty();
   }
 
-  /** Puts the statements that were unknown into the analyzer's cache. Blocks. */
+  /**
+   * Analyzes the queued SQL strings, so that the analyzer's cache knows which tables they write.
+   * Blocks until done.
+   */
   void analyzeUnknown() {
     for (String sql : List.copyOf(unknown)) {
       try {

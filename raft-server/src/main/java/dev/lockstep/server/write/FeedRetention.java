@@ -27,7 +27,10 @@ public final class FeedRetention {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long YIELD_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
-  /** Keeps the status within the protocol's limit on its number of values. */
+  /**
+   * The maximum number of feeds listed in the node's status. The protocol limits how many values a
+   * status may contain.
+   */
   private static final int DESCRIBED_FEEDS_MAX = 100;
 
   private final ServedDatabase database;
@@ -37,10 +40,16 @@ public final class FeedRetention {
   private volatile Map<String, FeedStorage.Extent> extents = Map.of();
   private volatile long nextRoundNanos = System.nanoTime();
 
-  /** When trimming last did not yield to open transactions. */
+  /**
+   * The last time at which trimming was allowed to proceed, rather than postponed because of open
+   * transactions.
+   */
   private volatile long proceededNanos = System.nanoTime();
 
-  /** The applied index at that time, or the index of the trim that directly followed. */
+  /**
+   * The applied log index when trimming was last allowed to proceed, or the index of the trim
+   * command that directly followed. A change at a higher index shows that someone else is writing.
+   */
   private volatile long knownChangeIndex;
 
   public FeedRetention(ServedDatabase database, ReaderPool readers, Workers workers) {
@@ -49,7 +58,10 @@ public final class FeedRetention {
     this.workers = workers;
   }
 
-  /** Starts a round if one is due. Call periodically; does not block. */
+  /**
+   * Starts measuring and trimming the feeds in the background, if the interval has elapsed. Call
+   * periodically; does not block.
+   */
   public void sweep(long nanoTime) {
     if (!database.replica().hasFeeds()) {
       extents = Map.of();
@@ -71,7 +83,12 @@ public final class FeedRetention {
         });
   }
 
-  /** A round keeps the clock of its start, or it would never end under steady writes. */
+  /**
+   * Schedules the next trim of the current pass over the feeds.
+   *
+   * @param clockMillis the time at which the pass began. With the current time instead, changes
+   *     would keep expiring under steady writes, and the pass would never end
+   */
   private void continueRound(long clockMillis) {
     if (database.unavailable() != null || !workers.execute(() -> trimNext(clockMillis))) {
       inRound.set(false);
@@ -100,7 +117,8 @@ public final class FeedRetention {
     if (index == 0) {
       inRound.set(false);
     } else {
-      // Entries between the decision and the trim show that others write as well.
+      // Do not mistake our own trim for another client's write. If other log entries preceded the
+      // trim, keep the old index so that mayTrim() notices them.
       if (index == knownChangeIndex + 1) {
         knownChangeIndex = index;
       }
@@ -153,9 +171,10 @@ public final class FeedRetention {
   }
 
   /**
-   * Whether to trim now. Every log entry makes a long transaction replay its steps, so trimming
-   * yields to open transactions while nothing else is written. A lone migration could otherwise use
-   * up its blocking budget.
+   * Returns whether to trim now. Trimming is postponed, for a limited time, while transactions are
+   * open and nothing else is written. The reason is that every log entry, including a trim, forces
+   * a long transaction to re-execute its statements. Trims alone could thus make a migration use up
+   * the time for which it may block other writes.
    */
   private boolean mayTrim() {
     long now = System.nanoTime();

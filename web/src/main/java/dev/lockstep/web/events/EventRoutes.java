@@ -34,7 +34,8 @@ public final class EventRoutes implements WebService {
   }
 
   private void feed(WebExchange exchange) throws HttpException, IOException, SQLException {
-    // The header wins, because a client that reconnects repeats its first URL.
+    // Last-Event-ID takes precedence over the "after" parameter, because a reconnecting client
+    // repeats its original URL with an outdated position.
     String after = lastEventId(exchange).or(() -> exchange.parameter("after")).orElse("end");
     serve(exchange, FeedSubscription.opener(exchange.path().substring(FEEDS.length()), after));
   }

@@ -15,13 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endless response to one subscription. The request's thread calls {@link #serve}, and any
- * thread may call {@link #stop}.
+ * Streams server-sent events to one client in a long-lived HTTP response. The request's thread
+ * calls {@link #serve}, and any thread may call {@link #stop}.
  */
 final class EventStream {
   private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
 
-  /** The longest silence. Proxies commonly close a response that is idle for a minute. */
+  /**
+   * How long the stream may be idle before a heartbeat is sent. Proxies commonly close a response
+   * that is idle for a minute.
+   */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
   private final WebExchange exchange;

@@ -15,10 +15,13 @@ import java.util.List;
 final class FeedSubscription implements Subscription {
   private static final int PAGE_SIZE_MAX = 1_000;
 
-  /** The intended size of a page. All streams may hold a page at once, in the heap of a node. */
+  /**
+   * The target size of the changes fetched by one poll. It is small because all event streams may
+   * hold that much at once, possibly in the same heap as a node.
+   */
   private static final int PAGE_BYTES = 512 << 10;
 
-  /** The estimated heap of a change without its rows. */
+  /** The estimated heap bytes of one change, excluding its old and new row. */
   private static final int CHANGE_BYTES = 256;
 
   private final ChangeFeed feed;
@@ -66,12 +69,16 @@ final class FeedSubscription implements Subscription {
           new ServerSentEvent(
               null, Long.toString(change.position()), json -> json.writeRaw(change.toJson())));
     }
-    // At the feed's end the size of the next changes is unknown, so one is read as a sample.
+    // Size the next page from the largest change just read. At the end of the feed, the size of
+    // future changes is unknown, so fetch a single change first.
     pageSize = feed.hasMore() ? (int) Math.min(1 + PAGE_BYTES / largestBytes, PAGE_SIZE_MAX) : 1;
     return events;
   }
 
-  /** The first event, whose id lets a client reconnect without a gap before any change has come. */
+  /**
+   * Returns the "ready" event that opens the stream. Its id is the starting position, so a client
+   * that reconnects before receiving any change misses nothing.
+   */
   private ServerSentEvent ready() {
     return new ServerSentEvent(
         "ready", Long.toString(feed.position()), json -> json.writeRaw("{}"));

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends a query's whole result whenever it has changed, with its fingerprint as the id. */
+/**
+ * Sends a query's whole result as an event whenever the result changes. The event id is the
+ * fingerprint (hash) of the result.
+ */
 final class QuerySubscription implements Subscription {
   /** The estimated heap of a decoded value, without its characters. */
   private static final int VALUE_BYTES = 48;

@@ -16,7 +16,9 @@ interface Subscription {
    */
   List<ServerSentEvent> next(Duration wait, MemoryLease memory) throws SQLException, HttpException;
 
-  /** A parsed request that still needs a connection. */
+  /**
+   * Creates the subscription that a client has requested, once a database connection is available.
+   */
   interface Opener {
     Subscription open(Connection connection) throws SQLException, HttpException;
   }

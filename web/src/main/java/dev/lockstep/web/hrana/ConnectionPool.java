@@ -45,7 +45,10 @@ final class ConnectionPool implements AutoCloseable {
 
   private final Set<StreamConnection> open = new HashSet<>();
 
-  /** The lent connections that count towards {@link #waitingLimit} instead of holding a permit. */
+  /**
+   * The borrowed connections that are used for queries with a WAIT clause. They count towards
+   * {@link #waitingLimit} instead of the pool's size limit.
+   */
   private final Set<StreamConnection> waiting = new HashSet<>();
 
   private int opening;
@@ -149,7 +152,10 @@ final class ConnectionPool implements AutoCloseable {
     return null;
   }
 
-  /** Counts a lent connection as waiting until it is given back, which makes room in the pool. */
+  /**
+   * Moves a borrowed connection from the pool's size limit to the separate limit for WAIT queries,
+   * until the connection is returned. This frees a slot for other requests.
+   */
   synchronized void markWaiting(StreamConnection connection) throws SQLException {
     if (!waiting.contains(connection)) {
       waitingLimit.acquire();

@@ -43,7 +43,10 @@ final class HranaStream {
     }
   }
 
-  /** Called before a query with WAIT, which may hold the connection for a long time. */
+  /**
+   * Stops counting this session's connection towards the pool's size limit. Called before a query
+   * with WAIT, which may hold the connection for a long time.
+   */
   void markWaiting() throws SQLException {
     pool.markWaiting(connection);
   }

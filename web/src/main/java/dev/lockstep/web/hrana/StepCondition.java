@@ -24,7 +24,12 @@ interface StepCondition {
    */
   boolean holds(List<Outcome> outcomes, boolean autocommit);
 
-  /** Reads the condition of the step with this index. */
+  /**
+   * Parses the condition of one statement of a batch.
+   *
+   * @param index the statement's index in the batch; the condition may refer only to earlier
+   *     statements
+   */
   static StepCondition parse(JsonObject json, int index) throws HttpException {
     return switch (json.string("type")) {
       case "ok" -> endedWith(Outcome.OK, json.integer("step"), index);

@@ -34,7 +34,7 @@ final class StreamConnection implements AutoCloseable {
    */
   private boolean hasWritten;
 
-  /** The tables and views into which the present stream has inserted rows. */
+  /** The tables and views into which the current client session has inserted rows. */
   private final Set<String> insertTargets = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
   /**

@@ -39,8 +39,9 @@ final class Streams {
   private final Set<String> announced = new HashSet<>();
 
   /**
-   * The batons (continuation tokens) that were issued as stateful, but whose cursor request left no
-   * session state. Oldest first.
+   * The batons (continuation tokens) that stay valid although no session is stored for them, oldest
+   * first. A cursor request sends its baton before executing, so it may issue a stateful baton and
+   * then leave no session state to store.
    */
   private final Set<String> resumable = new LinkedHashSet<>();
 
@@ -132,7 +133,10 @@ final class Streams {
     }
   }
 
-  /** Ends abandoned streams, and so rolls their transactions back. */
+  /**
+   * Closes the client sessions that have timed out or whose login is no longer valid, and rolls
+   * back their transactions.
+   */
   void expire(long nanoTime) {
     List<Parked> expired;
     synchronized (this) {

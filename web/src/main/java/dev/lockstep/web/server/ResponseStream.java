@@ -120,7 +120,10 @@ final class ResponseStream extends OutputStream {
     lastWrite = channel.writeAndFlush(new DefaultHttpContent(takeBuffer()));
   }
 
-  /** The last message of the response, which the caller sends. */
+  /**
+   * Ends the response, and returns the message that the caller must still send: the last chunk, or
+   * the whole response if nothing has been sent yet.
+   */
   HttpObject end(boolean keepAlive) {
     if (lastWrite != null) {
       return new DefaultLastHttpContent(takeBuffer());

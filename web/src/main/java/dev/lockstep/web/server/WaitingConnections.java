@@ -18,7 +18,10 @@ public final class WaitingConnections {
     this.permits = new Semaphore(max);
   }
 
-  /** Counts one more connection, or fails at once. The caller must call {@link #release}. */
+  /**
+   * Reserves a slot for one connection, or throws immediately if the limit is reached. The caller
+   * must later call {@link #release}.
+   */
   public void acquire() throws SQLException {
     if (!permits.tryAcquire()) {
       throw new SQLException(

@@ -86,14 +86,16 @@ public final class WebExchange {
   }
 
   /**
-   * Checks the caller's token as for a new request. A response of unlimited duration calls this
-   * regularly, so that a changed password or a logout ends it.
+   * Authenticates the caller's token again. Long-lived responses, such as event streams, call this
+   * method regularly so that they end after a password change or a logout.
    */
   public void checkLoginAgain() throws HttpException {
     authenticator.byToken(this);
   }
 
-  /** The request's memory, which is released when the handler has returned. */
+  /**
+   * Returns the request's share of the memory budget, which is released when the handler returns.
+   */
   public MemoryLease memory() {
     return memory;
   }

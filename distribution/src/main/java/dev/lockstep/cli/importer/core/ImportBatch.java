@@ -133,7 +133,10 @@ public final class ImportBatch {
     return done;
   }
 
-  /** The error for an entry that failed outside of a batch, with the line to resume at. */
+  /**
+   * Returns the exception for a row or statement that failed outside a batch. The message names the
+   * line at which the import can be resumed.
+   */
   public ImportException failed(SourcePlace place, Exception cause) {
     if (places.isEmpty()) {
       nextLine = place.line();

@@ -16,8 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads dates and times as databases export them. SQLite compares them as texts, so a query finds
- * an imported value only if the value is spelled as the driver spells a parameter.
+ * Parses dates and times in the formats that databases export. SQLite compares dates as strings, so
+ * imported values must be stored in the format that the driver uses for parameters, or queries
+ * would not match them.
  */
 public final class ImportedTimes {
   private static final String CLOCK =

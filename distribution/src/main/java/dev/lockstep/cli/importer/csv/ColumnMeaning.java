@@ -31,7 +31,10 @@ final class ColumnMeaning {
    */
   private List<Spelling> possible;
 
-  /** The first field that the candidate formats parse to different values, or null. */
+  /**
+   * The first ambiguous field of the column, or null. For example, 02/03/2026 is ambiguous while
+   * both day-first and month-first formats are possible.
+   */
   private CsvField doubtful;
 
   /** The most recent field that eliminated a candidate format, or null. */
@@ -104,7 +107,10 @@ final class ColumnMeaning {
     }
   }
 
-  /** Like {@link #see}, for a skipped row, whose value may be invalid. */
+  /**
+   * Like {@link #see}, narrows down the column's format from a field, but ignores an invalid value.
+   * Used for rows that are not imported.
+   */
   void seeIfReadable(CsvField field) {
     try {
       see(field);

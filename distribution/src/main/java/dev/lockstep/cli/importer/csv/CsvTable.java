@@ -50,7 +50,10 @@ final class CsvTable {
   private final List<Position> positions = new ArrayList<>();
   private final boolean hasKey;
 
-  /** Lines below the header that are not data, mapped to "units" or "totals". */
+  /**
+   * The lines below the header that hold no data. Maps each line number to what the line holds
+   * instead: "units" or "totals".
+   */
   private final Map<Long, String> noRows = new TreeMap<>();
 
   private CsvTable(

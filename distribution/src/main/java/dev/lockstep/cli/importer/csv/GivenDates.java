@@ -48,7 +48,8 @@ final class GivenDates implements Spelling {
             ? null
             : new DateTimeFormatterBuilder()
                 .parseCaseInsensitive()
-                // Strict parsing resolves 'y' only together with an era; 'u' needs none.
+                // Replace 'y' (year of era) with 'u' (year), because strict parsing of 'y' requires
+                // an era such as AD in the input.
                 .appendPattern(format.replace('y', 'u'))
                 .toFormatter(Locale.ENGLISH)
                 .withResolverStyle(ResolverStyle.STRICT);

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times of day as people write them. */
+/** Parses times of day in common notations, such as "14:30" or "2:30 pm". */
 final class TimeText {
   private static final Pattern TIME =
       Pattern.compile(

@@ -59,7 +59,8 @@ public final class BackslashEscapes {
   /** Resolves a value of {@code bytea} in the escape format, such as {@code a\000b}. */
   public static byte[] postgresBytes(String escaped) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    // Characters are encoded in runs, so that two escaped surrogates form one code point.
+    // Collect consecutive characters before encoding them as UTF-8, so that a surrogate pair
+    // written as two escapes becomes one code point.
     StringBuilder run = new StringBuilder();
     Matcher escape = POSTGRESQL.matcher(escaped);
     while (escape.find()) {
