@@ -13,7 +13,10 @@ final class AccountOperation implements TimedOperation {
   private final int accounts;
   private final double updateShare;
 
-  /** Prepares the statements. {@code updateShare} is the fraction of updates, from 0 to 1. */
+  /**
+   * Prepares the statements. {@code updateShare} is the fraction of operations that are updates
+   * rather than reads, from 0 to 1.
+   */
   AccountOperation(Connection connection, int accounts, double updateShare) throws SQLException {
     this.select =
         connection.prepareStatement("SELECT balance, note FROM bench_account WHERE id = ?");

@@ -20,7 +20,10 @@ final class DelayingProxy implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final String url;
 
-  /** Stands before the single local server that a JDBC URL names. */
+  /**
+   * Starts a proxy in front of the server named in the JDBC URL, which must be a single server on
+   * this machine.
+   */
   DelayingProxy(String serverUrl, Duration delay) throws IOException {
     int port = URI.create(serverUrl.substring("jdbc:".length())).getPort();
     url = serverUrl.replace(":" + port + "/", ":" + server.getLocalPort() + "/");

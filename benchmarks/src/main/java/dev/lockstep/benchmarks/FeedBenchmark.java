@@ -92,7 +92,7 @@ public final class FeedBenchmark implements Callable<Integer> {
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
-  /** A change's arrival at the consumer, by {@link System#nanoTime}. */
+  /** The times, from {@link System#nanoTime}, at which changes reached the feed's consumer. */
   private final BlockingQueue<Long> arrivals = new LinkedBlockingQueue<>();
 
   public static void main(String[] args) {
@@ -143,7 +143,10 @@ public final class FeedBenchmark implements Callable<Integer> {
     return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
   }
 
-  /** Alternates between writes with and without waiting queries, and compares the nodes' work. */
+  /**
+   * Measures how much idle WAIT queries add to the nodes' CPU time per insert, by alternating
+   * rounds with and without such queries.
+   */
   private void measureWaiting(BenchmarkCluster cluster, Statement statement) throws Exception {
     List<Connection> connections = new ArrayList<>();
     List<Double> alone = new ArrayList<>();
@@ -179,7 +182,8 @@ public final class FeedBenchmark implements Callable<Integer> {
   }
 
   private double microsPerWrite(BenchmarkCluster cluster) throws Exception {
-    // Do not measure the second in which the waiting queries begin or end.
+    // Insert for one second without measuring, to exclude the cost of starting or ending the WAIT
+    // queries.
     insertUntil(cluster.url(), System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
     CpuClock cpu = cluster.cpuOfNodes();
     long before = cpu.micros();
@@ -206,7 +210,11 @@ public final class FeedBenchmark implements Callable<Integer> {
     return writes;
   }
 
-  /** The commit lies between a write's start and its acknowledgement, so both times are shown. */
+  /**
+   * Measures how long an insert takes to reach the feed's consumer. The client cannot see the exact
+   * commit time, so the latency is reported both from the insert's start and from its
+   * acknowledgement.
+   */
   private void measureLatency(Connection writer, Connection consumer) throws Exception {
     List<Double> fromStart = new ArrayList<>();
     List<Double> fromAcknowledgement = new ArrayList<>();
@@ -216,7 +224,8 @@ public final class FeedBenchmark implements Callable<Integer> {
       for (int round = 0; round < 2 * rounds; round++) {
         long deadline = deadline();
         while (System.nanoTime() - deadline < 0) {
-          // Give the consumer time to be parked, which is the slower case.
+          // Let the consumer's poll start waiting on the node before inserting. Waking a waiting
+          // poll is the slower case.
           Thread.sleep(1);
           long started = System.nanoTime();
           insert.executeUpdate();
@@ -235,7 +244,10 @@ public final class FeedBenchmark implements Callable<Integer> {
     print("its acknowledgement to consumer, ms", fromAcknowledgement);
   }
 
-  /** Runs until closing the feed makes it throw. */
+  /**
+   * Records the arrival time of each change. Runs until the feed is closed, which makes the poll
+   * throw.
+   */
   private Void recordArrivals(ChangeFeed feed) throws SQLException {
     while (true) {
       feed.poll(PATIENCE).forEach(change -> arrivals.add(System.nanoTime()));

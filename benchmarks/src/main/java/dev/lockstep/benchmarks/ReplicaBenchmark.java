@@ -24,7 +24,8 @@ import javax.sql.DataSource;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures reads from a replica beside a node and PostgreSQL, and what replicas cost the cluster.
+ * Compares reads from an in-process replica with reads from a Lockstep node and from PostgreSQL.
+ * Also measures the load that replicas put on the cluster.
  */
 final class ReplicaBenchmark {
   private static final int PRODUCTS = 10_000;
@@ -152,7 +153,10 @@ final class ReplicaBenchmark {
         + directory.resolve(subdirectory);
   }
 
-  /** Opens a pool, and waits until all replicas have their copies. */
+  /**
+   * Opens a connection pool, and waits until all read replicas in this process have finished
+   * copying their tables.
+   */
   private static HikariDataSource openPool(String url, int size)
       throws SQLException, InterruptedException {
     HikariDataSource pool = new HikariDataSource();
@@ -195,7 +199,10 @@ final class ReplicaBenchmark {
     return System.nanoTime() - start;
   }
 
-  /** Writes on a schedule in the background. The result is the rate that was reached. */
+  /**
+   * Runs a write statement at a target rate on background threads. The returned future yields the
+   * writes per second that were achieved.
+   */
   private static CompletableFuture<Double> writeSteadily(
       DataSource pool, String sql, int perSecond, double duration) {
     long end = deadline(duration);

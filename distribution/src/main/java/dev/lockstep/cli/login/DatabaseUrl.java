@@ -12,7 +12,8 @@ public final class DatabaseUrl {
   private static final String DEFAULT_DATABASE = "shop";
 
   /**
-   * Extracts the real database name from a 3D000 error, whose wording is the same in every release.
+   * Extracts the cluster's database name from the error message for an unknown database (SQLSTATE
+   * 3D000). The wording of that message is the same in every release.
    */
   private static final Pattern ACTUAL_DATABASE =
       Pattern.compile("this cluster keeps \"([\\w.-]+)\"");

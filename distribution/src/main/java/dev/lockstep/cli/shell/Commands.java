@@ -287,7 +287,9 @@ final class Commands {
     long rows;
     OutputFormat format =
         shell.format() == OutputFormat.SPREADSHEET ? OutputFormat.SPREADSHEET : OutputFormat.CSV;
-    // The file is opened before the query, which may change rows, but emptied only after it.
+    // Open the file first, so that a query that changes rows does not run if the file is not
+    // writable. Truncate the file only after the query has succeeded, so that a failed query leaves
+    // it intact.
     try (PrintWriter csv =
         new PrintWriter(
             Files.newBufferedWriter(

@@ -58,7 +58,10 @@ final class Shell implements AutoCloseable {
    */
   private Thread importing;
 
-  /** Set to stop printing rows, which often takes longer than the query. */
+  /**
+   * Whether the user has cancelled the statement. Checked while printing rows, because printing
+   * often takes longer than the query.
+   */
   private volatile boolean cancelled;
 
   /**

@@ -89,7 +89,7 @@ final class AddedColumns implements AutoCloseable {
     return name != null ? name : Constraint.generateName("UK_", added.table(), added.column());
   }
 
-  /** Whether the column holds numbers or booleans, and no references to other rows. */
+  /** Whether the column holds numbers or booleans and is not a foreign key to another entity. */
   private static boolean isNumber(Column column) {
     if (!(column.getValue() instanceof BasicValue value)) {
       return false;

@@ -12,7 +12,11 @@ import org.hibernate.query.sqm.CastType;
  * <p>In the patterns {@code ?1} and so on are the function's arguments.
  */
 final class DateSql {
-  /** A nominal month length above any real one, as used by {@link java.time.LocalDate#until}. */
+  /**
+   * A month length greater than that of any real month. As in {@link java.time.LocalDate#until},
+   * dates are encoded as {@code month * 32 + day}, so that their difference divided by 32 is the
+   * number of whole months.
+   */
   private static final int DAYS_OF_A_MONTH = 32;
 
   private static final int SECONDS_OF_A_DAY = 86_400;
@@ -61,7 +65,8 @@ final class DateSql {
       case "DAY_OF_YEAR" -> field("%j", value);
       case "HOUR" -> field("%H", value);
       case "MINUTE" -> field("%M", value);
-      // Parse the text after the minutes, which is empty for a plain date.
+      // Take the seconds from the text after "hh:mm:". For a date without a time, that text is
+      // empty and casts to 0.
       case "SECOND" -> "cast(substr(?2,instr(?2||':',':')+4) as real)";
       case "EPOCH" -> "unixepoch(" + whole(value) + ")";
       case "TIME" -> timeOfDay(value);
@@ -101,8 +106,9 @@ final class DateSql {
   }
 
   /**
-   * Returns SQL that adds nanoseconds and carries into the seconds. A large offset keeps the sum
-   * positive for the division.
+   * Returns SQL that adds nanoseconds to a time or timestamp, carrying any overflow into the
+   * seconds. The SQL adds and later subtracts 4 billion seconds, so that its integer division also
+   * works for negative amounts.
    */
   private static String addNanos(String amount, TemporalType type) {
     String function = type == TemporalType.TIME ? "time" : "datetime";

@@ -97,7 +97,10 @@ public class LockstepDialect extends SQLiteDialect {
     }
   }
 
-  /** Hibernate leaves out a NULLS FIRST or NULLS LAST that this order implies. */
+  /**
+   * Returns where NULLs sort by default: after all other values in the standard SQL mode. Hibernate
+   * omits a NULLS FIRST or NULLS LAST clause that matches this default.
+   */
   @Override
   public NullOrdering getNullOrdering() {
     return standardMode ? NullOrdering.GREATEST : super.getNullOrdering();

@@ -19,9 +19,10 @@ import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 import org.hibernate.type.SqlTypes;
 
 /**
- * Lets {@link Uuids} bind texts in the standard mode, unless an entity keeps a UUID in a binary
- * column. Hibernate creates such columns in SQLite's mode, and a text would find none of their
- * rows.
+ * Decides at startup whether {@link Uuids} binds UUID parameters as strings or as bytes. Strings
+ * are used in the standard SQL mode, unless an entity stores a UUID in a binary column, where a
+ * string would match no row. Hibernate creates such binary columns while a database is in SQLite
+ * mode.
  */
 public final class UuidColumns implements Integrator {
   private static final Pattern BINARY = Pattern.compile("(?i)BLOB|BINARY|BYTEA");
@@ -60,7 +61,8 @@ public final class UuidColumns implements Integrator {
 
   private static boolean hasBinaryColumn(Metadata metadata, Connection connection)
       throws SQLException {
-    // Hibernate's own pool would hand an open transaction to the connection's next user.
+    // Use autocommit, so that no transaction stays open. Hibernate's built-in pool would pass an
+    // open transaction on to the connection's next user.
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(true);
     try (PreparedStatement query = connection.prepareStatement(DECLARED_TYPE)) {

@@ -24,9 +24,11 @@ import org.hibernate.type.spi.TypeConfiguration;
 
 /**
  * A JDBC type that reads a {@link UUID} either from 16 bytes, as stored by Hibernate, or from a
- * string, as stored by SQL, the driver and imports. The standard mode binds the string, unless
- * {@link UuidColumns} finds a binary column. Then all UUIDs are bound as bytes, which the server
- * converts to a string for a column of type UUID.
+ * string, as stored by SQL, the driver and imports.
+ *
+ * <p>In the standard SQL mode, parameters are bound as strings, unless {@link UuidColumns} finds a
+ * binary UUID column. In that case all UUIDs are bound as bytes, and the server converts them to
+ * strings for columns of type UUID.
  */
 final class Uuids implements JdbcType {
   private static final long serialVersionUID = 1;
@@ -37,7 +39,10 @@ final class Uuids implements JdbcType {
 
   private final boolean standardMode;
 
-  /** Decided while the session factory starts. */
+  /**
+   * Whether UUID parameters are bound as strings rather than as bytes. Set while the session
+   * factory starts.
+   */
   private volatile boolean bindsText;
 
   private Uuids(JdbcType binary, boolean standardMode) {

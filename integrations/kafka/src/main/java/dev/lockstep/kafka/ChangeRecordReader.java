@@ -12,10 +12,14 @@ import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * Follows a feed from an offset, and gives each record the offset that continues right after it.
+ * Reads a change feed from a given offset, and converts the changes to Kafka records. Each record
+ * carries the offset from which to resume after that record.
  */
 final class ChangeRecordReader implements RecordReader {
-  /** The wait for changes is short, because a worker can only stop a task between two polls. */
+  /**
+   * How long one poll waits for changes. It is short because Kafka Connect can stop a task only
+   * between polls.
+   */
   private static final Duration WAIT = Duration.ofSeconds(1);
 
   private final SourceConfig config;
@@ -83,7 +87,9 @@ final class ChangeRecordReader implements RecordReader {
   }
 
   /**
-   * Stores the position even if a transformation has dropped the last records with their offsets.
+   * Returns a heartbeat record that carries the current offset. It makes Kafka Connect store the
+   * feed position even if a transformation has filtered out the latest records, and their offsets
+   * with them.
    */
   private SourceRecord heartbeat() {
     heartbeatPosition = offset.position();

@@ -14,12 +14,21 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.DataException;
 
-/** The Kafka Connect type for a declared type, with the conversion of its values. */
+/**
+ * The Kafka Connect schema for a column's declared SQL type, and the function that converts the
+ * column's JDBC values to that schema.
+ */
 record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion) {
-  /** How many digits beyond a decimal's scale must round to zero. */
+  /**
+   * The number of extra decimal places that are checked before a value is rounded to its column's
+   * scale. These digits must round to zero; any smaller difference counts as floating-point error.
+   */
   private static final int GUARD_DIGITS = 4;
 
-  /** A row of a feed or of a result set, which convert their values alike. */
+  /**
+   * Reads a row's values by column name. The row may come from a change feed or from a result set;
+   * both convert values in the same way.
+   */
   interface Values {
     <V> V get(String column, Class<V> type) throws SQLException;
   }
@@ -28,7 +37,8 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
     DeclaredType type = DeclaredType.of(declaration);
     return switch (type.jdbcType()) {
       case Types.BOOLEAN -> optional(SchemaBuilder.bool(), Boolean.class, value -> value);
-      // In SQLite's mode, a column of any integer type may hold 64 bits.
+      // Use int64 for all integer types, because in SQLite mode even a TINYINT column may hold a
+      // 64-bit value.
       case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT ->
           optional(SchemaBuilder.int64(), BigDecimal.class, BigDecimal::longValueExact);
       case Types.DOUBLE -> optional(SchemaBuilder.float64(), Double.class, value -> value);
@@ -43,7 +53,8 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
               SchemaBuilder.int64().name("io.debezium.time.NanoTime"),
               LocalTime.class,
               LocalTime::toNanoOfDay);
-      // No numeric type of Debezium holds both nanoseconds and the year 9999.
+      // Send timestamps as strings, because none of Debezium's numeric types has both nanosecond
+      // precision and a range up to the year 9999.
       case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE ->
           optional(
               SchemaBuilder.string().name("io.debezium.time.ZonedTimestamp"),
@@ -55,7 +66,10 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
     };
   }
 
-  /** Kafka Connect's decimals have a fixed scale, so a column without one becomes a string. */
+  /**
+   * Returns the field type for a DECIMAL or NUMERIC column. A column declared without precision and
+   * scale is sent as a string, because Kafka Connect's decimals need a fixed scale.
+   */
   private static FieldType<BigDecimal> decimal(DeclaredType type) {
     return type.precision() == 0
         ? optional(
@@ -68,7 +82,12 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
             value -> withScale(value, type.scale()));
   }
 
-  /** Removes the floating-point error of SQLite's mode, as in 0.30 - 0.10, but no real digits. */
+  /**
+   * Rounds away the floating-point error that decimals can have in SQLite mode. For example, 0.30 -
+   * 0.10 yields 0.19999999999999998, which becomes 0.20 at scale 2.
+   *
+   * @throws ArithmeticException if significant digits would be lost, as for 0.205
+   */
   private static BigDecimal withScale(BigDecimal value, int scale) {
     return value
         .setScale(scale + GUARD_DIGITS, RoundingMode.HALF_UP)

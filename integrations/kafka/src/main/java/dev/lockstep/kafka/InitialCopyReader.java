@@ -11,9 +11,15 @@ import java.util.Iterator;
 import java.util.List;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Reads the existing rows of a feed's tables, and the feed's end, in one read-only transaction. */
+/**
+ * Takes the connector's initial snapshot. Reads all existing rows of a feed's tables, and the
+ * feed's current end position, in one read-only transaction.
+ */
 final class InitialCopyReader implements RecordReader {
-  /** A page ends early when its texts and BLOBs reach this total length. */
+  /**
+   * The total length of strings and BLOBs at which one poll stops adding records, even if the batch
+   * size has not been reached.
+   */
   private static final long PAGE_LENGTH_MAX = 8 << 20;
 
   private final SourceConfig config;
@@ -26,14 +32,16 @@ final class InitialCopyReader implements RecordReader {
   private long pageLength;
 
   /**
-   * Begins the copy.
+   * Begins copying the existing rows.
    *
-   * @param interrupted the offset of an unfinished copy, or null. Its position is kept, because
-   *     rows that it has sent may have been deleted since
+   * @param interrupted the offset of an earlier, unfinished copy, or null. The feed is later read
+   *     from that older position, so that consumers see the deletion of any row that the earlier
+   *     copy sent
    */
   InitialCopyReader(SourceConfig config, Connection connection, SourceOffset interrupted)
       throws SQLException {
-    // The URL may have overridden this property, and only read-only transactions have a snapshot.
+    // Set read-only again in case the URL has overridden it. Only a read-only transaction reads
+    // from a single snapshot.
     connection.setReadOnly(true);
     connection.setAutoCommit(false);
     long end = ChangeFeed.endPosition(connection, config.feed());

@@ -9,7 +9,10 @@ import org.apache.kafka.connect.source.ConnectorTransactionBoundaries;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
 
-/** The Kafka Connect source for one change feed. It has one task, which keeps the feed's order. */
+/**
+ * The Kafka Connect source connector for one change feed. It always runs a single task, to preserve
+ * the order of the changes.
+ */
 public final class LockstepSourceConnector extends SourceConnector {
   static final String VERSION =
       Objects.requireNonNullElse(

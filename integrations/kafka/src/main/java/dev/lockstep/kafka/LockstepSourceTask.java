@@ -22,12 +22,18 @@ public final class LockstepSourceTask extends SourceTask {
   private static final Logger LOG = LoggerFactory.getLogger(LockstepSourceTask.class);
   private static final long BACKOFF_MILLIS = 1_000;
 
-  /** The SQLSTATEs of a lost connection, cursor or snapshot, and of a busy or stopping node. */
+  /**
+   * Matches the SQLSTATEs after which the task retries: a lost connection, cursor or snapshot, or a
+   * busy or stopping node.
+   */
   private static final Pattern TRANSIENT = Pattern.compile("(08|24|25P03|40|53|57P).*");
 
   private SourceConfig config;
 
-  /** The offset of the last record handed to the worker; null before the connector's first. */
+  /**
+   * The offset of the last record returned to Kafka Connect; null if the connector has never
+   * produced a record.
+   */
   private SourceOffset offset;
 
   private Connection connection;

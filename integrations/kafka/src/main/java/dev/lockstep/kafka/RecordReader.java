@@ -4,13 +4,17 @@ import java.sql.SQLException;
 import java.util.List;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** One phase of a task. Closing the reader's connection releases all that the reader holds. */
+/**
+ * Produces the Kafka records for one phase of the connector: either the initial copy of the tables,
+ * or the changes that follow. Closing the reader's JDBC connection releases all its resources.
+ */
 interface RecordReader {
   /**
    * The records of one poll.
    *
-   * @param commitPoint the last record after which no database transaction is incomplete, or null
-   * @param offset where to continue after the records
+   * @param commitPoint the last record after which a Kafka transaction can commit without splitting
+   *     a database transaction, or null if there is no such record
+   * @param offset the offset from which to resume after these records
    */
   record RecordPage(List<SourceRecord> records, SourceRecord commitPoint, SourceOffset offset) {}
 

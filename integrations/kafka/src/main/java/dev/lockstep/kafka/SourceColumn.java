@@ -20,7 +20,10 @@ record SourceColumn(String name, String type, int keyIndex) {
     return query(connection, "SELECT name, type, pk FROM pragma_table_xinfo(?)", table);
   }
 
-  /** Returns the columns after a schema change. The node parses the JSON, which saves a library. */
+  /**
+   * Returns a table's new columns from a schema change event. The event's JSON is parsed by an SQL
+   * query on the node, so that the connector needs no JSON library.
+   */
   static List<SourceColumn> ofChange(Connection connection, Change change) throws SQLException {
     return query(
         connection,

@@ -106,7 +106,10 @@ final class SourceConfig extends AbstractConfig {
     }
   }
 
-  /** Opens a read-only connection. DriverManager may not see a driver inside a plug-in. */
+  /**
+   * Opens a read-only connection. Calls the driver directly, because DriverManager may not find a
+   * driver that is loaded as part of a Kafka Connect plug-in.
+   */
   Connection connect() throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("ApplicationName", "lockstep-kafka");

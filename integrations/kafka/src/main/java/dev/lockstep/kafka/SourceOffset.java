@@ -4,12 +4,13 @@ import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Everything that a task needs to continue after a record. Kafka Connect stores it.
+ * The offset that Kafka Connect stores for a record, from which a restarted task resumes.
  *
- * @param position the last change whose records have all been sent
- * @param sent how many records of the following change have been sent
- * @param copying whether the initial copy is unfinished
- * @param tables the tables as they were at the position
+ * @param position the feed position of the last change whose records have all been sent
+ * @param sent how many records of the next change have been sent; one change can produce several
+ *     records
+ * @param copying whether the initial copy of the tables is unfinished
+ * @param tables the columns of each table as of {@code position}
  */
 record SourceOffset(long position, int sent, boolean copying, SourceTables tables) {
   private static final int FORMAT = 1;

@@ -20,8 +20,9 @@ import java.util.zip.InflaterInputStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * The columns of a feed's tables at one position. They are part of the offset, because a table may
- * be altered or dropped while the connector is stopped. Immutable.
+ * The columns of a feed's tables as of one feed position. They are stored in the Kafka Connect
+ * offset rather than read from the database, because a table may be altered or dropped while the
+ * connector is stopped. Immutable.
  */
 final class SourceTables {
   private final Map<String, List<SourceColumn>> tables;
@@ -69,7 +70,10 @@ final class SourceTables {
     return new SourceTables(changed);
   }
 
-  /** Returns the tables as compressed text, because each Kafka transaction stores an offset. */
+  /**
+   * Returns the tables' columns as a Base64 string for the Kafka Connect offset. The data is
+   * compressed because every Kafka transaction stores an offset.
+   */
   String encoded() {
     return encoded;
   }

@@ -57,7 +57,8 @@ final class TableTopic {
         struct("Value", columns.stream().filter(column -> !config.excludes(table, column.name())))
             .optional()
             .build();
-    // Debezium's transformations recognize a change by the ending of this schema's name.
+    // The schema name must end in ".Envelope", because Debezium's transformations recognize change
+    // events by that suffix.
     this.envelopeSchema =
         SchemaBuilder.struct()
             .name(topic + ".Envelope")
@@ -69,7 +70,10 @@ final class TableTopic {
             .build();
   }
 
-  /** Writes characters that Kafka forbids by their code, so that tables keep separate topics. */
+  /**
+   * Escapes the characters that Kafka forbids in topic names: "a b" becomes "a_u0020b". Including
+   * the code point keeps tables such as "a b" and "a/b" in separate topics.
+   */
   private static String escaped(String table) {
     return ILLEGAL_IN_TOPIC
         .matcher(table)
@@ -110,7 +114,10 @@ final class TableTopic {
         topic, key(change.newRow()::get), envelope("c", change, null, change.newRow()));
   }
 
-  /** A row whose key changes is deleted and created, because it may move to another partition. */
+  /**
+   * Returns the messages for an UPDATE. A change of the primary key is sent as a delete and an
+   * insert, because the new key may belong to another Kafka partition.
+   */
   private List<TopicMessage> update(Change change) {
     Struct key = key(change.newRow()::get);
     if (Objects.equals(key, key(change.oldRow()::get))) {
@@ -120,7 +127,10 @@ final class TableTopic {
     return Stream.concat(deletion(change).stream(), Stream.of(creation(change))).toList();
   }
 
-  /** A tombstone follows the delete, so that log compaction can remove the key. */
+  /**
+   * Returns the messages for a DELETE: the delete event and, if the table has a primary key, a
+   * tombstone that lets Kafka's log compaction remove the key.
+   */
   private List<TopicMessage> deletion(Change change) {
     Struct key = key(change.oldRow()::get);
     TopicMessage delete =

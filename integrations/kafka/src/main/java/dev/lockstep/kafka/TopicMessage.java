@@ -29,8 +29,9 @@ record TopicMessage(String topic, Struct key, Struct value) {
           .build();
 
   /**
-   * Reports progress that changes no row. Kafka Connect stores an offset only with a record, and an
-   * offset that stayed behind would expire with the feed's old changes.
+   * Returns a message without row data, such as a heartbeat, that advances the stored offset. Kafka
+   * Connect stores an offset only together with a record. An offset that stopped advancing would
+   * become unusable once the feed deletes its old changes.
    */
   static TopicMessage notice(SourceConfig config, String type, long position) {
     return new TopicMessage(
@@ -39,7 +40,9 @@ record TopicMessage(String topic, Struct key, Struct value) {
         new Struct(NOTICE).put("type", type).put("position", position));
   }
 
-  /** Reports a schema change or a truncation. */
+  /**
+   * Returns a message that announces a schema change or a TRUNCATE on the connector's notice topic.
+   */
   static TopicMessage notice(SourceConfig config, Change change) {
     TopicMessage notice =
         notice(config, change.operation().name().toLowerCase(Locale.ROOT), change.position());

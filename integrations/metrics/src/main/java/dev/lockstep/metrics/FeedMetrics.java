@@ -9,7 +9,10 @@ import java.util.Map;
 
 /** Gauges with one sample for each change feed in the node's status. Thread-safe. */
 final class FeedMetrics {
-  /** The gauges, by the text that precedes a feed's name in the status. */
+  /**
+   * The gauges, keyed by the prefix of their entries in the node's status. For example, the entry
+   * "feed.bytes.orders" has the prefix "feed.bytes.".
+   */
   private final Map<String, MultiGauge> gauges;
 
   FeedMetrics(MeterRegistry registry) {
@@ -31,7 +34,10 @@ final class FeedMetrics {
                     .register(registry));
   }
 
-  /** Replaces all samples, so that those of dropped feeds disappear. */
+  /**
+   * Updates the gauges to have one sample for each feed in the node's status. The samples of
+   * dropped feeds are removed.
+   */
   synchronized void refresh(StatusValues status) {
     gauges.forEach(
         (prefix, gauge) -> {

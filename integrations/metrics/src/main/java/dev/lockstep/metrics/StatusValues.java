@@ -32,7 +32,7 @@ final class StatusValues {
     }
   }
 
-  /** Returns the rest of each name that begins with the prefix. */
+  /** Returns the status keys that begin with the prefix, with the prefix removed. */
   List<String> suffixesOf(String prefix) {
     return values.keySet().stream()
         .filter(name -> name.startsWith(prefix))

@@ -22,7 +22,9 @@ final class LockstepParser extends SQLiteParser {
 
   private final boolean mixed;
 
-  // Offsets in the script. Flyway makes a parser for each script, and may parse the script twice.
+  // The script offset of the first statement that may cause a cascading delete; the next field
+  // holds the offset of the first PRAGMA foreign_keys. These are offsets rather than flags, because
+  // Flyway creates one parser per script but may parse that script twice.
   private int firstCascade = Integer.MAX_VALUE;
   private int firstPragma = Integer.MAX_VALUE;
 

@@ -122,7 +122,10 @@ public final class LockstepDatabase extends SQLiteDatabase {
         && isLockstep(database.getConnection().getURL());
   }
 
-  /** Adds an error if the database is SQLite itself, which cannot make this change. */
+  /**
+   * Adds a validation error unless Liquibase is connected to Lockstep. Used for schema changes that
+   * plain SQLite does not support.
+   */
   static ValidationErrors requireConnected(
       Database database, ValidationErrors errors, String change) {
     if (!isConnected(database)) {

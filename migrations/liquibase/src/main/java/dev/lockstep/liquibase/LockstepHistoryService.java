@@ -7,8 +7,8 @@ import liquibase.database.Database;
 import liquibase.exception.DatabaseException;
 
 /**
- * Creates and inspects the change log table under the lock. Liquibase itself does so before
- * locking.
+ * Holds the change log lock while creating and inspecting the change log table. Liquibase's
+ * standard service does that work before the lock is acquired.
  */
 public final class LockstepHistoryService extends StandardChangeLogHistoryService {
   private boolean initialized;

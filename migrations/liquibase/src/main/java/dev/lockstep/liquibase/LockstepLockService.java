@@ -64,7 +64,10 @@ public final class LockstepLockService implements LockService {
     }
   }
 
-  /** Releases all of this connection's holds on the lock, whichever object acquired them. */
+  /**
+   * Releases the reentrant lock completely, however many times and by whichever service it was
+   * acquired on this connection.
+   */
   @Override
   public void releaseLock() throws LockException {
     try {

@@ -36,8 +36,8 @@ public final class SequenceAlterGenerator extends AlterSequenceGenerator {
   }
 
   /**
-   * Updates the increment, the only stored option. Without one, the SQL only checks that the
-   * sequence exists.
+   * Returns the SQL that sets the sequence's increment, which is the only option that Lockstep
+   * stores. If the change specifies no increment, the SQL only checks that the sequence exists.
    */
   @Override
   public Sql[] generateSql(

@@ -56,7 +56,8 @@ public final class DialectDetector {
       head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
     }
     refuseArchive(file, head);
-    // Keywords are ASCII in every encoding, once byte order marks and UTF-16's zeros are gone.
+    // Strip the byte order mark and the zero bytes of UTF-16. SQL keywords then read as plain
+    // ASCII, whatever the file's encoding.
     String text = head.replaceAll("\0|^[^ -~\\s]+", "").strip();
     List<SqlToken> tokens = SqlTokens.of(text);
     String banner = tokens.isEmpty() || tokens.get(0).start() > 0 ? comments(text, tokens) : "";
@@ -92,7 +93,10 @@ public final class DialectDetector {
     }
   }
 
-  /** The comments near the beginning of a text. */
+  /**
+   * Returns the SQL comments near the beginning of the text, concatenated. Dump tools write their
+   * name there.
+   */
   private static String comments(String text, List<SqlToken> tokens) {
     StringBuilder comments = new StringBuilder();
     int end = 0;
@@ -103,7 +107,10 @@ public final class DialectDetector {
     return tokens.isEmpty() ? text : comments.toString();
   }
 
-  /** The tokens in upper case and separated by spaces, without the content of string literals. */
+  /**
+   * Normalizes SQL for pattern matching: returns the tokens in upper case, separated by spaces,
+   * without the content of string literals.
+   */
   private static String outline(String text, List<SqlToken> tokens) {
     StringBuilder outline = new StringBuilder("; ");
     for (SqlToken token : tokens) {

@@ -50,7 +50,10 @@ final class DumpLexer {
     hasBackslashEscapes = on;
   }
 
-  /** Whether the opening comment of pg_dump or mysqldump was read, and its closing one was not. */
+  /**
+   * Whether the header comment of pg_dump or mysqldump has been read, but not yet the final
+   * comment, such as "Dump completed". If still true at the end of the file, the dump is truncated.
+   */
   boolean awaitsClosingComment() {
     return awaitsClosingComment;
   }

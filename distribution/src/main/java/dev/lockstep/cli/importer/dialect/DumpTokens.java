@@ -90,7 +90,10 @@ public final class DumpTokens {
     return found;
   }
 
-  /** Moves past the next occurrence of a sequence, or to the end if there is none. */
+  /**
+   * Advances past the next occurrence of the given keywords or symbols, and returns true. If they
+   * do not occur, advances to the end and returns false.
+   */
   public boolean skipPast(String... sequence) {
     for (; !isEnd(); position++) {
       if (skip(sequence)) {
@@ -154,7 +157,10 @@ public final class DumpTokens {
     return content;
   }
 
-  /** Takes the tokens before the first of these keywords or symbols outside of parentheses. */
+  /**
+   * Consumes and returns tokens up to, but excluding, the first token that matches one of {@code
+   * ends}. Tokens inside parentheses or brackets never match.
+   */
   public DumpTokens until(String... ends) {
     return until(position, ends);
   }

@@ -23,7 +23,10 @@ final class ColumnParser {
   private final DumpTable table;
   private final DumpColumn column;
 
-  /** The name that CONSTRAINT has given to the next constraint. */
+  /**
+   * The name from a preceding {@code CONSTRAINT name} clause, to be given to the next constraint;
+   * empty if there was no such clause.
+   */
   private String constraintName = "";
 
   ColumnParser(DumpContext context, DumpSession session, DumpTable table, DumpColumn column) {
@@ -142,7 +145,11 @@ final class ColumnParser {
     constraintName = "";
   }
 
-  /** Applies a collation, or the default collation of a character set of MySQL. */
+  /**
+   * Translates the column's collation to SQLite, where a case-insensitive collation becomes NOCASE.
+   *
+   * @param name a collation, or a MySQL character set whose default collation applies
+   */
   private void collate(String name) {
     if (context.isMySql()) {
       boolean isText = column.type.kind() == ColumnKind.TEXT;

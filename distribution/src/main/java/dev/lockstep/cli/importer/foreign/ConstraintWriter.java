@@ -30,7 +30,10 @@ final class ConstraintWriter {
     this.probe = probe;
   }
 
-  /** A table constraint or a CREATE INDEX, or null if there is no translation. */
+  /**
+   * Returns the SQLite SQL for a table constraint or CREATE INDEX statement, or null if it cannot
+   * be translated.
+   */
   String write(DumpConstraint constraint) throws SQLException {
     if (constraint.options().contains("NOT", "ENFORCED")
         || constraint.content().contains("WITHOUT", "OVERLAPS")) {

@@ -76,7 +76,8 @@ final class DefinitionProbe implements AutoCloseable {
       }
       return true;
     } catch (SQLException e) {
-      // A lost connection or a missing privilege says nothing about the expression.
+      // Rethrow errors such as a lost connection or a missing privilege, because they do not mean
+      // that the tested expression is invalid.
       if (e.getSQLState() != null && !e.getSQLState().matches("(?!42501)(?:0A|22|23|42|54).*")) {
         throw e;
       }

@@ -17,7 +17,9 @@ final class DumpColumn {
   final String name;
   DumpType type = DumpType.TEXT;
 
-  /** A collation of SQLite; empty for the default. */
+  /**
+   * The name of the column's collation in SQLite, such as NOCASE; empty for the default collation.
+   */
   String collation = "";
 
   boolean isNotNull;
@@ -26,7 +28,10 @@ final class DumpColumn {
   /** The labels of an enum as a list of SQL literals; empty for other types. */
   String labels = "";
 
-  /** The conditions of the column's domain, in which VALUE stands for the column. */
+  /**
+   * The CHECK conditions of the column's type, if that type comes from CREATE DOMAIN. In these
+   * conditions, the keyword VALUE stands for the column.
+   */
   final List<DumpTokens> domainChecks = new ArrayList<>();
 
   /** The default in the dump's dialect, or null. */
@@ -37,10 +42,10 @@ final class DumpColumn {
 
   boolean isStored;
 
-  /** The sequence that numbers the column, or null. */
+  /** The sequence that generates the column's values, or null. */
   DumpSequence sequence;
 
-  /** The last number that the sequence had handed out before the table's first row. */
+  /** The last value used by the column's sequence before the dump inserts the table's first row. */
   long counterBeforeRows;
 
   /** Whether the dump sets the default after it has inserted rows. */
@@ -50,8 +55,8 @@ final class DumpColumn {
   boolean isComputed;
 
   /**
-   * What the keyword DEFAULT stands for in a row, in SQLite's dialect. Null if the default or the
-   * generating expression has no translation.
+   * The SQLite expression that replaces the keyword DEFAULT in an INSERT for this column. Null if
+   * the column's default or generating expression cannot be translated.
    */
   String translatedDefault = "NULL";
 
@@ -59,7 +64,10 @@ final class DumpColumn {
     this.name = name;
   }
 
-  /** Takes over the definition of a domain, an enum, or the column of a parent table. */
+  /**
+   * Copies the type, default and other attributes into this column from a domain, an enum type, or
+   * a parent table's column.
+   */
   void inherit(DumpColumn from) {
     type = from.type;
     collation = from.collation;

@@ -46,7 +46,10 @@ record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens opt
     return content().items().stream().map(item -> SqlNames.lower(item.take().text())).toList();
   }
 
-  /** The definition without the name, so that equal constraints of two tables have equal texts. */
+  /**
+   * Returns the constraint's SQL without its name, such as {@code CHECK (price > 0)}, for comparing
+   * the constraints of different tables.
+   */
   String definition() {
     return (kind.sql() + " (" + content + ") " + options).strip();
   }

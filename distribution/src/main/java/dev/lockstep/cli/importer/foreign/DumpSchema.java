@@ -37,10 +37,16 @@ final class DumpSchema {
   /** The tables of the target database. */
   private final Map<String, DumpTable> existing = new TreeMap<>(SqlNames.ORDER);
 
-  /** Existing tables with an identity column, by the name that PostgreSQL gives its sequence. */
+  /**
+   * The target database's tables that have an AUTOINCREMENT key. Keyed by the name that PostgreSQL
+   * would give the key's sequence, such as {@code orders_id_seq}.
+   */
   private final Map<String, DumpTable> existingIdentities = new TreeMap<>(SqlNames.ORDER);
 
-  /** The names that are given to tables and indexes of the dump. */
+  /**
+   * The names in the target database that are already assigned to the dump's tables, sequences and
+   * indexes.
+   */
   private final Set<String> takenNames = new TreeSet<>(SqlNames.ORDER);
 
   DumpSchema(Connection target) throws SQLException {

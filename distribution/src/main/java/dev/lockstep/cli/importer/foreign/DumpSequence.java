@@ -62,7 +62,7 @@ final class DumpSequence extends DumpRelation {
     isTaken = isValueTaken;
   }
 
-  /** The last number that an identity has handed out. */
+  /** Returns the last value that this sequence has generated, assuming an increment of 1. */
   long last() {
     return isTaken ? next : next - 1;
   }
@@ -80,7 +80,8 @@ final class DumpSequence extends DumpRelation {
               + next
               + (isTaken ? " + increment_by" : ""));
     }
-    // This is the table that Lockstep's CREATE SEQUENCE makes.
+    // Lockstep stores a sequence as a one-row table. Create the same table as CREATE SEQUENCE
+    // would.
     return List.of(
         "CREATE TABLE %s (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)"
             .formatted(quotedName()),

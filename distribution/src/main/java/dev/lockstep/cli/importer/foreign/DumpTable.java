@@ -12,7 +12,7 @@ import java.util.Map;
 final class DumpTable extends DumpRelation {
   final List<DumpConstraint> constraints = new ArrayList<>();
 
-  /** The tables that INHERITS names. */
+  /** The parent tables listed in this table's INHERITS clause (PostgreSQL). */
   final List<DumpTable> inheritsFrom = new ArrayList<>();
 
   /** The table of which this one is a partition, or null. */
@@ -26,7 +26,7 @@ final class DumpTable extends DumpRelation {
    */
   String defaultCollation = "";
 
-  /** Whether the first pass has met rows of this table so far. */
+  /** Whether the first pass over the dump has seen an INSERT or COPY for this table yet. */
   boolean hasRows;
 
   /** The columns in declaration order, keyed by lower-case name. */

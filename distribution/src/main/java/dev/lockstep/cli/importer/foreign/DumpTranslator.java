@@ -50,7 +50,7 @@ final class DumpTranslator implements StatementSource {
     this.tables = tables;
     this.session = new DumpSession(context.dialect());
     this.literals = new ValueTranslator(context, session, in.byteCharset(), context.report());
-    // Rows may come before the rows that they refer to.
+    // Disable foreign keys, because a dump may insert a child row before its parent row.
     pending.add("PRAGMA foreign_keys = OFF");
   }
 

@@ -31,7 +31,10 @@ record DumpType(
     /** MySQL's BIT: a string whose bytes are a number. */
     BITS,
 
-    /** The number of a large object of PostgreSQL. */
+    /**
+     * Each value is the id (OID) of a PostgreSQL large object, whose content is elsewhere in the
+     * dump.
+     */
     LARGE_OBJECT,
     /** The notation is unknown, because the dump has the table's rows but not its CREATE TABLE. */
     UNKNOWN,
@@ -78,7 +81,8 @@ record DumpType(
     if (target.isStandardMode()) {
       return "round(" + expression + ", " + standardType.scale() + ")";
     }
-    // SQLite's round(0.075, 2) is 0.07. The inner round removes the error of floating point first.
+    // Scale up and round twice. The inner round() removes the floating-point error that makes
+    // SQLite's round(0.075, 2) return 0.07 instead of 0.08.
     String unit = "1" + "0".repeat(standardType.scale()) + ".0";
     return "(round(round((" + expression + ") * " + unit + ", 6)) / " + unit + ")";
   }

@@ -76,7 +76,8 @@ final class DumpTypes {
     type = in.skip("VARYING") ? "VARCHAR" : type;
     in.skip("PRECISION");
     if (type.equals("ENUM")) {
-      // MySQL stores the empty string in place of an invalid label.
+      // Allow the empty string too, which MySQL stores in an ENUM column in place of an invalid
+      // value.
       column.setLabels("'', " + in.group());
       return;
     }

@@ -68,7 +68,7 @@ final class LargeObjects implements AutoCloseable {
     extents.put(openId, new Extent(extent.start, extent.length + bytes.length));
   }
 
-  /** Whether a value is the number of an object in the dump. */
+  /** Whether the value is the id (OID) of one of the dump's large objects. */
   boolean contains(String value) {
     return !extents.isEmpty()
         && value.matches("\\d{1,10}")

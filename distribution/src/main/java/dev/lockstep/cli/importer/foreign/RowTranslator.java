@@ -45,7 +45,7 @@ final class RowTranslator {
             .collect(Collectors.joining(", ", " INTO " + table.quotedName() + " (", ") VALUES "));
   }
 
-  /** The part of an INSERT from INTO to VALUES. */
+  /** Returns the middle of the INSERT statement, such as {@code INTO "t" ("a", "b") VALUES}. */
   String into() {
     return into;
   }
@@ -74,8 +74,8 @@ final class RowTranslator {
     DumpToken literal = ValueTranslator.literalOf(value);
     if (literal != null) {
       if (!table.isExisting) {
-        // The column's type can still be widened, because the dry run reaches this code before the
-        // table is created.
+        // Change a BOOLEAN column to INTEGER if this value requires it. That is still possible,
+        // because a dry run translates all rows before the table is created.
         column.widenFor(literal);
       }
       return literals.translate(literal, column.type, table.nameOf(column));

@@ -96,7 +96,7 @@ final class SchemaCollector {
     } else if (in.skip("COLLATION")) {
       createCollation(newName(in), SqlNames.lower(in.toString()));
     } else if (in.skipAny("ROLE", "USER")) {
-      // The report must not repeat a password.
+      // Report the omission without quoting the statement, which may contain a password.
       report.leftOut(PRIVILEGES);
     } else if (in.skipAny("SCHEMA", "DATABASE")) {
       report.changed("the tables of these schemas or databases are in main", newName(in).name());

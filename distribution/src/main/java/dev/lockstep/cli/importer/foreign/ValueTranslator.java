@@ -38,7 +38,10 @@ final class ValueTranslator {
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d{1,3}+)?+");
 
-  /** An amount with two decimals in any locale. The groups are the units and the cents. */
+  /**
+   * Matches a money amount with two decimals in any locale, such as "$1,234.56" or "1.234,56 €".
+   * Group 1 is the whole part, and group 2 the cents.
+   */
   private static final Pattern MONEY = Pattern.compile("\\D*+(\\d.{0,30})[.,](\\d\\d)\\D*+");
 
   private static final Set<String> TRUE = Set.of("t", "true", "y", "yes", "on");
@@ -153,7 +156,10 @@ final class ValueTranslator {
         : text;
   }
 
-  /** Returns a literal as the source database stores it in a text column. */
+  /**
+   * Returns the string that the source database would store for this literal in a text column. For
+   * example, TRUE becomes "1" in MySQL and "true" in PostgreSQL.
+   */
   private String textOf(DumpToken literal) {
     if (!literal.is("TRUE") && !literal.is("FALSE")) {
       return literal.text();
@@ -188,7 +194,8 @@ final class ValueTranslator {
     BigInteger bits = bits(literal, type);
     String text = bits == null ? literal.text().strip() : bits.toString();
     if (text.length() <= NUMBER_CHARS_MAX && NUMBER.matcher(text).matches()) {
-      // SQLite reads a whole number exactly only if it is written without a point.
+      // Write a whole number without a decimal point or exponent. SQLite would otherwise parse it
+      // as a double, and could lose digits.
       BigDecimal number = new BigDecimal(text).stripTrailingZeros();
       return number.scale() < 0 ? number.setScale(0) : number;
     }

@@ -25,7 +25,10 @@ final class DumpPlan {
   private static final Set<String> LITERAL_SYNTAX =
       Set.of("(", ")", ",", "|", "null", "true", "false", "replace", "char", "unistr");
 
-  /** Maps each existing schema object to its table, until the file drops the object. */
+  /**
+   * Maps the name of each table, index, view and trigger in the target database to the table that
+   * it belongs to. An entry is removed when the scanned file drops the object.
+   */
   private final Map<String, String> present = new HashMap<>();
 
   private final Set<String> changed = new LinkedHashSet<>();
@@ -119,14 +122,18 @@ final class DumpPlan {
   }
 
   /**
-   * Whether the result depends on actions such as ON DELETE CASCADE. A cluster enforces foreign
-   * keys unless the file switches them off.
+   * Whether foreign keys must be enabled when the file runs in a local SQLite database, so that
+   * actions such as ON DELETE CASCADE fire as they would in the cluster. False if the file has its
+   * own {@code PRAGMA foreign_keys}.
    */
   boolean needsForeignKeys() {
     return hasActions && changesRows && !choosesForeignKeys;
   }
 
-  /** Whether the file computes rows, by UPDATE, DELETE, a query, a trigger or an expression. */
+  /**
+   * Whether the file does more than insert literal values: it uses UPDATE, DELETE, a query, a
+   * trigger or an expression.
+   */
   boolean computesRows() {
     return changesRows || readsRows || computesValues;
   }

@@ -28,7 +28,10 @@ final class DumpReader implements StatementSource {
   /** Where the statement begins; null before its first character. */
   private SourcePlace place;
 
-  /** The place of the first quote after a backslash, a sign of MySQL's dialect; or null. */
+  /**
+   * The file position of the first quote that follows a backslash in a string, or null. Such a
+   * quote suggests that the file was written for MySQL.
+   */
   private SourcePlace backslash;
 
   DumpReader(Path file, Charset charset) throws IOException, ImportException {

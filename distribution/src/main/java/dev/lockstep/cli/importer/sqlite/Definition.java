@@ -21,7 +21,10 @@ import java.util.Set;
 record Definition(String type, String name, String table, String sql) {
   private static final Set<String> SEARCHES = Set.of("fts3", "fts4", "fts5");
 
-  /** Modules of virtual tables that have no data of their own. */
+  /**
+   * The virtual table modules that store no data themselves, so that their tables have no rows to
+   * copy.
+   */
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 

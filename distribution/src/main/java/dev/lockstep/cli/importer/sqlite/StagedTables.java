@@ -28,7 +28,10 @@ final class StagedTables implements AutoCloseable {
   private static final Pattern STAGED =
       Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})_.*", Pattern.DOTALL);
 
-  /** SQLite's error for a broken view or trigger, which prevents any renaming. */
+  /**
+   * Matches SQLite's error about a broken view or trigger, and captures its name. While such an
+   * object exists, no table can be renamed.
+   */
   private static final Pattern IN_THE_WAY =
       Pattern.compile("error in (?:view|trigger) (.+?)(?: after rename)?: ", Pattern.DOTALL);
 
@@ -36,14 +39,20 @@ final class StagedTables implements AutoCloseable {
   private static final String TRY_AGAIN = "40001";
   private static final int TRIES = 5;
 
-  /** Work that follows the renaming, in the same transaction. */
+  /**
+   * A callback that runs after the imported tables have been renamed to their final names, in the
+   * same transaction.
+   */
   interface End {
     void run(Statement statement) throws SQLException, ImportException;
   }
 
   private final Connection connection;
 
-  /** The prefix of the temporary names, and the named lock that shows this import is alive. */
+  /**
+   * This import's unique id. It prefixes the temporary table names, and is also the name of a lock
+   * that tells other imports that this import is still running.
+   */
   private final String id =
       PREFIX + UUID.randomUUID().toString().replace("-", "").substring(0, ID_CHARS);
 
@@ -82,7 +91,7 @@ final class StagedTables implements AutoCloseable {
     if (tables.isEmpty()) {
       return;
     }
-    // The tables may refer to each other in a cycle.
+    // Disable foreign keys while dropping, because the tables may reference each other in a cycle.
     DatabaseCopy.switchForeignKeys(connection, "OFF");
     try {
       for (Map.Entry<String, List<String>> abandoned : tables.entrySet()) {
@@ -112,7 +121,10 @@ final class StagedTables implements AutoCloseable {
     return names.get(SqlNames.lower(table));
   }
 
-  /** Gives the tables their final names and runs {@code end}, in one transaction. */
+  /**
+   * Renames the imported tables from their temporary to their final names and then runs {@code
+   * end}, all in one transaction.
+   */
   void finish(End end) throws SQLException, ImportException {
     Set<String> inTheWay = new LinkedHashSet<>();
     int tries = 1;
@@ -161,7 +173,10 @@ final class StagedTables implements AutoCloseable {
     connection.setAutoCommit(true);
   }
 
-  /** Drops a view or trigger. Returns the SQL that recreates it, with a view's triggers. */
+  /**
+   * Drops a view or trigger, and returns the statements that recreate it. For a view, these include
+   * the triggers on the view.
+   */
   private List<String> takeAway(Statement statement, String name) throws SQLException {
     List<String> again =
         FirstColumn.of(
@@ -227,7 +242,7 @@ final class StagedTables implements AutoCloseable {
     try {
       unlock(id);
     } catch (SQLException e) {
-      // The lock is released with the connection.
+      // Ignore the failure: closing the connection also releases the lock.
     }
   }
 }

@@ -32,8 +32,9 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
       Map.of("targetServerType", "preferFollower", "readConsistency", "process");
 
   /**
-   * Selects H2's schema scripts for libraries that have none for SQLite. Spring Session has one,
-   * but its INTEGER columns are too small for milliseconds in the standard mode.
+   * The settings that make Spring libraries use their H2 schema scripts. Spring Integration and
+   * Quartz have no script for SQLite. Spring Session's SQLite script stores milliseconds in INTEGER
+   * columns, which are too small in the standard SQL mode.
    */
   private static final Map<String, String> SCRIPTS =
       Map.of(

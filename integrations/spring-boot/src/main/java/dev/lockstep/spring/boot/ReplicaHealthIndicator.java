@@ -7,8 +7,8 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Shows the status of each replica under its directory. Always reports UP, because nodes answer
- * whatever a replica cannot.
+ * Reports the status of each read replica, keyed by the replica's directory. The health is always
+ * UP, because queries fall back to the cluster when a replica is unavailable.
  */
 final class ReplicaHealthIndicator extends AbstractHealthIndicator {
   @Override

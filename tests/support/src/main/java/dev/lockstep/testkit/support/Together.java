@@ -8,13 +8,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Tasks that run at the same time. */
+/** Runs test tasks concurrently. */
 public final class Together {
   private static final int MINUTES_MAX = 5;
 
   private Together() {}
 
-  /** Runs each in a thread of its own until all have ended; throws what one of them has thrown. */
+  /**
+   * Runs each task on its own thread, and waits for all tasks to finish. If a task fails, throws an
+   * ExecutionException with that failure as its cause.
+   */
   public static void all(List<Callable<Void>> tasks) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
     try {
