@@ -48,8 +48,6 @@ final class CutOffIT extends ShopFixture {
 
   @Test
   void writeToAnotherTableNeedsNoConfirmation() throws SQLException {
-    // An automatic ANALYZE is a definition, which needs a confirmation.
-    execute(node, "ALTER DATABASE SET auto_analyze = off");
     try (Connection replica = readyReplica()) {
       execute(replica, "INSERT INTO orders VALUES (2, 'one more')");
       cluster.kill("n1");

@@ -39,7 +39,7 @@ final class Replicas {
 
   /** Returns a URL without a replica, to which properties can be appended with {@code &}. */
   static String url(LocalCluster cluster) {
-    return cluster.jdbcUrl() + "?loginTimeout=3m&failoverTimeout=3m";
+    return cluster.jdbcUrl() + "?connectTimeout=3m&loginTimeout=3m&failoverTimeout=3m";
   }
 
   /**

@@ -53,6 +53,8 @@ abstract class ShopFixture {
     node = connect(plainUrl());
     execute(
         node,
+        // An automatic ANALYZE would send reads to a node until the next confirmation.
+        "ALTER DATABASE SET auto_analyze = off",
         "DROP FEED IF EXISTS catalog",
         "DROP TABLE IF EXISTS product",
         "DROP TABLE IF EXISTS price",

@@ -33,7 +33,7 @@ final class TailCommandIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    url = cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s";
+    url = cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     execute(
         "CREATE TABLE `a\"\n` (n)",
         "CREATE FEED past ON `a\"\n` KEEP 1 DAY",

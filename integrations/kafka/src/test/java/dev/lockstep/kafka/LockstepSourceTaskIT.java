@@ -61,7 +61,7 @@ final class LockstepSourceTaskIT {
     NodeSecurity users =
         new NodeSecurity(null, new Secret("the-secret-of-the-nodes"), new Secret("a"), true);
     cluster = LocalCluster.start(directory, 1, node -> node.withSecurity(users));
-    url = cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s";
+    url = cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     // Logins fail until the first leader has created the administrator.
     connection =
         await()

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.junit;
 
 import dev.lockstep.jdbc.LockstepDataSource;
+import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -61,6 +63,7 @@ public final class LockstepExtension
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
   private boolean standardMode;
+  private UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
 
   /** The nesting depth of the test classes that are running. */
   private int depth;
@@ -104,6 +107,13 @@ public final class LockstepExtension
   /** Switches the database to the standard SQL mode before the test schema is created. */
   public LockstepExtension inStandardMode() {
     standardMode = true;
+    return this;
+  }
+
+  /** Sets how long the leader may be silent. A longer time avoids elections on a busy machine. */
+  public LockstepExtension withElectionTimeout(Duration timeout) {
+    int millis = Math.toIntExact(timeout.toMillis());
+    settings = config -> config.withElectionTimeoutMillis(millis);
     return this;
   }
 
@@ -166,7 +176,7 @@ public final class LockstepExtension
     }
     try {
       directory = Files.createTempDirectory("lockstep-test-");
-      cluster = LocalCluster.start(directory, nodeCount);
+      cluster = LocalCluster.start(directory, nodeCount, settings);
       cluster.awaitLeader(PATIENCE);
       dataSource = new LockstepDataSource();
       dataSource.setUrl(cluster.jdbcUrl());

@@ -16,7 +16,8 @@ final class LocalCatalogIT {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       LocalCatalog.run(
-          cluster.jdbcUrl() + "?loginTimeout=3m&maxStaleness=10m&replicaIdleTimeout=0",
+          cluster.jdbcUrl()
+              + "?connectTimeout=3m&loginTimeout=3m&maxStaleness=10m&replicaIdleTimeout=0",
           directory.resolve("replica").toString(),
           new PrintStream(output, true, StandardCharsets.UTF_8));
     }

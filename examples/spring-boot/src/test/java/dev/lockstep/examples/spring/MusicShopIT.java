@@ -42,9 +42,13 @@ final class MusicShopIT {
   private static final int TRACKS = 22;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+  /** An election while the instances start would make the follower that they read at lead. */
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().inStandardMode().keepingData();
+      LockstepExtension.threeNodes()
+          .withElectionTimeout(Duration.ofSeconds(5))
+          .inStandardMode()
+          .keepingData();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   static Path directory;
@@ -53,8 +57,9 @@ final class MusicShopIT {
 
   @BeforeAll
   static void startInstances() throws Exception {
+    String url = LOCKSTEP.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     for (int i = 1; i <= INSTANCES; i++) {
-      SHOPS.add(new Instance(directory.resolve("shop" + i + ".log"), LOCKSTEP.jdbcUrl()));
+      SHOPS.add(new Instance(directory.resolve("shop" + i + ".log"), url));
     }
     SHOPS.forEach(Instance::port);
   }
@@ -83,8 +88,9 @@ final class MusicShopIT {
     }
   }
 
+  /** Runs before any order, because the leader answers for a follower that lags behind. */
   @Test
-  @Order(1)
+  @Order(0)
   void catalogueIsReadAtFollowers(Connection leader) throws Exception {
     String calls = "SELECT coalesce(sum(calls), 0) FROM lockstep.statements WHERE text LIKE";
     String before = strings(leader, calls + " '%FROM artist %'").get(0);
@@ -204,6 +210,8 @@ final class MusicShopIT {
   @Order(3)
   void healthTellsOfALostNodeAndIsGood() throws Exception {
     LOCKSTEP.killLeader();
+    // An election can outlast the timeout of the health check.
+    LOCKSTEP.leader();
     for (Instance shop : SHOPS) {
       HttpResponse<String> health = shop.get("/actuator/health");
       assertThat(health.statusCode()).as(health.body()).isEqualTo(200);

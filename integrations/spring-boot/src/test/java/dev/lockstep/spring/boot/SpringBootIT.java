@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -57,7 +58,7 @@ class SpringBootIT {
   static void start() throws Exception {
     // Where dates are the day before as instants in UTC.
     TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.start(directory, 3, node -> node.withElectionTimeoutMillis(3_000));
     cluster.awaitLeader(PATIENCE);
     ExecutorService executor = Executors.newFixedThreadPool(INSTANCES);
     try {
@@ -77,7 +78,9 @@ class SpringBootIT {
     return new SpringApplicationBuilder(Shop.class)
         .web(WebApplicationType.NONE)
         .properties(
-            "spring.datasource.url=" + cluster.jdbcUrl(),
+            "spring.datasource.url="
+                + cluster.jdbcUrl()
+                + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m",
             "spring.main.banner-mode=off",
             "spring.jpa.hibernate.ddl-auto=validate",
             "spring.jpa.open-in-view=false",
@@ -178,6 +181,8 @@ class SpringBootIT {
   @Test
   @Order(2)
   void readOnlyTransactionsReadAtFollowersWhatTheApplicationHasWritten() {
+    // An older connection may read at a follower that has since been elected.
+    bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
     Counters counters = bean(Counters.class);
     int before = counters.read().n();
     for (int i = 1; i <= 30; i++) {

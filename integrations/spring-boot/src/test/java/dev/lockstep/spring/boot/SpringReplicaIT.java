@@ -76,7 +76,8 @@ class SpringReplicaIT {
         .properties(
             "spring.datasource.url="
                 + cluster.jdbcUrl()
-                + "?replicaFeed=catalog&replicaIdleTimeout=0&replica="
+                + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m"
+                + "&replicaFeed=catalog&replicaIdleTimeout=0&replica="
                 + replica,
             "spring.main.banner-mode=off",
             "spring.main.register-shutdown-hook=false")

@@ -48,7 +48,7 @@ final class ModeSwitchIT {
   private void start(int nodes) throws Exception {
     cluster = LocalCluster.start(directory, nodes);
     cluster.awaitLeader(PATIENCE);
-    url = cluster.jdbcUrl() + "?failoverTimeout=5m&loginTimeout=5m";
+    url = cluster.jdbcUrl() + "?connectTimeout=5m&failoverTimeout=5m&loginTimeout=5m";
     sql = TypedSession.open(url);
   }
 

@@ -76,7 +76,8 @@ final class KafkaExactlyOnceIT {
   }
 
   private static String url(LocalCluster cluster) {
-    return cluster.jdbcUrl() + "?sqlMode=standard&loginTimeout=300s&failoverTimeout=300s";
+    return cluster.jdbcUrl()
+        + "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
   }
 
   private void createShop(Statement sql) throws SQLException {
