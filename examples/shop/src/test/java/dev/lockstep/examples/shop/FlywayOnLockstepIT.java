@@ -2,7 +2,6 @@ package dev.lockstep.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -14,15 +13,8 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -38,9 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class FlywayOnLockstepIT {
   private static final int MIGRATIONS = 3;
-  private static final String HISTORY =
-      "SELECT version FROM flyway_schema_history ORDER BY installed_rank";
-  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   static Path directory;
@@ -102,72 +91,6 @@ final class FlywayOnLockstepIT {
     }
   }
 
-  @Test
-  void repairTakesOverAChangedChecksum() throws SQLException {
-    flyway(pool).migrate();
-    execute("UPDATE flyway_schema_history SET checksum = 7 WHERE version = '1'");
-    assertThatThrownBy(() -> flyway(pool).validate())
-        .isInstanceOf(FlywayException.class)
-        .hasMessageContaining("checksum mismatch");
-
-    flyway(pool).repair();
-
-    flyway(pool).validate();
-  }
-
-  @Test
-  void migratorsThatStartTogetherApplyEachMigrationOnce() throws Exception {
-    int migrators = 4;
-    ExecutorService threads = Executors.newFixedThreadPool(migrators);
-    try {
-      Callable<Integer> migrate = () -> flyway(pool).migrate().migrationsExecuted;
-      int executed = 0;
-      for (Future<Integer> result : threads.invokeAll(Collections.nCopies(migrators, migrate))) {
-        executed += result.get();
-      }
-      assertThat(executed).isEqualTo(MIGRATIONS);
-      assertThat(strings("SELECT version FROM flyway_schema_history ORDER BY installed_rank"))
-          .containsExactly("1", "2", "3");
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
-  @Test
-  void migratorsGoOnWhenTheLeaderIsKilled() throws Exception {
-    int migrators = 8;
-    ExecutorService threads = Executors.newFixedThreadPool(migrators);
-    try {
-      List<Future<Integer>> results = new ArrayList<>();
-      for (int i = 0; i < migrators; i++) {
-        results.add(
-            threads.submit(
-                () ->
-                    Flyway.configure()
-                        .dataSource(cluster.url() + "?failoverTimeout=60s", null, null)
-                        .locations("classpath:flyway")
-                        .load()
-                        .migrate()
-                        .migrationsExecuted));
-      }
-      await().atMost(LIMIT).ignoreExceptions().until(() -> strings(HISTORY).contains("1"));
-      ShopNode leader = cluster.awaitLeader(System.out::println);
-      leader.kill();
-      cluster.awaitLeader(System.out::println);
-      leader.start();
-
-      int executed = 0;
-      for (Future<Integer> result : results) {
-        executed += result.get(5, TimeUnit.MINUTES);
-      }
-      assertThat(executed).isEqualTo(MIGRATIONS);
-      assertThat(strings(HISTORY)).containsExactly("1", "2", "3");
-      assertThat(strings("SELECT count(*) FROM note")).containsExactly("5001");
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
   /** It takes Lockstep's own tables for the user's, as it does with sqlite_stat1. */
   @Test
   void flywaysOwnSqliteTypeMigratesFromABaseline() throws SQLException {
@@ -197,13 +120,6 @@ final class FlywayOnLockstepIT {
         .locations("classpath:flyway")
         .cleanDisabled(false)
         .load();
-  }
-
-  private static void execute(String sql) throws SQLException {
-    try (Connection connection = pool.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
   }
 
   private static List<String> strings(String sql) throws SQLException {

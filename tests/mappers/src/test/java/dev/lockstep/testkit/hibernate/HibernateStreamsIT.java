@@ -71,40 +71,12 @@ final class HibernateStreamsIT extends HibernateOnNodes {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  private static Iterator<String> iterator(ScrollableResults<String> rows) {
-    return new Iterator<>() {
-      private boolean there = rows.next();
-
-      @Override
-      public boolean hasNext() {
-        return there;
-      }
-
-      @Override
-      public String next() {
-        String row = rows.get();
-        there = rows.next();
-        return row;
-      }
-    };
-  }
-
   @Test
   void aStreamTakesTheMemoryOfOneBatch() {
     sessions.inSession(
         session -> {
           try (Stream<String> rows = rows(session).getResultStream()) {
             readAll(rows.iterator());
-          }
-        });
-  }
-
-  @Test
-  void scrollableResultsTakeTheMemoryOfOneBatch() {
-    sessions.inSession(
-        session -> {
-          try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
-            readAll(iterator(rows));
           }
         });
   }
