@@ -132,6 +132,8 @@
     <spotless.check.skip>true</spotless.check.skip>
     <!-- JVMs that run a module's test classes side by side. Modules whose tests mostly wait have more. -->
     <test.jvms>1</test.jvms>
+    <!-- Tests with this tag run in .ci/run, or when .ci/test names them. -->
+    <excludedGroups>slow</excludedGroups>
     <!-- Generated cases, which take nothing but processor time: .ci/run has more of them. -->
     <lockstep.generator.cases>400</lockstep.generator.cases>
     <lockstep.simulation.seeds>25</lockstep.simulation.seeds>

@@ -31,8 +31,6 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <test.jvms>2</test.jvms>
-    <!-- Long histories of processes that are killed again and again: .ci/run has them. -->
-    <excludedGroups>history</excludedGroups>
   </properties>
 
   <profiles>

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files that are delivered beside the program, as the programs see them that read them. */
-@Tag("slow")
 final class DeployedFilesIT {
   @Test
   void alertsFireWhenTheyShould() throws Exception {
@@ -18,6 +17,7 @@ final class DeployedFilesIT {
 
   /** Also in a namespace whose pods are "restricted". */
   @Test
+  @Tag("slow")
   void kubernetesTakesTheManifest() throws Exception {
     for (String program : new String[] {"etcd", "kube-apiserver", "kubectl"}) {
       ToolProgram.find(program);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ final class OldDataIT {
 
   /** The archive has no digests. Its manifest is changed to name another SQLite. */
   @Test
+  @Tag("slow")
   void anArchiveOfFormat2IsRestoredIfAnotherSqliteIsAllowed() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("home")));

@@ -15,12 +15,14 @@ import java.util.TimeZone;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every getter, for every kind of stored value in columns of every declared type, against
  * sqlite-jdbc. Differences follow the rules of {@link GetterRule}.
  */
+@Tag("slow")
 final class GettersComparedTest {
   private static final List<String> VALUES =
       List.of(

@@ -15,10 +15,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What analysis takes for long texts, counted in looks of SQLite whether somebody still waits. */
+@Tag("slow")
 final class LongTextTest {
   @TempDir Path directory;
   private SqliteWriter writer;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ final class StandardSqlTest {
 
   /** Whatever is wrong with a text, the answer is an error of the statement. */
   @Test
+  @Tag("slow")
   void damagedTextsAreErrors() throws Exception {
     List<String> texts =
         List.of(

@@ -14,14 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random schemas, statements and logs: several replicas apply the same log under different
  * circumstances and must be alike in results, digests and content. See CONTRIBUTING.md.
  */
-@Tag("slow")
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
 

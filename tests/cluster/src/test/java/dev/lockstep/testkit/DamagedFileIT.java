@@ -12,12 +12,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose file of the state was damaged: nobody is told anything from it. */
 @Timeout(600)
+@Tag("slow")
 final class DamagedFileIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int PAGE_BYTES = 4096;

@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +131,7 @@ final class DoctorIT {
   }
 
   @Test
+  @Tag("slow")
   void runningNodesShowTheirCertificatesAndWhomTheyReach() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3, this::secured)) {
       cluster.awaitLeader(Duration.ofSeconds(60));

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * end all are whole and alike, and what was acknowledged is there.
  */
 @Tag("slow")
-@Tag("history")
 final class KilledRebuildIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROWS = 240;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An application's build has chosen an older sqlite-jdbc. The node here has the one that Spring
  * Boot chooses, in which a statement that is kept across a definition can give wrong rows.
  */
+@Tag("slow")
 final class OlderSqliteIT {
   private static final String COUNT = "SELECT count(*) FROM job WHERE state = ?";
   private static final String UPDATE = "UPDATE job SET seen = seen + 1 WHERE state = ?";

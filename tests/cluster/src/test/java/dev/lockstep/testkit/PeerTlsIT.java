@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ final class PeerTlsIT {
   }
 
   @Test
+  @Tag("slow")
   void nodeIsLetInAsSoonAsItsCertificateIsSignedByTheNodesAuthority() throws Exception {
     cluster =
         LocalCluster.start(

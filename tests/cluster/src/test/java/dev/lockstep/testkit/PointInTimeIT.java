@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
  * inserts rows one after another: so every right state has rows without a gap, up to some number.
  */
 @Tag("slow")
-@Tag("history")
 final class PointInTimeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROWS_BETWEEN = 100;

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Autocommit clients write while nodes are killed and paused: nothing is lost, nothing is twice.
  */
 @Tag("slow")
-@Tag("history")
 final class ProcessFaultsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WRITERS = 4;

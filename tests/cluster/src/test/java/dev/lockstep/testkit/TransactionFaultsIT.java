@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dlockstep.transfer.kills=N} kills more leaders under the transfers.
  */
 @Tag("slow")
-@Tag("history")
 final class TransactionFaultsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CLIENTS = 32;

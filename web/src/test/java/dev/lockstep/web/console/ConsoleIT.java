@@ -45,7 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console of three nodes with users. The browser's steps are in {@code src/test/console}. */
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -116,6 +115,7 @@ final class ConsoleIT {
   }
 
   @Test
+  @Tag("slow")
   void everyPageWorksInChromium() throws Exception {
     String chromium = findBrowser();
     try (Connection waiter = connect("the waiter");

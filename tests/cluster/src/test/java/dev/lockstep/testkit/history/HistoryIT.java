@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * state? {@code -Dlockstep.history.rounds=N} makes it longer.
  */
 @Tag("slow")
-@Tag("history")
 final class HistoryIT {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryIT.class);
   private static final Duration PATIENCE = Duration.ofMinutes(5);

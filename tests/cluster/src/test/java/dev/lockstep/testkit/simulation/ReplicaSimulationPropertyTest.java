@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * shows what happens in it; {@code -Dlockstep.simulation.seeds=COUNT} runs that many, beginning
  * with {@code -Dlockstep.simulation.first=N}.
  */
-@Tag("slow")
 final class ReplicaSimulationPropertyTest {
   private static final int OPERATIONS = 120;
   private static final int EVENTS_MAX = 30_000;

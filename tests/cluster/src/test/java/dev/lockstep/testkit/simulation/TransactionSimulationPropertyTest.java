@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dlockstep.transactions.first=N}. Every sixth log is also given to a {@link
  * dev.lockstep.testkit.ReferenceReplica}; {@code -Dlockstep.transactions.reference=1} gives it all.
  */
-@Tag("slow")
 final class TransactionSimulationPropertyTest {
   private static final int TRANSACTIONS = 150;
   private static final int EVENTS_MAX = 60_000;

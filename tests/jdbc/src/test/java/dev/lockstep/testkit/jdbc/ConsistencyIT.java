@@ -19,7 +19,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the four levels of consistency show at a follower that is behind: each shows what the next
  * weaker one does not. All of it in autocommit mode and in read-only transactions.
  */
-@Tag("slow")
 final class ConsistencyIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Consumers of a feed while nodes are killed, stopped, cut off or stalled. {@code
  * -Dlockstep.feed.kills=200} kills more leaders.
  */
+@Tag("slow")
 final class FeedFailoverIT {
   private static final int KILLS = Integer.getInteger("lockstep.feed.kills", 3);
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -338,6 +339,7 @@ final class UpdatableResultIT {
   }
 
   @Test
+  @Tag("slow")
   void aRowMayHaveManyColumns() throws SQLException {
     StringBuilder columns = new StringBuilder("id INTEGER PRIMARY KEY");
     for (int i = 1; i < 1_500; i++) {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * SQLite's own logic tests through the driver and three nodes, and on plain SQLite: nothing that
  * passes there may fail here. {@code -Dlockstep.logic.folder=FOLDER} takes others, in any depth.
  */
+@Tag("slow")
 final class SqlLogicIT {
   /** Lines that are refused here: TEMP objects, and what is done with them. */
   private static final Map<String, Set<Integer>> REFUSED =

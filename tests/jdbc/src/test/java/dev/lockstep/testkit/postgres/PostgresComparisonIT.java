@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The results of the standard mode, through the driver. For a longer comparison, set {@code
  * -Dlockstep.postgres.schemas=1000}; {@code -Dlockstep.postgres.seed=N} names the first schema.
  */
+@Tag("slow")
 final class PostgresComparisonIT {
   private static final Path CHINOOK = Path.of("../../examples/shop/src/main/resources/chinook");
 

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** HQL's date functions give what Java computes of the same values. */
+@Tag("slow")
 class HibernateDatesIT extends HibernateOnNodes {
   /** An end of a month, a leap day just before midnight, a time before 1970, and a whole day. */
   private static final List<LocalDateTime> MOMENTS =

@@ -24,7 +24,9 @@ import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.exception.SQLStateClass;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class JooqIT extends SqlLibraryContract {
   private static final Table<Record> PERSON = table(name("person"));
   private static final Field<Long> ID = field(name("id"), SQLDataType.BIGINT);

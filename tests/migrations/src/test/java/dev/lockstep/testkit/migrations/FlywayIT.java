@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway with Lockstep's plug-in on three nodes; runs on each line of Flyway, see the POM. */
 @Tag("flyway")
+@Tag("slow")
 final class FlywayIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -16,11 +16,13 @@ import liquibase.database.Database;
 import liquibase.database.DatabaseFactory;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.ClassLoaderResourceAccessor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Change logs that were written for other databases, as JHipster generates them. */
+@Tag("slow")
 final class LiquibaseChangesIT {
   /** The constraint that the standard mode adds to a VARCHAR. */
   private static final String LENGTH_CHECK = "CHECK \\(/\\* lockstep VARCHAR.*? <= \\d+\\)";

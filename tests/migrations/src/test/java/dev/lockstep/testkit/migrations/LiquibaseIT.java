@@ -57,6 +57,7 @@ import liquibase.structure.core.Table;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -265,6 +266,7 @@ final class LiquibaseIT {
 
   /** As when the processes of an application are deployed together, on a fresh database. */
   @Test
+  @Tag("slow")
   void severalThatStartTogetherApplyEachChangeSetOnce() throws Exception {
     List<Process> programs = new ArrayList<>();
     try {

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * 100,000 rows in total, while the leader's process is killed twice.
  */
 @Tag("slow")
-@Tag("history")
 final class MigratorsIT {
   /** Each has three migrations: it is made, filled by SQL, and filled by Java. */
   static final int TABLES = 10;
