@@ -1,6 +1,9 @@
 package dev.lockstep.server.apply;
 
-/** Signals that the log closed while applying waited for disk space or memory. Not a fault. */
+/**
+ * Signals that the Raft log was closed while the apply thread was waiting for disk space or memory.
+ * This does not count as a failure of the replica.
+ */
 final class ApplyAbandoned extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

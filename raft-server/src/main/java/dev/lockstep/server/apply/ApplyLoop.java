@@ -73,7 +73,8 @@ final class ApplyLoop {
       throw e;
     }
     if (health.distrust() != null) {
-      // Results computed from a wrong state must not reach clients.
+      // The replica's data was found to be wrong while this batch was applied. Do not send clients
+      // results computed from that data.
       taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, health.distrust()));
       return;
     }

@@ -32,13 +32,19 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
- * Applies as many commands per SQLite transaction as possible, and is the only class that advances
- * the applied index. A command gets its own transaction if the commit affects its result (deferred
- * constraints, DDL, VACUUM, foreign keys off) or its storage (full-text tables), or if the content
- * must be pinned after it. Results and content thus never depend on batch boundaries.
+ * Applies log commands to the database, batching as many as possible into one SQLite transaction.
+ * No other class advances the applied index.
+ *
+ * <p>Nodes may batch differently, so results and stored data must not depend on where a batch ends.
+ * A command therefore gets its own transaction if committing affects its result (deferred
+ * constraints, DDL, VACUUM, foreign keys off) or how its data is stored (full-text tables). So does
+ * a command after which replicas take a snapshot to compare their data.
  */
 final class BatchApplier {
-  /** The total result size after which the remaining commands are left for the next call. */
+  /**
+   * A batch is cut short once its results total this many bytes, to bound memory use. The remaining
+   * commands are applied later.
+   */
   private static final int RESULT_BYTES_TOGETHER = CommandApplier.RESULT_BYTES_MAX;
 
   private final StateConnection connection;
@@ -61,12 +67,13 @@ final class BatchApplier {
   private MemberList members;
   private int format;
 
-  /** The total result size of the commands committed in the current call. */
+  /** The total size of the results committed so far in the current call of {@code apply}. */
   private long resultBytes;
 
   /**
-   * @param contents called after the commit of each command that pins the content
-   * @param applying receives the index of each command before it runs
+   * @param contents called after committing a command that asks replicas to take a snapshot for
+   *     comparing their data
+   * @param applying receives the log index of each command before it runs
    */
   BatchApplier(
       StateConnection connection,
@@ -103,7 +110,9 @@ final class BatchApplier {
     sessions.load(connection);
   }
 
-  /** The state as of the last commit. */
+  /**
+   * Returns the log index, term, clock and result digest of the last command committed to SQLite.
+   */
   AppliedState state() {
     return state;
   }
@@ -134,7 +143,10 @@ final class BatchApplier {
     return schemaVersion;
   }
 
-  /** Returns the stamp of the committed schema, which the leader puts into its commands. */
+  /**
+   * Returns the committed schema's version, and the hash of its triggers and views. The leader puts
+   * the hash into its commands, so that replicas can detect a change.
+   */
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
@@ -160,7 +172,7 @@ final class BatchApplier {
     return members;
   }
 
-  /** The format that the cluster has agreed on as of the last commit. */
+  /** Returns the log format version that the cluster has agreed on, as of the last commit. */
   int format() {
     return format;
   }
@@ -259,7 +271,7 @@ final class BatchApplier {
     }
     if (commands.size() == 1 && commands.get(0).containsDefinition()) {
       schemaVersion = connection.writer().schemaVersion();
-      // GRANT and similar statements count as DDL.
+      // Reload users and privileges too, because GRANT and similar statements count as DDL.
       users = connection.cluster().readUsers();
       settings = DatabaseSettings.read(connection.writer().connection());
       format = connection.readFormat();
@@ -332,7 +344,11 @@ final class BatchApplier {
     return now;
   }
 
-  /** Precedes a commit. A definition is always the only command of its SQLite transaction. */
+  /**
+   * Publishes which change feeds this batch has changed. Call before the SQLite commit; otherwise a
+   * query could see a change that is not yet published. Only the first command is checked for DDL,
+   * because DDL always runs in a batch of its own.
+   */
   private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
     if (first.containsDefinition()) {
       feedProgress.redefined(index, connection.feeds().endPositions());

@@ -84,13 +84,18 @@ final class CommandApplier {
   }
 
   /**
-   * Applies a command. After any of the exceptions below, the SQLite transaction must be restarted.
+   * Applies a command. After any of the exceptions below, the caller must roll back and restart the
+   * SQLite transaction.
    *
    * @param before the state after the previous entry
    * @return the state after this entry
-   * @throws TransactionAbortedException if the command aborted the transaction; carries its outcome
-   * @throws NotInPlace if the leader's earlier execution cannot be reused
-   * @throws BudgetExceeded if the command must run alone; carries its outcome if it already did
+   * @throws TransactionAbortedException if the command rolled back the SQLite transaction; carries
+   *     the command's result
+   * @throws NotInPlace if the leader ran the command before proposing it, but that run cannot be
+   *     reused
+   * @throws BudgetExceeded if the command exceeded its limit of SQLite operations. It must then be
+   *     rerun outside a batch for an exact count; if this was that rerun, the exception carries its
+   *     result
    */
   AppliedState apply(PendingCommand pending, AppliedState before)
       throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
@@ -134,7 +139,8 @@ final class CommandApplier {
         TransactionCommand transaction = (TransactionCommand) command;
         yield write(pending, transaction.session(), transaction.sequence(), clock);
       }
-      // These commands only mark a log position. ContentSnapshots acts on them after the commit.
+      // These commands change no data. They mark the log position at which ContentSnapshots takes a
+      // snapshot for comparing replicas.
       case CHECKPOINT, FIX_CONTENT -> Done.INSTANCE;
       case SET_MEMBERS -> {
         SetMembers set = (SetMembers) command;
@@ -201,7 +207,10 @@ final class CommandApplier {
     return Done.INSTANCE;
   }
 
-  /** Refreshes the trigger digest. Call initially and after each DDL commit. */
+  /**
+   * Recomputes the hash of the schema's triggers and views. Call initially and after each DDL
+   * commit.
+   */
   void readSchema() throws SQLException {
     triggerDigest = connection.schema().triggerDigest();
   }
@@ -210,7 +219,10 @@ final class CommandApplier {
     return triggerDigest;
   }
 
-  /** Whether the statements of a write will run; false for repetitions and unknown sessions. */
+  /**
+   * Whether the write with this sequence number should be executed. False if the session is
+   * unknown, or has already applied this write or a later one.
+   */
   boolean isNew(SessionId id, long sequence) {
     Session session = sessions.get(id);
     return session != null && sequence > session.lastSequence();
@@ -254,8 +266,9 @@ final class CommandApplier {
       return result;
     }
     if (pending.command() instanceof ExecuteCommand execute && execute.operationsMax() > 0) {
-      // Extend the leases of named locks: their sessions could not renew them while the leader's
-      // trial run of this write blocked the log.
+      // The leader ran this long write once before proposing it, and kept other entries out of the
+      // log meanwhile. Sessions could not renew the leases of their named locks in that time, so
+      // renew them now.
       sessions.renewLockHolders(clockBefore, clock);
     }
     SessionValues values = result instanceof Failed ? session.values() : script.values();
@@ -263,7 +276,10 @@ final class CommandApplier {
     return result;
   }
 
-  /** Records a command that the leader has already executed at this log position. */
+  /**
+   * Stores a command's result in its session without running the command. The leader ran it before
+   * proposing it, and its changes are still in the open SQLite transaction.
+   */
   private CommandResult record(
       PendingCommand pending, ExecutedEntry inPlace, Session session, long sequence, long clock)
       throws NotInPlace {

@@ -21,7 +21,8 @@ final class CommitCounters {
     values.put("transactions.committedInPlace", inPlace.toString());
     values.put("transactions.certified", certified.toString());
     values.put("transactions.lostAtCommit", refused.toString());
-    // Always 0, because replicas do not skip reads. The key is kept for tools that expect it.
+    // Always 0: replicas rerun every query of a committed transaction and skip none. The status key
+    // is kept for tools that expect it.
     values.put("transactions.readsSkipped", "0");
   }
 }

@@ -127,7 +127,8 @@ final class EntryBatch {
                   LogFailure.Kind.UNKNOWN, "the entry was applied before, or is not a command"));
         }
       } catch (RuntimeException | OutOfMemoryError e) {
-        // The entry is applied regardless, and the remaining proposals need their results.
+        // Log the error and continue: the entry is already applied, and the remaining proposals
+        // still need their results.
         LOG.error("reporting the result of a command threw an exception", e);
       }
     }

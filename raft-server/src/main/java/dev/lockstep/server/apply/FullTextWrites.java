@@ -28,7 +28,7 @@ final class FullTextWrites {
     writes.schemaChanged();
   }
 
-  /** Whether there is a table of full-text search. */
+  /** Whether the schema contains a full-text search table. */
   boolean isPossible() {
     return hasTables;
   }

@@ -74,8 +74,8 @@ final class PendingCommand {
   }
 
   /**
-   * Returns the result that an earlier attempt determined for this command, or null if its
-   * statements must be run.
+   * Returns this command's result if it is already decided, for example by an earlier attempt that
+   * failed and rolled back the batch. Returns null if the statements must be run.
    */
   CommandResult outcome() {
     return outcome;
@@ -108,7 +108,10 @@ final class PendingCommand {
     result = newResult;
   }
 
-  /** Returns the leader's execution of this entry in the open SQLite transaction, or null. */
+  /**
+   * Returns the run that the leader made of this entry before proposing it, if those changes are
+   * still in the open SQLite transaction and only need committing. Otherwise returns null.
+   */
   ExecutedEntry inPlace() {
     return inPlace;
   }
@@ -118,8 +121,9 @@ final class PendingCommand {
   }
 
   /**
-   * Whether the command must run alone on freshly compiled statements, to count its operations
-   * exactly. Set after it came close to its budget in a batch.
+   * Whether the command must be rerun outside a batch, on freshly compiled statements, so that its
+   * SQLite operations are counted exactly. Set when the approximate count in a batch came close to
+   * the command's operation limit.
    */
   boolean isCounted() {
     return counted;
@@ -164,7 +168,7 @@ final class PendingCommand {
 
   /**
    * Returns the command's SQL statements. For a transaction, these are the statements of all its
-   * steps.
+   * requests.
    */
   List<StatementCommand> statements() {
     if (command instanceof ExecuteCommand execute) {

@@ -167,12 +167,18 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.contents();
   }
 
-  /** Returns the history of the running result digest over the most recently applied commands. */
+  /**
+   * Returns, for each recently applied command, the cumulative hash of all results up to that
+   * command.
+   */
   public ResultHistory history() {
     return writer.history();
   }
 
-  /** Returns the index of the last applied entry that was not a checkpoint. */
+  /**
+   * Returns the index of the last applied entry that may have changed the database. Entries that
+   * only make replicas compare their data do not count.
+   */
   public long lastChangeIndex() {
     return writer.lastChangeIndex();
   }
@@ -202,7 +208,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.members();
   }
 
-  /** The format that the cluster has agreed on, as of the last commit; it only grows. */
+  /**
+   * Returns the log format version that the cluster has agreed on, as of the last commit. The
+   * version never decreases.
+   */
   public int format() {
     return writer.format();
   }
@@ -370,13 +379,17 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Throttles the transfer of a state copy to another node. */
+  /**
+   * Sleeps as needed to keep the transfer of a database copy to another node within the rate limit
+   * for snapshots.
+   */
   public void paceCopy(long bytes) throws IOException {
     snapshotPace.pass(bytes);
   }
 
   /**
-   * Returns the last index delivered by the log, even if not applied. It is on this member's disk.
+   * Returns the index of the last entry that the Raft log has passed to this replica. The entry is
+   * in this member's log on disk, but may not have been applied.
    */
   public long givenIndex() {
     return givenIndex;
@@ -407,7 +420,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return shortage.withoutMemoryMillis();
   }
 
-  /** Fails all waiters for an applied index, since a full disk could block them indefinitely. */
+  /**
+   * Fails every caller that is waiting for a log entry to be applied. Used when the disk is full,
+   * because the wait might otherwise never end.
+   */
   public void releaseWaiting(String reason) {
     waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
   }
@@ -425,7 +441,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return access;
   }
 
-  /** Records that a client reads from this replica, which suspends apply throttling. */
+  /**
+   * Records that a client is reading from this replica. While clients read, the log does not delay
+   * applying entries.
+   */
   public void reading() {
     if (!read.get()) {
       read.set(true);
@@ -547,7 +566,8 @@ public final class Replica implements StateMachine, AutoCloseable {
       throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
     }
     if (state.index() > givenIndex) {
-      // The database is ahead of the log, which would label the snapshot with too low an index.
+      // The database already contains entries that the Raft log has not yet redelivered. Refuse,
+      // because the log would label the snapshot with too low an index.
       throw new StateException(
           "no snapshot is taken before the log has come to index "
               + state.index()
@@ -593,7 +613,8 @@ public final class Replica implements StateMachine, AutoCloseable {
     SnapshotInstall install = new SnapshotInstall(options, disk, manifest, snapshotPace);
     install.check(index, term);
     if (manifest.state().index() <= writer.applied().index()) {
-      // The snapshot is ahead only by the Raft engine's internal entries.
+      // Nothing to install: the snapshot's additional entries are all internal to Raft and change
+      // no data.
       return;
     }
     writer.install(install, snapshot, index, directory);

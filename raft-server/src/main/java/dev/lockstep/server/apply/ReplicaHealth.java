@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether a replica is in service, and why not. Leaving service aborts its transactions and
- * fails its waiters. Thread-safe.
+ * Tracks whether a replica is in service, and if not, why. Taking it out of service aborts its open
+ * transactions and fails all callers that are waiting for an entry to be applied. Thread-safe.
  */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -25,7 +25,8 @@ final class ReplicaHealth {
   private volatile String condemnation;
 
   /**
-   * Whether the distrusted data is left for an operator instead of being replaced automatically.
+   * Whether data that is considered wrong is left for an operator to examine, instead of being
+   * replaced automatically with another node's copy.
    */
   private volatile boolean suspended;
 
@@ -64,14 +65,19 @@ final class ReplicaHealth {
     return suspended ? Optional.empty() : Optional.ofNullable(condemnation);
   }
 
-  /** See {@link Replica#condemn}. */
+  /**
+   * Marks the replica's data as wrong, stops serving it, and requests a replacement. See {@link
+   * Replica#condemn}.
+   */
   void condemn(String reason) {
     if (withdraw(reason, false)) {
       listeners.tell(listener -> listener.condemned(reason));
     }
   }
 
-  /** See {@link Replica#suspend}. */
+  /**
+   * Stops serving the replica's data without requesting a replacement. See {@link Replica#suspend}.
+   */
   void suspend(String reason) {
     if (withdraw(reason, true)) {
       listeners.tell(listener -> listener.stopped(reason));
@@ -79,9 +85,9 @@ final class ReplicaHealth {
   }
 
   private boolean withdraw(String reason, boolean suspend) {
-    // Abort open transactions before this replica starts to discard log entries. The log counts
-    // discarded entries as applied, so a transaction waiting for them would go on to read stale
-    // data.
+    // Abort open transactions first. Once its data is marked as wrong, the replica discards new log
+    // entries but the log counts them as applied. A transaction waiting for those entries would
+    // then continue on stale data.
     endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {
@@ -96,7 +102,10 @@ final class ReplicaHealth {
     return true;
   }
 
-  /** See {@link Replica#readFailed}. */
+  /**
+   * Handles a failed read: corruption marks the data for replacement, and an I/O error stops the
+   * replica. See {@link Replica#readFailed}.
+   */
   void readFailed(SQLException e) {
     String message = SqlErrors.classify(e).error().message();
     if (SqlErrors.isDamage(e)) {

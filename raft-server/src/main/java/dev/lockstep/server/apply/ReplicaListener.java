@@ -19,8 +19,8 @@ public interface ReplicaListener {
   default void fileReplaced(Path file) {}
 
   /**
-   * Called before an entry is applied, while no reader can see its changes. May be called more than
-   * once for the same entry.
+   * Called before a log entry is applied, and thus before any query can see its changes. May be
+   * called more than once for the same entry.
    */
   default void applying(CommittedEntry entry, Command command) {}
 

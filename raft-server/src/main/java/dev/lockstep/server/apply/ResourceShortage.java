@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class ResourceShortage {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceShortage.class);
 
-  /** The interval between attempts to apply. */
+  /** The delay before applying is retried after disk space or memory ran out. */
   static final long RETRY_MILLIS = 250;
 
   /** How long one entry may fail for lack of memory before the replica gives up. */
@@ -118,7 +118,7 @@ final class ResourceShortage {
               + "' on each, and start them",
           cause);
     }
-    // Pause before logging, which needs memory too.
+    // Pause first and log afterwards: logging needs memory, and some may be freed during the pause.
     pause();
     tell(applied, noMemory);
   }
@@ -131,7 +131,7 @@ final class ResourceShortage {
       LOG.error("{} waits to apply the entries after index {}: {}", database, applied, why);
       told = true;
     } catch (OutOfMemoryError e) {
-      // The next attempt logs the message.
+      // There is not even enough memory to log. The next retry tries to log the message again.
     }
   }
 

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the write connection. Applies commands under the writer's lock, and publishes the committed
- * state to other threads.
+ * Owns the SQLite write connection. Applies log commands while holding that connection's lock, and
+ * publishes the committed state to other threads.
  */
 final class StateWriter {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -44,7 +44,7 @@ final class StateWriter {
   private final ResultHistory history = new ResultHistory();
   private final FeedProgress feedProgress = new FeedProgress();
 
-  /** Guarded by the writer's lock, like the connection it works on. */
+  /** Applies commands on the write connection. Guarded by that connection's lock. */
   private BatchApplier applier;
 
   private volatile AppliedState applied;
@@ -54,7 +54,7 @@ final class StateWriter {
 
   private volatile MemberList members = MemberList.NONE;
 
-  /** The format that the cluster has agreed on. */
+  /** The log format version that the cluster has agreed on. */
   private volatile int format;
 
   private volatile Users users = Users.NONE;
@@ -62,8 +62,8 @@ final class StateWriter {
   private volatile boolean hasFeeds;
 
   /**
-   * The index of the last applied entry that may have changed the database. Checkpoint entries do
-   * not count.
+   * The index of the last applied entry that may have changed the database. Entries that only make
+   * replicas compare their data do not count.
    */
   private volatile long lastChangeIndex;
 
@@ -201,7 +201,7 @@ final class StateWriter {
     }
   }
 
-  /** Applies a non-empty prefix of the commands. */
+  /** Applies the commands in order. May stop early, but applies at least the first. */
   void apply(List<PendingCommand> commands) {
     access.lock().lockForApply();
     try {
@@ -215,7 +215,8 @@ final class StateWriter {
       try {
         applier.apply(commands);
       } finally {
-        // Commands before a failure may have been committed.
+        // Publish the state even after a failure, because earlier commands of the batch may have
+        // been committed.
         seeApplied();
       }
       releasedLocks = sessions.locks().takeReleased();
@@ -228,7 +229,8 @@ final class StateWriter {
       beginAnew();
       throw e;
     } finally {
-      // The entry did not crash the process, so clear the mark.
+      // Clear the on-disk record of which entry is being applied. Otherwise a later crash would be
+      // blamed on this entry.
       applying.set(0);
       access.lock().unlock();
     }
@@ -247,7 +249,10 @@ final class StateWriter {
     return checkpoints.isWalLong();
   }
 
-  /** Notifies listeners of committed changes, including those before a failure. */
+  /**
+   * Notifies listeners of schema changes, member changes and released named locks. Call even after
+   * a batch has failed, because part of it may have been committed.
+   */
   void tellChanges() {
     long schemaVersion = applier.schemaVersion();
     if (schemaVersion != toldSchemaVersion) {
@@ -274,8 +279,9 @@ final class StateWriter {
   }
 
   /**
-   * Reopens the state after running out of memory, when caches and the open transaction may be
-   * inconsistent. The caller must hold the writer's lock, so that no transaction step sees them.
+   * Reopens the database after running out of memory, which may leave caches and the open SQLite
+   * transaction inconsistent. The caller must hold the write connection's lock, so that no client
+   * request sees the inconsistent data.
    */
   void beginAnew() {
     StateConnection former = access.connection();
@@ -335,7 +341,7 @@ final class StateWriter {
     }
   }
 
-  /** Replaces the state by a snapshot. */
+  /** Replaces the replica's database file with the one from a snapshot. */
   void install(SnapshotInstall install, Path snapshot, long index, StateDirectory directory)
       throws IOException, SQLException {
     access.lock().lockForApply();

@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares the write connection between the apply thread and the transactions and trial runs that the
- * leader executes before proposing them. A user may leave its SQLite transaction open; the next
- * user rolls it back. All state is guarded by {@link #lock}, except where noted.
+ * Shares the single write connection between the apply thread and the transactions and writes that
+ * the leader runs before proposing them. Each of these may leave its SQLite transaction open;
+ * whoever uses the connection next rolls it back. All state is guarded by {@link #lock}, except
+ * where noted.
  */
 public final class WriterAccess {
   private static final Logger LOG = LoggerFactory.getLogger(WriterAccess.class);
@@ -69,14 +70,14 @@ public final class WriterAccess {
   /** Begins a SQLite transaction on the committed state. */
   public void begin(Object newUser, boolean foreignKeys) throws SQLException {
     rollback();
-    // Record the user first, because SQLite may report BEGIN as interrupted even though it opened
-    // the transaction.
+    // Record the owner before BEGIN. SQLite may open the transaction and still report an interrupt,
+    // and a transaction without an owner would not be rolled back.
     user = newUser;
     connection.begin(foreignKeys);
   }
 
   /**
-   * Whether the SQLite transaction that this user opened with {@link #begin} is still open.
+   * Whether the SQLite transaction that {@code someUser} opened with {@link #begin} is still open.
    * Thread-safe.
    */
   public boolean isOpenFor(Object someUser) {
@@ -145,8 +146,8 @@ public final class WriterAccess {
    */
   public void failed(ReplicaFault fault) {
     boolean undone = rollbackAfter(fault);
-    // A failed rollback may leave a request half executed, which must not be mistaken for a
-    // complete execution.
+    // If the rollback failed for lack of memory, report the fault so that the database is reopened.
+    // Otherwise a half-executed request could be mistaken for a complete one.
     if (fault.isNoMemory() ? !undone : !fault.isDiskFull()) {
       onFault.accept(fault);
     }

@@ -87,7 +87,8 @@ public final class WriterLock {
     lockBeforeSteps();
     WriterLease found = reservation;
     if (found != null && found.isInForce()) {
-      // Wait for this lease only, so that successive leases cannot starve the apply thread.
+      // A long transaction has reserved the write connection. Wait for this one reservation only,
+      // so that repeated reservations cannot starve the apply thread.
       lock.unlock();
       found.await();
       lockBeforeSteps();
@@ -124,8 +125,8 @@ public final class WriterLock {
     synchronized (monitor) {
       long now = System.nanoTime();
       long waited = now - waitsSinceNanos;
-      // Count only the time since any waiter last checked, so that concurrent waits are not charged
-      // twice.
+      // Several threads may be waiting for the lock. Count only the time since any of them last
+      // checked, so that the lock holder is not charged twice for the same period.
       long sinceLook = Math.min(waited, now - lookedNanos);
       lookedNanos = now;
       if (running != null && running.isOver(Math.min(waited, now - runningSinceNanos), sinceLook)) {
@@ -135,8 +136,8 @@ public final class WriterLock {
   }
 
   /**
-   * Acquires the lock for any thread but the apply thread. A long wait goes through {@link
-   * Blocking}.
+   * Acquires the write connection's lock; not for the apply thread. A long wait is declared through
+   * {@link Blocking}, so that the worker pool can run other tasks meanwhile.
    */
   public void lock() {
     if (applying.get() == 0 && lock.tryLock()) {
@@ -193,7 +194,10 @@ public final class WriterLock {
     reservation = made;
   }
 
-  /** Tries to lock for a dry run. Returns false on timeout, or if a lease is in force. */
+  /**
+   * Tries to acquire the lock within {@code millis}. Returns false on timeout, or if a long
+   * transaction has reserved the write connection.
+   */
   public boolean tryLockBriefly(long millis) {
     try {
       if (!(applying.get() == 0 && lock.tryLock())
@@ -234,7 +238,7 @@ public final class WriterLock {
     }
   }
 
-  /** Interrupts this work if it runs now. */
+  /** Interrupts {@code work} if it is currently running on the write connection. */
   public void interrupt(Interruptible work) {
     synchronized (monitor) {
       if (running == work) {
@@ -264,7 +268,10 @@ public final class WriterLock {
     return toldNanos != NOT_TOLD && processorNanos() - toldNanos > HANGS_NANOS;
   }
 
-  /** Returns the CPU time of the working thread, or {@link #NOT_TOLD} if unavailable. */
+  /**
+   * Returns the CPU time of the thread that is running statements on the write connection, or
+   * {@link #NOT_TOLD} if unavailable.
+   */
   private long processorNanos() {
     return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread);
   }

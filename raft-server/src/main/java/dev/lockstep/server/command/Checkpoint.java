@@ -6,12 +6,13 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.Arrays;
 
 /**
- * Makes all replicas compare their running result digest and a digest of one slice of the content.
- * The entry carries no digest: replicas exchange theirs, so the leader's has no special weight.
+ * A log command that makes the replicas check that they have not diverged; unrelated to WAL
+ * checkpoints. They compare a hash of all results so far, and a hash of one range of rows. The
+ * entry itself carries no hash: replicas exchange theirs, so the leader is not assumed to be right.
  *
- * @param place where the slice begins; empty for the beginning of the content
- * @param rowsMax the approximate maximum number of rows in the slice
- * @param bytesMax the approximate maximum size of the slice in bytes
+ * @param place where the range begins; empty for the beginning of the database
+ * @param rowsMax the approximate maximum number of rows in the range
+ * @param bytesMax the approximate maximum size of the range in bytes
  */
 public record Checkpoint(String database, byte[] place, int rowsMax, int bytesMax)
     implements Command {

@@ -52,8 +52,9 @@ public sealed interface Command
   }
 
   /**
-   * Returns the digest of the triggers and views with which the leader estimated the command's
-   * cost, or 0. On a mismatch replicas do not run the command, since it could run unscreened SQL.
+   * Returns a hash of the triggers and views that existed when the leader checked this command's
+   * cost, or 0. Replicas do not run the command if their hash differs, because a new trigger or
+   * view could run SQL whose cost was never checked.
    */
   default int triggerDigest() {
     return 0;

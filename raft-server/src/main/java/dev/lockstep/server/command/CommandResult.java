@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * The result of a command, identical on every replica. It is sent to the client, stored in the
- * session for retries, and added to the running digest.
+ * session for retries, and added to the hash with which replicas detect divergence.
  */
 public sealed interface CommandResult {
 
@@ -120,12 +120,14 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The result of a command that may cost more than the leader estimated, and so needs a trial run
-   * on the leader. In log format 2, the command exceeded its operation budget; from format 3 on,
-   * its {@link Command#triggerDigest} is outdated. The command had no effect, and its sequence
-   * number can be reused.
+   * The result of a command that replicas rejected because it may cost more than the leader
+   * estimated. The leader must test-run it before proposing it again. The command had no effect,
+   * and its sequence number can be reused.
    *
-   * @param operationsMax the exceeded budget, or 0 if the command did not run
+   * <p>In log format 2, the cause is an exceeded limit on SQLite operations. From format 3 on, it
+   * is a change of triggers or views ({@link Command#triggerDigest}).
+   *
+   * @param operationsMax the exceeded limit, or 0 if the command did not run
    */
   record OverBudget(long operationsMax) implements CommandResult {
     @Override

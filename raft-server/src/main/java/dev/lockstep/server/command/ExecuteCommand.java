@@ -103,12 +103,15 @@ public record ExecuteCommand(
     this(database, session, sequence, clockMillis, seed, primesSession, false, statements);
   }
 
-  /** Returns a copy with the given operation budget. */
+  /** Returns a copy with the given limit on SQLite bytecode operations. */
   public ExecuteCommand withOperationsMax(long newOperationsMax) {
     return tried(clockMillis, newOperationsMax);
   }
 
-  /** Returns a copy with a new timestamp and the operation budget found by a trial run. */
+  /**
+   * Returns a copy with a new timestamp and a new limit on SQLite bytecode operations. The leader
+   * derives the limit by running the write before proposing it.
+   */
   public ExecuteCommand tried(long newClockMillis, long newOperationsMax) {
     return new ExecuteCommand(
         database,

@@ -7,8 +7,9 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.List;
 
 /**
- * Replaces the member list: ids, addresses and roles. The leader derives it from its applied list,
- * one change at a time and within one term, so concurrent changes are not lost.
+ * A log command that replaces the member list: ids, addresses and roles. The leader builds the new
+ * list from the last applied one, and makes one change at a time within a single Raft term.
+ * Otherwise one change could overwrite another.
  *
  * @param clusterId the cluster id, which changes when a single surviving node recovers from quorum
  *     loss

@@ -36,7 +36,7 @@ public record StatementCommand(
   /** The first log format in which {@code localtime} can use a time zone other than UTC. */
   public static final int ZONE_FORMAT = 2;
 
-  /** The first format with {@link Rows#ANY_SIZE}. */
+  /** The first log format that supports results of unlimited size ({@link Rows#ANY_SIZE}). */
   public static final int ANY_SIZE_FORMAT = 2;
 
   /** A flag in the statement's first byte: a time zone follows. */
@@ -80,7 +80,9 @@ public record StatementCommand(
     NONE(0),
     /** The statement's own result, of SELECT, RETURNING or PRAGMA. */
     RESULT(1),
-    /** Keys that the application asked for besides the update count. */
+    /**
+     * The rows are generated keys, which the application requested in addition to the update count.
+     */
     GENERATED_KEYS(2),
     /**
      * Like {@link #RESULT}, but without a size limit: only the count and digest of the rows are
@@ -112,7 +114,10 @@ public record StatementCommand(
     this(call, kind, rows, maxRows, zone, List.of(), 0);
   }
 
-  /** Attaches reserved sequence values to the first statement of a step. */
+  /**
+   * Returns the statements of one request in a transaction, with the values reserved for {@code
+   * nextval()} attached to the first statement.
+   */
   public static List<StatementCommand> withNumbers(
       List<StatementCommand> step, List<NumberRange> numbers) {
     if (numbers.isEmpty()) {

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The steps of a transaction to commit. They take effect only if every step reproduces the result
- * that the client saw.
+ * A log command that commits a transaction. It lists the transaction's client requests, called
+ * steps. Replicas rerun the steps, and keep their effects only if each reproduces the result that
+ * the client saw.
  *
  * @param sequence the positive sequence number of this write within its session
  * @param clockMillis the clock of all steps, fixed when the transaction began
@@ -33,7 +34,7 @@ public record TransactionCommand(
     List<Step> steps,
     int triggerDigest)
     implements Command {
-  /** The maximum number of steps in a transaction. */
+  /** The maximum number of client requests in a transaction. */
   public static final int STEPS_MAX = 10_000;
 
   private static final int FOREIGN_KEYS_OFF = 1;

@@ -3,14 +3,15 @@ package dev.lockstep.server.compare;
 import dev.lockstep.server.command.Digest;
 
 /**
- * A replica's digests at a checkpoint. Identical replicas have equal reports.
+ * The hashes that a replica computed for a checkpoint, a log entry at which replicas compare their
+ * data. Identical replicas have equal reports.
  *
- * @param index the checkpoint's index
- * @param results the running digest of all results up to the checkpoint
- * @param content the digest of the checkpoint's slice of the content
- * @param table the table that the slice ends in
- * @param place where the slice begins, encoded; empty at the beginning of the content
- * @param next where the next slice begins, encoded; empty if this one reached the end
+ * @param index the checkpoint's log index
+ * @param results the cumulative hash of all command results up to the checkpoint
+ * @param content the hash of the range of rows that the checkpoint names
+ * @param table the table in which the range ends
+ * @param place where the range begins, encoded; empty at the beginning of the database
+ * @param next where the next range begins, encoded; empty if this one reached the end
  */
 public record CheckpointReport(
     long index, Digest results, Digest content, String table, byte[] place, byte[] next) {

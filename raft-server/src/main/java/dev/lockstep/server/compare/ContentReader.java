@@ -81,7 +81,10 @@ final class ContentReader implements AutoCloseable {
    */
   private record Table(String name, String all, String rows, int keyColumns) {}
 
-  /** Digests rows from a position, across tables, up to roughly the given limits. */
+  /**
+   * Hashes rows starting at {@code from}, continuing into the following tables until roughly the
+   * row or byte limit is reached.
+   */
   ContentPart slice(ContentPlace from, int rowsMax, int bytesMax) throws SQLException {
     Hasher hasher = Hashing.murmur3_128().newHasher();
     ContentPlace place = from;
@@ -174,7 +177,8 @@ final class ContentReader implements AutoCloseable {
                 }
                 return next;
               }
-              // The key is too large to encode as a position, so try the next row.
+              // The scan cannot stop at this row, because its key is too large to encode as the
+              // position to resume from. Continue with the next row.
             }
           }
         }

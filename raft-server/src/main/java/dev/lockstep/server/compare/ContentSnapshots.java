@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 public final class ContentSnapshots implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ContentSnapshots.class);
 
-  /** The maximum number of checkpoints waiting to be hashed. On overflow the oldest is dropped. */
+  /**
+   * The maximum number of snapshots waiting to be hashed for the periodic comparison of replicas.
+   * On overflow the oldest is dropped.
+   */
   private static final int WAITING_MAX = 2;
 
   /**
@@ -72,7 +75,9 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Queues a digest of the current content. Call on the apply thread, right after the checkpoint.
+   * Takes a snapshot, and queues the rows that the checkpoint command names for hashing in the
+   * background. Call on the apply thread before the next entry is applied; otherwise replicas would
+   * hash different data.
    */
   public void checkpoint(Path file, AppliedState state, Checkpoint checkpoint) {
     ContentReader reader = pin(file, state);
@@ -125,12 +130,15 @@ public final class ContentSnapshots implements AutoCloseable {
     }
   }
 
-  /** The last checkpoints that were digested, the newest last. */
+  /** Returns the hashes computed for the most recent comparisons of replicas, newest last. */
   public synchronized List<CheckpointReport> reports() {
     return List.copyOf(reports);
   }
 
-  /** Returns the number of completed passes over the whole content. */
+  /**
+   * Returns how many times the periodic comparison of replicas, which hashes one range of rows at a
+   * time, has reached the end of the database.
+   */
   public synchronized long passes() {
     return passes;
   }

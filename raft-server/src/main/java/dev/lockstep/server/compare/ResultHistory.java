@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A ring buffer of the running result digest after each recent command. The archive stores these
- * digests, and a diverged node uses them to find the first differing result. No command's result
- * depends on this history. Thread-safe.
+ * A ring buffer that holds, for each recent command, the cumulative hash (digest) of all results up
+ * to that command. The log archive stores these digests, and a diverged node uses them to find its
+ * first differing result. No command's result depends on this history. Thread-safe.
  */
 public final class ResultHistory {
   /**
-   * The history's capacity. It spans three checkpoints at the default interval, and takes 1 MiB.
+   * The number of commands that the history holds, which takes 1 MiB. At default settings this
+   * covers three of the intervals at which replicas compare their results.
    */
   static final int COMMANDS_MAX = 1 << 15;
 
@@ -54,7 +55,10 @@ public final class ResultHistory {
     ring[offset + DIGEST_LOW] = state.digest().low();
   }
 
-  /** The digest after the command with this index; empty if the history does not have it. */
+  /**
+   * Returns the cumulative hash of all results up to the command at this log index, or empty if
+   * that command is not in the history.
+   */
   public synchronized Optional<Digest> digestAt(long index) {
     long position = firstFrom(index);
     return position < count && get(position, INDEX) == index
@@ -68,7 +72,7 @@ public final class ResultHistory {
     return position < count && get(oldest(), INDEX) <= index ? get(position, TERM) : 0;
   }
 
-  /** All digests, by index. */
+  /** Returns the cumulative result hash after each command in the history, keyed by log index. */
   public synchronized NavigableMap<Long, Digest> digests() {
     NavigableMap<Long, Digest> digests = new TreeMap<>();
     for (long position = oldest(); position < count; position++) {

@@ -13,18 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
  * begin with the same SQL, ignoring literals, share a {@link Profile}.
  *
  * <ul>
- *   <li><b>Update locks.</b> A query takes one if its transaction has recently gone on to change
- *       what that query read. So two read-modify-write transactions queue, and neither is lost.
- *   <li><b>No locks</b> are taken by transactions whose profile has not written for long.
- *   <li><b>Admission control.</b> If a deadlock ends in 40001, fewer transactions of the profiles
- *       involved may be open at once. Clean commits raise that limit again. A profile is also
- *       limited before any loss, by its {@link DeadlockForecast}.
+ *   <li><b>Update locks.</b> A query takes an update lock if recent transactions changed the rows
+ *       that it read. Two read-modify-write transactions then run in turn instead of conflicting.
+ *   <li><b>No locks.</b> Queries take no locks if no recent transaction of the profile has written.
+ *   <li><b>Admission control.</b> If a deadlock aborts a transaction, fewer transactions of the
+ *       profiles involved may be open at once. The limit rises again while there are no such
+ *       aborts. A {@link DeadlockForecast} can also set a limit before the first deadlock.
  * </ul>
  *
- * Safe for use by several threads.
+ * Thread-safe.
  */
 public final class ContentionPolicy {
-  /** For how many transactions a profile remembers a write, or a read followed by a change. */
+  /**
+   * After a transaction writes, this many later transactions that begin with the same SQL take read
+   * locks. Likewise, after a query's rows are changed, the query takes update locks in this many
+   * transactions.
+   */
   static final int MEMORY = 256;
 
   /**
@@ -34,8 +38,8 @@ public final class ContentionPolicy {
   static final int PROBATION = 16;
 
   /**
-   * The number of transactions that must finish without a deadlock abort before a group's
-   * concurrency limit doubles.
+   * After deadlocks have limited the concurrency of a group of transactions, the limit doubles each
+   * time that this many of them finish without a deadlock abort.
    */
   static final int CLEAN_COMMITS = 1_000;
 
@@ -101,8 +105,9 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether this profile's transactions must replay all their steps, because the key range
-     * analysis once missed a dependency between steps.
+     * Whether these transactions must replay all their earlier statements, rather than only those
+     * that a new statement depends on. Set once the dependency analysis has proved wrong for one of
+     * them.
      */
     public boolean needsFullReplay() {
       return needsFullReplay;

@@ -27,14 +27,16 @@ public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * How long a request waits for a pinned (irrevocable) row lock before its owner is told to retry.
-   * The request then keeps its queue position for the same time.
+   * How long a request waits for a FOR UPDATE row lock before its transaction is told to retry. The
+   * request then keeps its place in the queue for the same time again, so that the retry does not
+   * start at the back.
    */
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long a request waits before it may revoke the range locks of an owner that pauses only
-   * briefly, as a multiple of the long idle timeout.
+   * Bounds the wait for a lock holder that never pauses long enough to reach its idle timeout.
+   * After waiting this many times the longer idle timeout, a request may revoke the holder's range
+   * locks during any pause.
    */
   private static final int ROW_WAIT_FACTOR = 4;
 
@@ -147,7 +149,7 @@ public final class LockManager {
     }
   }
 
-  /** Releases the owner's locks of some modes. */
+  /** Releases each of the owner's locks whose mode matches {@code modes}. */
   public synchronized void release(LockOwner owner, Predicate<LockMode> modes) {
     table.remove(owner, lock -> modes.test(lock.mode()));
     changed.add(owner);

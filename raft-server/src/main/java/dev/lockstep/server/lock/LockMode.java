@@ -31,7 +31,10 @@ public enum LockMode {
    * leaves no lock behind once granted.
    */
   WRITER_USE("writer"),
-  /** A slot of {@linkplain ContentionPolicy admission control}. */
+  /**
+   * Taken on one of the slots that {@linkplain ContentionPolicy limit how many} deadlock-prone
+   * transactions run at once.
+   */
   ADMISSION("admission");
 
   private final String waitType;

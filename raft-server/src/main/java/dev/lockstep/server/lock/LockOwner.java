@@ -21,7 +21,10 @@ public final class LockOwner {
   volatile LockOwner yieldedTo;
   boolean closed;
 
-  /** Caller-defined data that identifies the owner returned by {@link #yieldedTo}. */
+  /**
+   * Arbitrary data that the caller attaches to this owner. It lets the loser of a deadlock identify
+   * the winner, which {@link #yieldedTo} returns.
+   */
   private volatile Object tag;
 
   /**

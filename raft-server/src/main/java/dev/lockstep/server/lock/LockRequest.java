@@ -68,8 +68,8 @@ public final class LockRequest {
    */
   Conflict conflictWith(LockRequest earlier) {
     for (Lock wanted : locks) {
-      // Readers wait for a queued commit. A commit never waits for queued requests, because
-      // finishing it frees locks.
+      // A commit lock skips the queue, because finishing the commit frees locks. Any other lock
+      // waits for conflicting earlier requests, including queued commits.
       for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
         if (wanted.waitsFor(earlier.locks.get(i))) {
           return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);

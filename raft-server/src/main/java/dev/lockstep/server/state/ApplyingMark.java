@@ -11,11 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records which entry is being applied and how many crashes it has caused, to detect crash loops.
- * The file is never fsynced: it survives the process, but may be stale after a power failure. A
- * crash therefore counts only if the machine has not rebooted and no stop was requested.
+ * A small file that records which log entry is being applied and how many crashes that entry has
+ * caused, to detect crash loops. The file is never fsynced, so it survives a process crash but may
+ * be stale after a power failure. A crash therefore counts only if the machine has not rebooted. A
+ * kill after a requested stop does not count either.
  *
- * <p>{@link #set} is for the thread that applies, {@link #stopping} for any.
+ * <p>Only the apply thread may call {@link #set}; any thread may call {@link #stopping}.
  */
 public final class ApplyingMark implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApplyingMark.class);
@@ -47,9 +48,9 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * Opens or creates the mark file beside the state directory.
+   * Opens or creates the file that records which log entry is being applied.
    *
-   * @param state the directory that holds the generations of the database file
+   * @param state the replica's state directory, beside which the file is stored
    */
   public static ApplyingMark open(Path state) throws IOException {
     return new ApplyingMark(fileOf(state));
@@ -79,14 +80,16 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * Evaluates the mark left by the previous process, using the given boot id.
+   * Counts a crash if the previous process died while applying a log entry and the machine has not
+   * rebooted since.
    *
    * @param boot a number that changes whenever the machine reboots
    */
   public void takeOver(long appliedIndex, long boot) {
     long index = values.getLong(INDEX);
     boolean died = values.getLong(BOOT) == boot && values.getLong(STOPPING) == 0;
-    // Reset first, so that a crash is never counted twice.
+    // Clear the record before counting the crash. Otherwise, if this process died in between, the
+    // next one would count the same crash again.
     values.putLong(INDEX, 0);
     values.putLong(STOPPING, 0);
     values.putLong(BOOT, boot);

@@ -16,8 +16,9 @@ import java.util.Map;
  */
 public final class LockCalls implements NamedLocks {
   /**
-   * A session idle for this long, by the replicated clock, may lose its locks to other sessions.
-   * Drivers renew four times per lease.
+   * The lease time of named locks: other sessions may take the locks of a session that has been
+   * idle this long, measured by the timestamps in the log. Drivers renew their session four times
+   * in this period.
    */
   public static final long LEASE_MILLIS = 60_000;
 
@@ -109,7 +110,8 @@ public final class LockCalls implements NamedLocks {
     if (held == null && locks.count() + added >= NamedLockTable.LOCKS_MAX) {
       throw new Refused("the database has " + NamedLockTable.LOCKS_MAX + " named locks already");
     }
-    // Count the session's locks only if the total reaches the per-session limit.
+    // Counting one session's locks takes linear time, so skip it while all sessions together hold
+    // fewer locks than the per-session limit.
     if (locks.count() + added >= sessionMax && own() >= sessionMax) {
       throw new Refused("the session has " + sessionMax + " named locks already");
     }

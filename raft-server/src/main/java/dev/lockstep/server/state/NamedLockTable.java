@@ -21,7 +21,10 @@ public final class NamedLockTable {
   /** The maximum number of locks held in a database. All replicas must use the same limit. */
   static final int LOCKS_MAX = 10_000;
 
-  /** The maximum number of locks per session, since {@link LockCalls#SESSION_LIMIT_FORMAT}. */
+  /**
+   * The maximum number of named locks per session. Enforced from log format {@link
+   * LockCalls#SESSION_LIMIT_FORMAT} on.
+   */
   static final int SESSION_LOCKS_MAX = 1_000;
 
   /**
@@ -121,7 +124,7 @@ public final class NamedLockTable {
     names.forEach(this::remove);
   }
 
-  /** Writes the changes into the transaction that is open. */
+  /** Writes the pending lock changes to the database, within the open SQLite transaction. */
   void write(StateConnection connection) throws SQLException {
     for (Map.Entry<String, Lock> change : changed.entrySet()) {
       if (change.getValue() == null) {

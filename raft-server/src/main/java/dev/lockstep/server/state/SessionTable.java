@@ -37,7 +37,10 @@ public final class SessionTable {
   /** The value of {@link #resultBytes} at the last commit. */
   private long committedResultBytes;
 
-  /** Bytes of the results in {@link #committed}. */
+  /**
+   * The total size of the write results that the sessions in {@link #committed} cache in memory for
+   * retries.
+   */
   private long memoryBytes;
 
   public SessionTable(SessionLimits limits) {
@@ -174,7 +177,10 @@ public final class SessionTable {
     return sessions;
   }
 
-  /** Writes the changes into the transaction that is open. */
+  /**
+   * Writes the pending session and lock changes to the database, within the open SQLite
+   * transaction.
+   */
   public void write(StateConnection connection) throws SQLException {
     for (long row : removedRows) {
       connection.sessions().deleteSession(row);
@@ -224,7 +230,7 @@ public final class SessionTable {
     resultBytes = committedResultBytes;
   }
 
-  /** Bytes of the results in memory. */
+  /** Returns the total size of the write results that are cached in memory for retries. */
   long memoryBytes() {
     return memoryBytes;
   }

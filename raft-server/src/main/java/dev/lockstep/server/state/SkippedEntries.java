@@ -11,7 +11,8 @@ import java.util.TreeSet;
 
 /**
  * Log entries that crash every node, and that an operator has marked to fail without running. A
- * file beside the state lists one index per line, and must be identical on all nodes.
+ * file beside the state directory lists one index per line. The file must be identical on all
+ * nodes, or their data would diverge.
  */
 public final class SkippedEntries {
   private static final String SUFFIX = ".skipped";

@@ -20,8 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writing connection to the state's file, with its transactions. Statements on Lockstep's own
- * tables are prepared once and kept apart from the users' statements. For one thread at a time.
+ * The SQLite write connection to a replica's database file, with methods to begin and end
+ * transactions. Statements on Lockstep's internal tables are prepared once and kept apart from the
+ * users' statements. Not thread-safe.
  */
 public final class StateConnection implements SchemaAccess, AutoCloseable {
   /**
@@ -71,10 +72,13 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   /** The cached result of {@link #schemaDigest}, or 0. */
   private int schemaDigest;
 
-  /** The format that the cluster has agreed on, as of the last commit. */
+  /** The log format version that the cluster has agreed on, as of the last commit. */
   private int committedFormat;
 
-  /** The agreed format, including a change by the open transaction. */
+  /**
+   * The log format version that the cluster has agreed on, including a change by the open SQLite
+   * transaction.
+   */
   private int format;
 
   private StateConnection(SqliteWriter writer) throws SQLException {
@@ -268,14 +272,15 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Reloads the schema after DDL or ANALYZE, even if rolled back. SQLite's cached schema and
-   * statistics can differ from those in the file, which changes plans and row order. Every node
-   * must behave like a freshly restarted one.
+   * Makes SQLite reload the schema after DDL or ANALYZE, even if it was rolled back. Otherwise the
+   * cached schema and statistics could differ from those in the file. This node could then choose
+   * other query plans, and return rows in another order, than a node that has just restarted.
    */
   private void forgetSchema() throws SQLException {
     if (schemaTouched) {
       writer.forgetSchema();
-      // The finished transaction may have stored or rolled back the random key.
+      // Reload the key for generating random numbers, because the finished transaction may have
+      // stored one or rolled one back.
       writer.readRandomKey();
       schemaTouched = false;
     }
@@ -364,7 +369,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return format >= wanted;
   }
 
-  /** The format that the cluster has agreed on. */
+  /** Reads from the database the log format version that the cluster has agreed on. */
   public int readFormat() throws SQLException {
     try (Statement statement = writer.connection().createStatement();
         ResultSet row = statement.executeQuery("SELECT format FROM sqlite_lockstep_state")) {

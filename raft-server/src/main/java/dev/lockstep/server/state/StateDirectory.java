@@ -81,8 +81,8 @@ public final class StateDirectory {
   }
 
   /**
-   * Deletes old generations of the database file. The previous generation is kept, because readers
-   * may still have it open.
+   * Deletes the database files that newer ones have replaced. The most recently replaced file is
+   * kept, because read-only connections may still have it open.
    */
   public void removeFormer() throws IOException {
     removeRubbish(generation - 1);

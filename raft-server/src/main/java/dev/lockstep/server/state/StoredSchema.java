@@ -68,7 +68,8 @@ public final class StoredSchema {
     return schemaHas(
         "(sql LIKE '%changes%' OR sql LIKE '%last_insert_rowid%')"
             + " AND name NOT GLOB 'sqlite_lockstep_*'"
-            // Exclude the views of feeds, whose names often end in "changes".
+            // Skip the views of change feeds: their names often end in "changes", which would be
+            // mistaken for a call of changes().
             + " AND NOT (type = 'view' AND '"
             + Feed.storageOf("")
             + "' || lower(name) IN (SELECT name FROM sqlite_schema))");

@@ -38,7 +38,10 @@ public final class StoredSessions {
     deleteLock = connection.prepare("DELETE FROM sqlite_lockstep_lock WHERE name = ?");
   }
 
-  /** Reads all sessions, with their results up to the given size. */
+  /**
+   * Reads all sessions. A session's stored write result is loaded only if it has at most {@code
+   * resultBytesMax} bytes.
+   */
   void readSessions(int resultBytesMax, Consumer<Session> sink) throws SQLException {
     try (PreparedStatement statement =
         writer
@@ -70,7 +73,8 @@ public final class StoredSessions {
 
   void writeSession(Session session) throws SQLException {
     if (session.result() == null && session.lastSequence() > 0) {
-      // The result is unchanged and not cached in memory, so update only the timestamp.
+      // The session's last write result exists only on disk, and rewriting the whole row would
+      // erase it. Update just the last-use time.
       touchSession.setLong(1, session.lastUsedMillis());
       touchSession.setLong(2, session.opened());
       touchSession.execute();

@@ -12,12 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checkpoints the WAL on a background thread, since a checkpoint costs two fsyncs. Under steady
- * commits such a checkpoint never reaches the end of the WAL. Above a size limit the apply thread
- * therefore copies the small remainder, which lets SQLite reset the WAL.
+ * Checkpoints the WAL on a background thread, since a checkpoint costs two fsyncs. SQLite can reset
+ * the WAL only when all of it has been checkpointed, which the background thread never achieves
+ * under steady commits. Once the WAL is large, the apply thread therefore checkpoints the small
+ * remainder itself.
  *
- * <p>The WAL keeps growing while a reader, such as a snapshot copy, pins a state. That backlog is
- * also copied in the background, and the apply thread is throttled if it gets too far ahead.
+ * <p>The WAL keeps growing during a long read transaction, such as a snapshot copy. That backlog is
+ * also checkpointed in the background, and the apply thread is throttled if it gets too far ahead.
  */
 public final class WalCheckpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WalCheckpoints.class);
@@ -70,8 +71,8 @@ public final class WalCheckpoints implements AutoCloseable {
   }
 
   /**
-   * Returns whether the WAL is large enough to need a reset. SQLite can reset the WAL only while no
-   * reader holds a snapshot.
+   * Returns whether the WAL is large enough to need a reset. Open read transactions can prevent
+   * SQLite from resetting it.
    */
   public boolean isWalLong() {
     return walLong;

@@ -25,18 +25,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
- * The results of a read-write transaction that are too large for one answer. Each is spooled to a
- * file while its step runs, and then becomes a cursor. Confined to the request's thread, except
- * where noted.
+ * The results of a read-write transaction that are too large for one response. Each is written to a
+ * temporary file while its statement runs, and the client then reads it through a cursor. Confined
+ * to the request's thread, except where noted.
  */
 final class LargeResults {
   private final SpooledResults results;
   private final Supplier<RowSpool> spools;
 
-  /** The temporary files to which the current request has written large results, by step number. */
+  /**
+   * The temporary files that hold newly written large results, keyed by the position in the
+   * transaction of the request that produced each.
+   */
   private final Map<Integer, RowSpool> written = new HashMap<>(2);
 
-  /** The steps being replayed after a failover; null during other requests. */
+  /**
+   * The transaction's earlier requests while they are being replayed after a failover; otherwise
+   * null.
+   */
   private List<ScriptStep> replayed;
 
   /**
@@ -58,12 +64,15 @@ final class LargeResults {
     this.spools = spools;
   }
 
-  /** An action that executes steps. */
+  /** An action that runs statements of the transaction and returns the response. */
   interface Work {
     ServerMessage run() throws RefusedException;
   }
 
-  /** Returns the sink for a step's large result, or null if the step should fail. */
+  /**
+   * Returns the destination for the oversized result of the request at this position in the
+   * transaction, or null if the request should fail as too large.
+   */
   RowSink sinkOf(int step) {
     if (fitsAnswer) {
       return null;
@@ -115,7 +124,10 @@ final class LargeResults {
     }
   }
 
-  /** Replays steps after a failover, and keeps the results that the client is still reading. */
+  /**
+   * Replays a transaction after a failover, and recreates the cursors of the large results that the
+   * client had not finished reading.
+   */
   ServerMessage replay(Resume resume, Work work) throws RefusedException {
     replayed = resume.steps();
     try {
@@ -166,7 +178,10 @@ final class LargeResults {
     return cursors.isEmpty();
   }
 
-  /** Closes the replayed results that the client has not claimed. Thread-safe. */
+  /**
+   * Closes the cursors that were recreated after a failover but that the client has not asked for.
+   * Thread-safe.
+   */
   void closeUnclaimed() {
     if (!unclaimed.isEmpty()) {
       results.close(unclaimed.keySet());

@@ -20,9 +20,9 @@ import java.util.List;
  */
 final class NodeValueRule {
   /**
-   * The statement that is recorded in place of a join with system tables. The join itself is not
-   * replayed after a failover, because its rows change constantly and it may terminate other
-   * connections.
+   * A no-op that is recorded in the transaction in place of a query that joins user tables with
+   * system tables. Such a query is not replayed after a failover, because its rows change
+   * constantly and it may terminate other connections.
    */
   static final List<StatementCommand> PLACEHOLDER =
       List.of(new StatementCommand(new StatementCall("SELECT 1"), StatementCommand.Kind.QUERY));
@@ -34,11 +34,12 @@ final class NodeValueRule {
   private NodeValueRule() {}
 
   /**
-   * Checks a step against the rule. If the step reads table rows together with node-local values,
-   * restricts the transaction to queries on a snapshot.
+   * Checks that a transaction does not both write and run a query that combines table rows with
+   * values that differ between nodes. If this request is such a query, restricts the transaction to
+   * queries on its snapshot.
    *
-   * @throws RefusedException with SQLSTATE 0AL01 if the step breaks the rule; the transaction stays
-   *     open
+   * @throws RefusedException with SQLSTATE 0AL01 if the request breaks this rule; the transaction
+   *     stays open
    */
   static void admit(Plan plan, List<StatementCommand> step, ActiveTransaction transaction)
       throws RefusedException {

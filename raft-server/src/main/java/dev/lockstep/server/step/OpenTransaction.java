@@ -20,7 +20,10 @@ import java.sql.SQLException;
 
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
 final class OpenTransaction {
-  /** Marks a fingerprint whose low bits hold a key allocated by the leader. */
+  /**
+   * A marker ("KEY" in ASCII) in the result fingerprint that is sent to the client. It means that
+   * the low bits hold an INSERT's first generated key instead of part of the hash.
+   */
   private static final long HAS_KEY = 0x4B4559;
 
   private final long number;
@@ -57,15 +60,15 @@ final class OpenTransaction {
     return results;
   }
 
-  /** Returns the timestamp that all steps share. */
+  /** Returns the time that all statements of the transaction see as the current time. */
   long clockMillis() {
     return start.clockMillis();
   }
 
   /**
-   * Creates the receipt with which the client can replay a step after a failover. A key allocated
-   * by the leader replaces half of the result digest, so that every driver version passes the key
-   * to the next leader.
+   * Creates the receipt that the client sends back to replay a request after a failover. If the
+   * leader allocated keys for an INSERT, the first key replaces half of the result digest. Every
+   * driver version sends the digest back, so the next leader learns the key.
    *
    * @param firstKey the first allocated key, or 0 if none
    */
@@ -130,7 +133,10 @@ final class OpenTransaction {
             taken.getMessage()));
   }
 
-  /** Returns the group commit delay, which is zero if others wait for this transaction's locks. */
+  /**
+   * Returns how long the commit may be delayed to batch it with other commits. There is no delay if
+   * other transactions are waiting for this transaction's locks.
+   */
   CommitDelay commitDelay(TransactionRegistry others) {
     return provisional.isWaitedFor()
         ? CommitDelay.NONE
@@ -152,7 +158,10 @@ final class OpenTransaction {
     over = true;
   }
 
-  /** Starts the commit, during which a disconnect causes no rollback. False if already ended. */
+  /**
+   * Marks the start of a commit attempt, during which a client disconnect does not roll the
+   * transaction back. Returns false if the transaction has already ended.
+   */
   synchronized boolean beginCommit() {
     if (over) {
       return false;
@@ -175,7 +184,10 @@ final class OpenTransaction {
     }
   }
 
-  /** Rolls back even during a commit, provided that it has not been proposed. */
+  /**
+   * Rolls back the transaction at once, even during a commit attempt. Cannot undo a commit that has
+   * already been proposed to the log.
+   */
   void abort() {
     ended();
     provisional.rollback();

@@ -101,7 +101,7 @@ public final class ReadOnlyTransactions {
     return wanted == 0 ? most : Math.min(wanted, most);
   }
 
-  /** Runs a step of the current transaction. */
+  /** Runs one client request in the current read-only transaction. */
   public ServerMessage step(Request request, Execute execute) throws RefusedException {
     SnapshotTransaction snapshot = latest;
     // If the transaction already has a snapshot, defer planning, so that the statement is planned
@@ -138,7 +138,9 @@ public final class ReadOnlyTransactions {
         });
   }
 
-  /** Resumes a transaction by replaying the steps that it ran on another node. */
+  /**
+   * Resumes a transaction after a failover, by replaying the requests that it ran on another node.
+   */
   public ServerMessage resume(Request request, Resume resume) throws RefusedException {
     begin(resume.transaction(), resume.options(), resume.clockMillis(), resume.seed());
     SnapshotTransaction snapshot = latest;
@@ -159,7 +161,8 @@ public final class ReadOnlyTransactions {
   }
 
   /**
-   * Runs {@code work} on the transaction's snapshot, borrowing a reader first if necessary.
+   * Runs {@code work} on the transaction's snapshot. If there is no snapshot yet, first borrows a
+   * read-only connection from the pool.
    *
    * @param first the request whose consistency settings determine how fresh a new snapshot must be
    */
@@ -192,7 +195,8 @@ public final class ReadOnlyTransactions {
       if (!SqlErrors.isNoMemory(e)) {
         throw e;
       }
-      // SQLite drops the snapshot when out of memory, so later steps would see a newer state.
+      // End the transaction: SQLite drops the snapshot when it runs out of memory, so later queries
+      // would see newer data.
       lease.spoil();
       throw new RefusedException(Failures.MEMORY_LOST);
     }
@@ -218,7 +222,8 @@ public final class ReadOnlyTransactions {
       return answer;
     } finally {
       if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
-        // The client will not replay this statement after a failover, so do not count it.
+        // Do not count a statement that the client will not replay after a failover. random()
+        // depends on the statement count, which must be the same in the replay.
         snapshot.setStatementsRun(before);
       }
     }
@@ -284,7 +289,8 @@ public final class ReadOnlyTransactions {
     try (results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Cancellation.ENDLESS);
       if (plan.joinsSystemTables()) {
-        // The join is not run again: see NodeValueRule.PLACEHOLDER.
+        // Count a query that joins system tables, but do not rerun it: its rows change constantly,
+        // and it may terminate other connections.
         snapshot.setStatementsRun(snapshot.statementsRun() + 1);
         return true;
       }
@@ -310,9 +316,9 @@ public final class ReadOnlyTransactions {
   }
 
   /**
-   * Whether the fingerprint that the client sent matches the entire replayed result, rather than
-   * just its first batch. Such fingerprints come from a read-write transaction that was turned
-   * read-only to stream large results.
+   * Whether the result hash that the client sent for a replay matches the entire replayed result. A
+   * read-only transaction normally hashes only the first batch of rows. The hash covers all rows if
+   * the transaction began as read-write and was turned read-only to stream large results.
    */
   private static boolean hasShownWhole(
       ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {
@@ -370,7 +376,7 @@ public final class ReadOnlyTransactions {
     }
   }
 
-  /** Ends the open transaction, and releases its reader on a worker. */
+  /** Ends the open transaction, and releases its SQLite connection on a worker thread. */
   public void end() {
     SnapshotTransaction snapshot = latest;
     if (snapshot != null && snapshot.finish()) {

@@ -143,7 +143,10 @@ final class SequenceSteps {
     return range.count();
   }
 
-  /** Whether a statement of a step may read or change a table. */
+  /**
+   * Whether an earlier statement of the transaction, given by its SQL, may read or change the
+   * table.
+   */
   private boolean stepMayUse(String sql, String table) throws SQLException {
     return uses.ofStep(sql).test(table);
   }

@@ -12,9 +12,9 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A read-only transaction of one connection. It holds a reader whose snapshot is fixed by the first
- * statement, and shares that reader with its cursors. Thread-safe, but requests must run
- * sequentially.
+ * A read-only transaction of one client. It holds a read-only SQLite connection, whose snapshot is
+ * fixed by the first statement, and shares that connection with its cursors. Thread-safe, but
+ * requests must run sequentially.
  */
 final class SnapshotTransaction {
   private final long number;
@@ -30,7 +30,7 @@ final class SnapshotTransaction {
   private boolean over;
   private Failure expired;
 
-  // The number of statements run so far. Used only by the running step.
+  // The number of statements run so far. Accessed only by the thread that runs the current request.
   private int statements;
   private long pinnedIndex = -1;
 
@@ -47,12 +47,18 @@ final class SnapshotTransaction {
     return number;
   }
 
-  /** Creates the receipt with which the client can replay a step. */
+  /**
+   * Creates the receipt that the client sends back to replay a request on another node after a
+   * failover.
+   */
   Receipt receipt(Fingerprint seen) {
     return new Receipt(clockMillis, seed, seen);
   }
 
-  /** Returns an action that sets the reader's clock and random seed for the next statement. */
+  /**
+   * Returns an action that sets the SQLite connection's clock and random seed for the next
+   * statement.
+   */
   Runnable nextClock(SqliteReader reader) {
     int statement = statements++;
     return () -> reader.fixClock(clockMillis, seed, statement);
@@ -63,7 +69,9 @@ final class SnapshotTransaction {
     return statements;
   }
 
-  /** Resets the statement count, to discard statements that were not recorded as steps. */
+  /**
+   * Sets the statement count, so that it matches the count that a replay after a failover reaches.
+   */
   void setStatementsRun(int count) {
     statements = count;
   }
@@ -83,8 +91,8 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Marks the transaction's reader as in use until {@link #leave}, and returns it. Returns null if
-   * there is no reader yet or the transaction has ended.
+   * Marks the transaction's SQLite connection as in use until {@link #leave}, and returns it.
+   * Returns null if the transaction has no connection yet or has ended.
    */
   synchronized ReaderPool.Lease enter() {
     if (over || lease == null) {
@@ -95,7 +103,8 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Takes ownership of a new reader, and marks it as in use until {@link #leave}.
+   * Takes ownership of a newly borrowed SQLite connection, and marks it as in use until {@link
+   * #leave}.
    *
    * @return false if the transaction has ended, in which case the caller must release the lease
    */
@@ -124,7 +133,8 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Marks the transaction as over. The caller must then call {@link #end}.
+   * Marks the transaction as ended. The caller must then call {@link #end} to release its SQLite
+   * connection.
    *
    * @return false if the transaction had already ended
    */
@@ -134,7 +144,10 @@ final class SnapshotTransaction {
     return open;
   }
 
-  /** Ends the transaction and releases its reader, after any running step. Idempotent. */
+  /**
+   * Ends the transaction and releases its SQLite connection. If a request is running, the
+   * connection is released when that request finishes. Idempotent.
+   */
   void end() {
     ReaderPool.Lease unused = null;
     synchronized (this) {
@@ -150,7 +163,8 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Marks the transaction as over if it has timed out. On true the caller must call {@link #end}.
+   * Marks the transaction as ended if it has timed out, and returns whether it did so. The caller
+   * must then call {@link #end} to release its SQLite connection.
    */
   synchronized boolean expires(long nanoTime) {
     if (over || inUse) {
@@ -200,8 +214,9 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Whether the reader is still at the log index of the transaction's snapshot. The first call
-   * records that index. If the result is false, the transaction must be aborted.
+   * Whether a query that saw the log up to {@code appliedIndex} ran on the same snapshot as the
+   * transaction's first query. The first call records the index. False means that the snapshot was
+   * lost and the transaction must be aborted.
    */
   boolean isAt(long appliedIndex) {
     if (pinnedIndex < 0) {

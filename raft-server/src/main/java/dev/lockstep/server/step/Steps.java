@@ -123,9 +123,10 @@ public final class Steps {
   }
 
   /**
-   * Reserves the sequence values that a statement is known to need, which saves a failed run.
+   * Reserves in advance the sequence values that a statement is known to need. Otherwise the
+   * statement would fail for lack of values and have to run again.
    *
-   * @return the answer if the statement only asks for the next value, otherwise null
+   * @return the response if the statement only asks for a sequence's next value, otherwise null
    */
   private ServerMessage reserve(Foreseen foreseen, SequenceSteps sequences, boolean isLong)
       throws RefusedException, SQLException {
@@ -135,7 +136,8 @@ public final class Steps {
     }
     Plan.Statement only = plan.statements().get(0);
     SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
-    // Skip the row access analysis in a long transaction.
+    // In a long transaction, use the analysis of the statement's row access only if it is already
+    // cached.
     StatementAnalyzer analyzer = database.analyzer();
     RowAccess access =
         isLong ? analyzer.rowAccessIfKnown(only.analyzed()) : analyzer.rowAccess(only.analyzed());
@@ -196,7 +198,8 @@ public final class Steps {
   }
 
   /**
-   * Plans a simple single-statement request in advance, or returns null. The step reports errors.
+   * Plans a simple single-statement request before it runs. Returns null for any other request, and
+   * on an error, which is reported later when the request runs.
    */
   private Foreseen foresee(Request request, Execute execute, ActiveTransaction provisional) {
     String text = execute.calls().get(0).sql();
@@ -264,7 +267,10 @@ public final class Steps {
     return insert == null ? null : new KeyedStep(commands.get(0), insert, given);
   }
 
-  /** Describes a statement against the transaction's schema, without recording a step. */
+  /**
+   * Describes a statement under the schema that the transaction sees. Nothing is recorded in the
+   * transaction.
+   */
   public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
       throws RefusedException {
     return inRequest(
@@ -361,7 +367,8 @@ public final class Steps {
       if (e.probe() == null) {
         throw e;
       }
-      // The schema has changed since the refusal, so plan again.
+      // Planning failed because of the schema, but a recheck shows that the problem is gone. Plan
+      // again.
       plan = plan(execute, transaction.provisional());
     }
     ModeAnswers.attach(request, plan);
@@ -496,7 +503,10 @@ public final class Steps {
     }
   }
 
-  /** Builds the answer for a statement that is not recorded as a step. */
+  /**
+   * Builds the response for a statement that is not recorded in the transaction, and that the
+   * client therefore will not replay after a failover.
+   */
   private static ServerMessage answer(long index, CommandResult result) {
     return result instanceof CommandResult.Executed executed
         ? new ServerMessage.Executed(index, false, executed.results())

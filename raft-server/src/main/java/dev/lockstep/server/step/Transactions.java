@@ -76,7 +76,9 @@ public final class Transactions {
     return isPast(execute.transaction());
   }
 
-  /** Resumes a transaction by replaying the steps that it ran on another node. */
+  /**
+   * Resumes a transaction after a failover, by replaying the requests that it ran on another node.
+   */
   public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
       throws RefusedException {
     if (isPast(resume.transaction())) {
@@ -117,8 +119,8 @@ public final class Transactions {
     }
     Outcomes.requireSequence(commit.sequence());
     if (database.replica().lastSequence(commit.session()) == commit.sequence()) {
-      // The original commit was applied during the failover. Roll back the replay to free its
-      // locks.
+      // The client is repeating a commit that was already applied before or during a failover. Roll
+      // back the replayed copy of the transaction to free its locks.
       rollback(commit.transaction());
       if (outcomes.answerAgain(request, commit.session(), commit.sequence())) {
         return null;

@@ -104,7 +104,9 @@ public final class WritingTransactions {
     return steps.describe(request, describe, latest);
   }
 
-  /** Resumes a transaction by replaying the steps that it ran on another node. */
+  /**
+   * Resumes a transaction after a failover, by replaying the requests that it ran on another node.
+   */
   public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
       throws RefusedException {
     if (resume.clockMillis() - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX) {
@@ -149,7 +151,10 @@ public final class WritingTransactions {
     latest = new OpenTransaction(number, start, provisional, results);
   }
 
-  /** Creates a spool in the state directory, where startup removes leftover files. */
+  /**
+   * Creates a temporary file for a large result. The file is in the state directory, so that the
+   * next startup removes it after a crash.
+   */
   private RowSpool newSpool() {
     Path generation = database.replica().currentFile().getParent();
     return new RowSpool(generation.getParent(), new FileOperations());
@@ -222,8 +227,8 @@ public final class WritingTransactions {
       throws TransactionLostException, LockWaitException {
     ActiveTransaction provisional = transaction.provisional();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
-      // The transaction's timestamp is far ahead of the database's clock, and a commit would
-      // advance the clock to it.
+      // Abort: the transaction's timestamp is far ahead of the database's clock, and committing
+      // would move that clock into the future.
       transaction.abort();
       return Failures.transactionLost("the transaction began while a clock was wrong");
     }

@@ -54,7 +54,10 @@ public final class ActiveTransaction {
               Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), "the statement was cancelled"),
           null);
 
-  /** The idle time after which a transaction releases its snapshot, if snapshots are scarce. */
+  /**
+   * How long a transaction may be idle before it releases its SQLite snapshot. Applies only while
+   * too many snapshots are open or the WAL has grown long.
+   */
   private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
 
   private final TransactionContext context;
@@ -80,8 +83,8 @@ public final class ActiveTransaction {
   private StepCost cost = StepCost.NONE;
 
   /**
-   * Whether this node caught up with all committed log entries (a Raft read index) between the
-   * start of the transaction and its first step.
+   * Whether the transaction's reads are sure to see every commit made before it began. Set once
+   * this node has caught up with the log before the transaction's first query.
    */
   private boolean fresh;
 
@@ -160,7 +163,8 @@ public final class ActiveTransaction {
     inRequest = false;
     if (state.isOver()) {
       steps.drop();
-      // A step may have allocated keys after the transaction ended.
+      // Release the generated keys again: if another thread ended the transaction during this
+      // request, the request may have allocated more keys since.
       context.keys.release(locks.owner());
     }
   }
@@ -219,7 +223,7 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Declares the estimated cost of the next step. */
+  /** Records the estimated cost of the statements that the transaction will run next. */
   public void expect(StepCost next) {
     cost = next;
     committer.note(next);
@@ -237,12 +241,12 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Allows a single-statement step to return more rows than fit in one response, unless a lower
-   * result limit is set. The rows then go to a sink, and the step's result holds only the columns.
-   * Call before the first step.
+   * Lets a single-statement request return more rows than fit in one response. The rows then go to
+   * a sink, and the request's result holds only the columns. Has no effect if the transaction has a
+   * result size limit below the maximum. Call before the first request.
    *
-   * @param sinkOfStep maps a step number to the sink for its rows; called once per oversized step.
-   *     If it returns null, the step fails as too large
+   * @param sinkOfStep given a request's position in the transaction, returns the sink for its rows;
+   *     called once per oversized result. If it returns null, the request fails as too large
    */
   public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
     if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
@@ -273,13 +277,19 @@ public final class ActiveTransaction {
     return step(statements, false, this::runAnywhere);
   }
 
-  /** Like {@link #step}, but records the query as a step only if it fails. */
+  /**
+   * Runs a query, and records it for validation at commit only if it fails. Used to record an
+   * error, such as a missing table, that the client has seen.
+   */
   public StepResult stepIfFailing(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
     return step(query, true, this::runAnywhere);
   }
 
-  /** Like {@link #step}, for an INSERT whose keys the leader allocates. */
+  /**
+   * Runs an INSERT as the transaction's next request. The leader allocates the generated keys
+   * instead of SQLite, so that concurrent transactions get different keys.
+   */
   public StepResult step(KeyedStep insert) throws TransactionLostException, LockWaitException {
     return step(
         insert.atItsLargest(),
@@ -291,9 +301,10 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Like {@link #step}, for a query with FOR UPDATE.
+   * Runs a FOR UPDATE query as the transaction's next request, and locks the rows that it returns.
    *
-   * @throws RowLockedException if another transaction has locked a row; no step is recorded
+   * @throws RowLockedException if another transaction has locked one of the rows; the query is then
+   *     not recorded in the transaction
    */
   public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException, RowLockedException {
@@ -320,8 +331,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Marks the last step as a query that only the leader validates, because replicas may get a
-   * different result. See {@link LeaderSteps}.
+   * Keeps the query that has just run out of the commit's log entry, because replicas might get a
+   * different result for it. Only the leader then validates the query. See {@link LeaderSteps}.
    */
   public void keepLastStepFromReplicas() {
     committer.leaderSteps().add(steps.count() - 1);
@@ -405,7 +416,8 @@ public final class ActiveTransaction {
       return session.run(step.statements(), work);
     } catch (TransactionLostException e) {
       if (step.ranges().writes() && e.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
-        // A retry should take an update lock on the rows that caused this conflict.
+        // Record which rows the write tried to change. When the client retries the transaction, it
+        // will then lock those rows as soon as it reads them.
         locks.learnFromLoss(step.ranges().coarseChanges());
       }
       throw e;
@@ -454,8 +466,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Restricts the rest of the transaction to its snapshot. From now on the caller must allow only
-   * plain queries.
+   * Makes all further queries of the transaction read its current snapshot, instead of advancing to
+   * newer commits. From now on the caller must reject writes and FOR UPDATE queries.
    */
   public void confineToSnapshot() {
     confinedToSnapshot = true;
@@ -466,7 +478,10 @@ public final class ActiveTransaction {
     return confinedToSnapshot;
   }
 
-  /** Whether these statements and all steps before them are plain queries. */
+  /**
+   * Whether the transaction could run entirely on a read-only snapshot: both these statements and
+   * all of its earlier ones are queries without FOR UPDATE.
+   */
   public boolean mayGoToSnapshot(List<StatementCommand> statements) {
     return steps.onlyPlainReads() && StepRanges.arePlainQueries(statements);
   }
@@ -476,8 +491,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction is classified as long. A long transaction replays all its earlier steps
-   * on the write connection instead of tracking their dependencies.
+   * Whether the transaction is classified as long. If others have used the shared write connection
+   * between two requests, a long transaction reruns all its earlier statements, and a short one
+   * only those that the new request depends on.
    */
   public boolean isLong() {
     return session.isLong();
@@ -498,7 +514,7 @@ public final class ActiveTransaction {
     state.touch();
   }
 
-  /** Interrupts a running step, which then fails with SQLSTATE 57014. */
+  /** Interrupts the transaction's running request, which then fails with SQLSTATE 57014. */
   public void cancel() {
     state.cancel();
     interrupt();
@@ -513,8 +529,8 @@ public final class ActiveTransaction {
   // ---- the end
 
   /**
-   * Whether the transaction has run more than plain queries. If so, its commit needs a log entry,
-   * which in turn needs a session.
+   * Whether the transaction has run anything other than non-locking queries. If so, it must commit
+   * through the log, which requires a client session.
    */
   public boolean hasWritten() {
     return !steps.onlyPlainReads();
@@ -591,8 +607,8 @@ public final class ActiveTransaction {
   // ---- for the registry, and for trial runs of autocommit writes
 
   /**
-   * Runs an autocommit write as this transaction's only step, while other writes are kept out of
-   * the log. Takes no row locks.
+   * Runs an autocommit write inside this transaction, to check that the write finishes before it is
+   * proposed to the log. Other writes are kept out of the log meanwhile. Takes no row locks.
    */
   CommandResult tryOut(List<StatementCommand> write)
       throws TransactionLostException, LockWaitException {
@@ -638,7 +654,10 @@ public final class ActiveTransaction {
     return committer;
   }
 
-  /** Enforces the transaction's timeouts and blocking budget, and releases an idle snapshot. */
+  /**
+   * Aborts the transaction if it has timed out or has blocked other writes for too long. May also
+   * release the snapshot of an idle transaction. Called periodically.
+   */
   void sweep(long now) {
     LockManager.Wait wait = context.locks.waitOf(locks.owner());
     Phase phase = state.phase();

@@ -40,8 +40,8 @@ final class AppliedChanges {
     final List<StatementCommand> writes;
 
     /**
-     * The recorded read and write sets, or null unless this leader proposed the entry as a commit
-     * and recorded them.
+     * The key ranges that the entry's transaction read and wrote when it ran on this leader, or
+     * null if they were not recorded.
      */
     final Captured captured;
 

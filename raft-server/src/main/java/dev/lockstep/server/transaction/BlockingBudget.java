@@ -5,13 +5,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits how long a transaction or a long autocommit write may block other writes. Time without
- * waiters is free. Also defines the time limits for long work. Thread-safe.
+ * Limits how long a transaction or a long autocommit write may block other writes. Time counts
+ * against the budget only while another write is waiting. Thread-safe.
  */
 public final class BlockingBudget {
   /**
-   * The running time up to which work counts as short. Other threads also wait this long before
-   * they first interrupt the work.
+   * The longest time that a write or transaction may run and still count as short. A thread that
+   * needs the write connection waits this long before it first interrupts the statement running
+   * there.
    */
   public static final long SHORT_MILLIS = 50;
 
@@ -30,8 +31,9 @@ public final class BlockingBudget {
   static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
 
   /**
-   * The number of times that long work is interrupted and retried, each time with twice the time
-   * slice, before its blocking time is charged to the budget.
+   * How many times a slow statement is interrupted and retried to let waiting writes through. Each
+   * retry may run twice as long. After that, the statement may block those writes until its budget
+   * is used up.
    */
   static final int INTERRUPTIONS_MAX = 3;
 
@@ -49,9 +51,11 @@ public final class BlockingBudget {
   }
 
   /**
-   * Charges waiting time, and returns whether the work should be interrupted.
+   * Returns whether the running statement should be interrupted because other threads are waiting
+   * for the write connection. After the maximum number of interruptions, also deducts their waiting
+   * time from the budget.
    *
-   * @param allNanos how long other threads have waited for the writer in total
+   * @param allNanos how long the other threads have waited in total
    * @param nanos how long they have waited since the previous call
    */
   boolean isOver(long allNanos, long nanos) {
@@ -59,11 +63,11 @@ public final class BlockingBudget {
       return allNanos >= SHORT_NANOS << interruptions;
     }
     spend(nanos);
-    // Short steps may finish even after the budget is used up.
+    // Even with the budget used up, give the statement a short time to finish.
     return isUsedUp() && allNanos >= SHORT_NANOS;
   }
 
-  /** Charges time for which the work has blocked others. */
+  /** Deducts from the budget the time for which other writes were blocked. */
   void spend(long nanos) {
     spentNanos.addAndGet(nanos);
   }
@@ -72,7 +76,10 @@ public final class BlockingBudget {
     interruptions = Math.min(interruptions + 1, INTERRUPTIONS_MAX);
   }
 
-  /** Whether the work has been interrupted the maximum number of times. */
+  /**
+   * Whether the transaction has already been interrupted the maximum number of times to let other
+   * writes through.
+   */
   boolean isStarved() {
     return interruptions >= INTERRUPTIONS_MAX;
   }

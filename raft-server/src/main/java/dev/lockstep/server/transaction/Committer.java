@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Validates and proposes the commit of a writing transaction. Confined to the working thread. */
+/**
+ * Validates a read-write transaction and proposes its commit to the log. Confined to the thread
+ * that runs the transaction.
+ */
 final class Committer {
   /**
    * An upper bound for the encoded size of a commit's log entry, excluding the transaction's
@@ -30,8 +33,9 @@ final class Committer {
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
   /**
-   * The minimum number of SQLite operations for which the leader commits its still-open SQLite
-   * transaction. Below this number, running the statements again is cheaper.
+   * The transaction size, in SQLite bytecode operations, from which the leader applies a commit
+   * entry by committing the SQLite transaction that is still open. For a smaller transaction,
+   * rolling back and rerunning the statements is cheaper.
    */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
@@ -64,16 +68,25 @@ final class Committer {
    */
   private LogHold validatedUnder;
 
-  /** Whether the commit must run on exactly the state on which the leader has tried it. */
+  /**
+   * Whether no other write may come between the leader's validation run and the commit entry. Set
+   * for recursive statements, which might never finish on different data.
+   */
   private boolean needsExactState;
 
-  /** Whether a step has run with a lower limit on value size than the replicas use. */
+  /**
+   * Whether a statement of the transaction ran under a lower size limit for strings and blobs than
+   * replicas use. If so, the leader must rerun the statements when it applies the commit.
+   */
   private boolean limitedValues;
 
   /** The encoded log entry of the commit, or null if it has not been proposed. */
   private volatile byte[] proposed;
 
-  /** The read and write sets of the commit. Null before the commit, and for a long transaction. */
+  /**
+   * The key ranges that the transaction read and wrote. Null until the commit starts, and for a
+   * transaction classified as long.
+   */
   private volatile AppliedChanges.Captured captured;
 
   Committer(
@@ -160,8 +173,9 @@ final class Committer {
 
   private void validateIfNeeded()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    // A commit cannot be cancelled once it is in the log. Steps that are slow, or may have become
-    // slow, therefore first run where they can be interrupted.
+    // Replicas cannot cancel a commit once it is in the log. If the statements are slow, or newer
+    // data or a new schema may have made them slow, run them here first, where they can be
+    // interrupted.
     if (session.isLong()
         || session.hasOldSchema()
         || steps.areHitBy(context.changesAfter(steps.validAt()))) {
@@ -170,8 +184,8 @@ final class Committer {
   }
 
   /**
-   * Blocks other writes and replays all steps, regardless of their key ranges. The steps thus see
-   * exactly the state to which the commit will be applied.
+   * Keeps other writes out of the log, and validates all of the transaction's statements by
+   * replaying them. They thus see exactly the data to which the commit will be applied.
    */
   private void validateUnderHold() throws TransactionLostException, LockWaitException, Interrupted {
     session.becomeLong();
@@ -193,8 +207,9 @@ final class Committer {
   }
 
   /**
-   * Records the {@link LogHold} under which a write's trial run is about to start. A recursive
-   * write may be proposed only while that same hold lasts.
+   * Prepares the leader's trial run of an autocommit write by remembering the current {@link
+   * LogHold}, which blocks other writes. A recursive write may be proposed only while that hold
+   * lasts, because on changed data it might never finish.
    */
   void beginTrial() {
     needsHold = needsExactState && context.holds != null;
@@ -233,10 +248,10 @@ final class Committer {
   }
 
   /**
-   * Proposes the log entry that makes the replicas run the transaction's steps.
+   * Proposes the log entry that makes the replicas run the transaction's statements.
    *
    * @param result the entry's result if the leader should commit its open SQLite transaction
-   *     instead of running the steps again; otherwise null
+   *     instead of running the statements again; otherwise null
    */
   void propose(byte[] entry, CommandResult result, Proposer proposer)
       throws TransactionLostException {
@@ -258,7 +273,10 @@ final class Committer {
     }
   }
 
-  /** Proposes only if nothing can have entered the log since the validation. */
+  /**
+   * Proposes the commit if other writes have been kept out of the log ever since the transaction
+   * was validated. Otherwise throws a serialization failure.
+   */
   private boolean proposeUnderHold(BooleanSupplier proposal) throws TransactionLostException {
     return longWork
         .proposeUnder(validatedUnder, proposal)

@@ -13,49 +13,57 @@ import java.util.Set;
  * the thread that runs the transaction.
  */
 final class ExecutedStep {
-  /** The step as it is written to the log. */
+  /**
+   * The request's statements and the digest of their result, as written to the commit's log entry.
+   */
   final Step step;
 
   /**
-   * The position of this step's first statement within the transaction. The values of {@code
-   * random()} depend on this position.
+   * The number of statements that the transaction ran before this request. A replay needs the
+   * number to reproduce the values of {@code random()}.
    */
   final int firstStatement;
 
   /**
-   * The key range analysis of the step's SQL. Null if {@link #reads} was not derived from the SQL
-   * and therefore cannot be recomputed.
+   * The analysis of which key ranges the request's SQL accesses. Null if {@link #reads} was not
+   * derived from the SQL and therefore cannot be recomputed.
    */
   final StepRanges ranges;
 
-  /** Whether the step consists only of queries that can run on a read-only connection. */
+  /** Whether this request consists only of queries that can run on a read-only connection. */
   final boolean isPlainQuery;
 
-  /** The tables in which SQLite may assign rowids to rows that this step inserts. */
+  /** The tables in which SQLite may assign rowids to rows that this request inserts. */
   private final Set<String> appendedTables;
 
   List<KeyRange> reads;
   List<KeyRange> changes = List.of();
 
   /**
-   * Open-ended ranges starting at the rowids that SQLite assigned, if the rowid is a declared
-   * column.
+   * For each table in which SQLite assigned rowids to this request's new rows, the key range from
+   * those rowids upward. Covers only tables that declare the rowid as a column.
    */
   List<KeyRange> tableEnds = List.of();
 
-  /** The numbers of the earlier steps on which this step's result depends. */
+  /** The positions of the transaction's earlier requests on which this request's result depends. */
   BitSet needs = new BitSet(0);
 
   /**
-   * The log index of the snapshot on which the step last ran, or -1 if it ran on the write
+   * The log index of the snapshot on which this request last ran, or -1 if it ran on the write
    * connection.
    */
   long ranAt = -1;
 
-  /** The number of SQLite bytecode operations in the step's last run on the write connection. */
+  /**
+   * The number of SQLite bytecode operations that this request took when it last ran on the write
+   * connection.
+   */
   long operations;
 
-  /** The table for which the leader allocated keys up to {@link #lastKey}, or null. */
+  /**
+   * The table into which this request inserted rows with leader-allocated keys, or null. {@link
+   * #lastKey} is the greatest of those keys.
+   */
   String keyedTable;
 
   long lastKey;
@@ -69,7 +77,10 @@ final class ExecutedStep {
     this.appendedTables = ranges == null || isPlainQuery ? Set.of() : ranges.appendedTables();
   }
 
-  /** Updates the read and write sets from the step's latest run. */
+  /**
+   * Replaces the key ranges that this request read and changed with those captured during its
+   * latest run.
+   */
   void renew(ChangeCapture.Effects effects) {
     changes = effects.changes();
     tableEnds = effects.tableEnds();
@@ -84,8 +95,9 @@ final class ExecutedStep {
   }
 
   /**
-   * Whether later reads may see this step's changes. A rowid assigned by SQLite matches any rowid,
-   * because it decreases if the table's last rows are deleted before the commit.
+   * Whether reads of the given ranges may see this request's changes. A row whose rowid SQLite
+   * assigned is assumed to match every rowid, because the rowid is not final: it decreases if the
+   * table's last rows are deleted before the commit.
    */
   boolean isSeenBy(List<KeyRange> laterReads) {
     for (KeyRange change : changes) {

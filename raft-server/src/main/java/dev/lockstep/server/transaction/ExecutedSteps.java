@@ -38,7 +38,10 @@ final class ExecutedSteps {
    */
   private static final int SMALL_BYTES = 16 << 10;
 
-  /** Extra memory reserved in advance, so that not every step needs a reservation. */
+  /**
+   * The extra bytes added to each memory reservation, so that the transaction need not reserve
+   * again for every request.
+   */
   private static final int ROOM_BYTES = 64 << 10;
 
   private final TransactionLimits limits;
@@ -48,7 +51,10 @@ final class ExecutedSteps {
   private volatile int count;
   private int bytes;
 
-  /** The total size of encoded steps that the current memory reservation covers. */
+  /**
+   * How many bytes of encoded statements the transaction may hold before it must reserve more
+   * memory.
+   */
   private long roomBytes = SMALL_BYTES;
 
   private volatile boolean wrote;
@@ -69,10 +75,10 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the encoded size of a step.
+   * Returns the size that one request of a transaction takes in the commit's log entry.
    *
-   * @throws dev.lockstep.protocol.ProtocolException if the step exceeds the maximum size of a log
-   *     entry
+   * @throws dev.lockstep.protocol.ProtocolException if the request exceeds the maximum size of a
+   *     log entry
    */
   static int bytesOf(Step step) {
     return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
@@ -82,7 +88,10 @@ final class ExecutedSteps {
     return new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message);
   }
 
-  /** Checks the limits and reserves memory for a step. Returns the failure, or null on success. */
+  /**
+   * Checks that the transaction's limits allow one more request of this size, and reserves memory
+   * for it. Returns the error for the client, or null on success.
+   */
   Failed admit(int stepBytes) {
     if (steps.size() >= limits.stepsMax()) {
       return tooLarge(
@@ -103,10 +112,11 @@ final class ExecutedSteps {
   }
 
   /**
-   * Appends an executed step and updates the totals.
+   * Appends an executed request to the transaction and updates the totals.
    *
-   * @param statementsRun the number of statements that the transaction has run, including this step
-   * @param cpuNanos the CPU time that the step took
+   * @param statementsRun the number of statements that the transaction has run, including this
+   *     request's
+   * @param cpuNanos the CPU time that the request took
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
     steps.add(taken);
@@ -124,10 +134,11 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the numbers of the earlier steps on which a step depends: the writes that overlap its
-   * reads, and their own dependencies.
+   * Returns the positions of the transaction's earlier requests that must be replayed before {@code
+   * reads} can be read. These are the writes that overlap {@code reads}, and the requests on which
+   * those writes depend.
    *
-   * @param before the number of steps that precede the step
+   * @param before only requests before this position are considered
    * @param wholeTables tables in which every earlier write counts as a dependency
    */
   BitSet neededBy(List<KeyRange> reads, int before, Set<String> wholeTables) {
@@ -135,8 +146,8 @@ final class ExecutedSteps {
     if (!wrote) {
       return needs;
     }
-    // A step that may read anything depends on every earlier write: it may call changes(), which
-    // even a write of zero rows sets.
+    // A statement with unknown reads depends on every earlier write, even a write of zero rows: the
+    // statement might call changes(), which returns the last write's row count.
     boolean all = reads.contains(KeyRange.EVERYTHING);
     for (int i = 0; i < before; i++) {
       ExecutedStep earlier = steps.get(i);
@@ -150,9 +161,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * Adds the dependencies that arise from SQLite-assigned rowids. If a step in {@code needs}
-   * changes a table with such rowids, all earlier writes to that table are added, because they
-   * determine the next rowid.
+   * Extends {@code needs}, the requests to replay, so that SQLite assigns the same rowids as
+   * before. The next rowid depends on all earlier writes to a table. So if one write to a table
+   * with assigned rowids is replayed, all of them must be.
    */
   private void addForChosenRowids(BitSet needs, int before) {
     Set<String> tables = new HashSet<>(0);
@@ -174,9 +185,10 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the ranges of SQLite-assigned rowids from earlier steps that overlap {@code reads}.
+   * Returns the ranges of rowids that SQLite assigned to this transaction's new rows and that
+   * {@code reads} may see.
    *
-   * @param needs the numbers of the steps to consider, or null for all
+   * @param needs the positions of the requests to consider, or null for all
    */
   List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
@@ -188,15 +200,18 @@ final class ExecutedSteps {
     return ends;
   }
 
-  /** Whether SQLite may have chosen a rowid in this table for one of the steps. */
+  /**
+   * Whether the transaction may have inserted a row into this table and let SQLite assign the
+   * rowid.
+   */
   boolean hasAppendedTo(String table) {
     return appendedTables.contains(table);
   }
 
   /**
-   * Returns the key ranges on which a step's result depends. Besides the step's reads, these cover
-   * the tables whose SQLite-assigned rowids the step may have seen, because a new rowid depends on
-   * the table's last row.
+   * Returns the key ranges in which another transaction's change could alter this request's result.
+   * These are the ranges that the request read, plus each table in which it may have seen a newly
+   * assigned rowid, since that rowid depends on the table's last row.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
     if (appendedTables.isEmpty()) {
@@ -212,7 +227,9 @@ final class ExecutedSteps {
     return ends;
   }
 
-  /** Whether any of these changes may alter a step's result. */
+  /**
+   * Whether any of these changes could alter a result that the transaction has already returned.
+   */
   boolean areHitBy(List<KeyRange> changes) {
     for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
       if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
@@ -222,14 +239,17 @@ final class ExecutedSteps {
     return false;
   }
 
-  /** Returns the key ranges changed by all steps so far. */
+  /** Returns the key ranges that the transaction has changed so far. */
   List<KeyRange> changes() {
     List<KeyRange> changes = new ArrayList<>();
     steps.forEach(step -> changes.addAll(step.changes));
     return changes;
   }
 
-  /** Returns the latest applied index at which all step results are known to be valid. */
+  /**
+   * Returns the latest log index at which all of the transaction's results are known to be still
+   * correct.
+   */
   long validAt() {
     return validAt;
   }
@@ -239,7 +259,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Lowers {@link #validAt} for a step that ran at this index without a check for later changes.
+   * Lowers {@link #validAt} to at most {@code index}. Called when a query reads the snapshot at
+   * that log index without checking whether later entries changed its rows.
    */
   void limitValidAt(long index) {
     validAt = Math.min(validAt, index);
@@ -250,17 +271,22 @@ final class ExecutedSteps {
     return nextStatement;
   }
 
-  /** Returns the total CPU time of the steps' first runs. */
+  /** Returns the CPU time that the transaction's statements took, not counting replays. */
   long processorNanos() {
     return processorNanos;
   }
 
-  /** Returns the total SQLite operations of the steps that ran on the writer. */
+  /**
+   * Returns the number of SQLite bytecode operations that the transaction's statements took on the
+   * write connection.
+   */
   long operations() {
     return operations;
   }
 
-  /** Updates a step's operation count after a replay. */
+  /**
+   * Replaces a request's count of SQLite bytecode operations with the count from its latest replay.
+   */
   void ranAgain(ExecutedStep step, long stepOperations) {
     operations += stepOperations - step.operations;
     step.operations = stepOperations;
@@ -274,7 +300,7 @@ final class ExecutedSteps {
     onlyPlainReads = false;
   }
 
-  /** Discards the steps to free their memory. */
+  /** Discards the recorded requests to free their memory. */
   void drop() {
     steps = new ArrayList<>();
   }
@@ -291,12 +317,15 @@ final class ExecutedSteps {
     return bytes;
   }
 
-  /** Whether any step has attempted a write. */
+  /** Whether the transaction has attempted a write. */
   boolean wrote() {
     return wrote;
   }
 
-  /** Whether all steps are plain queries, which can run on a snapshot. */
+  /**
+   * Whether the transaction has run only non-locking queries, which can run on a read-only
+   * snapshot.
+   */
   boolean onlyPlainReads() {
     return onlyPlainReads;
   }

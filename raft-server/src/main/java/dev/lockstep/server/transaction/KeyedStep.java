@@ -10,7 +10,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * An INSERT in a transaction, with keys allocated by the leader. Confined to the working thread.
+ * An INSERT in a transaction whose generated keys the leader allocates instead of SQLite, so that
+ * concurrent transactions get different keys. Confined to the thread that runs the transaction.
  */
 public final class KeyedStep {
   private final StatementCommand command;
@@ -67,7 +68,8 @@ public final class KeyedStep {
       keys.keep(transaction, insert.table(), given + count - 1);
     } else {
       long stored = own > 0 ? Math.max(own, greatestKey(writer)) : greatestKey(writer);
-      // Reuse the keys, unless another insert took them while this step waited for a lock.
+      // If this INSERT is being retried after a lock wait, reuse its keys, unless another insert
+      // has taken them meanwhile.
       firstKey =
           firstKey > Math.max(0, stored)
               ? firstKey

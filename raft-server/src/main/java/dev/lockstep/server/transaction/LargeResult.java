@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  */
 final class LargeResult {
   /**
-   * Supplies the sink for an oversized result, or null if this step may not have such a result. The
-   * field itself is null if unlimited results are disabled.
+   * Supplies the destination for the rows of an oversized result, or supplies null if the request
+   * should fail instead. This field is null if oversized results are disabled.
    */
   private final Supplier<RowSink> sinks;
 
@@ -47,7 +47,8 @@ final class LargeResult {
   }
 
   /**
-   * Whether this attempt's result was too large, and the step should be retried with a row sink.
+   * Returns whether the statement failed because its rows did not fit in one response and can be
+   * retried without that limit. If so, obtains the sink for the retry's rows.
    */
   boolean turnsOutLarge(List<StatementCommand> tried, CommandResult result) {
     boolean large =

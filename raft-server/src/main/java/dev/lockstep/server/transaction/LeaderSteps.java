@@ -34,7 +34,8 @@ final class LeaderSteps {
   }
 
   /**
-   * Returns the steps to write to the log, with placeholders in place of the leader-only queries.
+   * Returns the transaction's requests as they are written to the log. Each query that only the
+   * leader validates is replaced by a no-op.
    */
   List<Step> scriptOf(ExecutedSteps steps) {
     List<ExecutedStep> taken = steps.list();
@@ -50,8 +51,9 @@ final class LeaderSteps {
   }
 
   /**
-   * Returns a no-op step that counts as {@code executions} statements. The count must be preserved,
-   * because {@code random()} depends on a statement's position in the transaction.
+   * Returns a no-op that replaces a query in the log and counts as {@code executions} statements.
+   * Without it, later statements would get other values from {@code random()}, which depends on a
+   * statement's position in the transaction.
    */
   private static Step placeholder(int executions) {
     StatementCall call =

@@ -38,10 +38,16 @@ final class LockingStep {
   /** The maximum number of rows that one statement may lock. */
   private static final int ROWS_MAX = LockedRows.KEYS_MAX;
 
-  /** Above this many rows, the query locks its read ranges instead of one range per row. */
+  /**
+   * If a FOR UPDATE query returns more rows than this, it takes range locks on the key ranges that
+   * it searched, instead of one range lock per row.
+   */
   private static final int ROW_RANGES_MAX = 128;
 
-  /** The step's outcome: either a result or a lock conflict. */
+  /**
+   * The outcome of the FOR UPDATE query: either its result, or the conflict with another
+   * transaction's row lock.
+   */
   record End(StepResult result, RowLockedException taken) {}
 
   private final TransactionContext context;
@@ -58,8 +64,8 @@ final class LockingStep {
   private boolean hasOwnRows;
 
   /**
-   * Creates the step. May block on SQL analysis, so the caller must not hold the write connection's
-   * lock.
+   * Prepares to run a FOR UPDATE query. May block on SQL analysis, so the caller must not hold the
+   * write connection's lock.
    */
   LockingStep(
       TransactionContext context,
@@ -231,7 +237,9 @@ final class LockingStep {
   private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
       throws SQLException {
     String table = key.table();
-    if (steps.definesSchema()) { // The analyzer does not see this transaction's DDL.
+    if (steps
+        .definesSchema()) { // This transaction has run DDL, which the analyzer does not see, so the
+      // row's key range cannot be computed. Use the whole table as the range.
 
       rows.add(new Lock(LockMode.ROW, KeyRange.wholeTable(table), identity));
       hasOwnRows = true;

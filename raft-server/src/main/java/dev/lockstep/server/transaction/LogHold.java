@@ -11,24 +11,25 @@ import java.util.function.BooleanSupplier;
  * Thread-safe.
  */
 public interface LogHold extends AutoCloseable {
-  /** Creates holds. */
+  /** A factory for the barriers that keep other writes out of the log. */
   interface Source {
     /**
-     * Starts a hold, and waits until all earlier proposals are applied. Must not be called with the
-     * writer's lock.
+     * Starts keeping other writes out of the log, and waits until all writes proposed earlier are
+     * applied. The caller must not hold the write connection's lock, which is needed to apply them.
      *
      * @param session the transaction's session, or {@link SessionId#NONE}
      * @param sql the long statement, to show to waiting clients
      * @param wanted polled every few milliseconds; false aborts the wait
-     * @param look run every few milliseconds until the hold is closed
-     * @return null if no hold is possible now
+     * @param look a callback that runs every few milliseconds until the hold is closed
+     * @return the hold, or null if none is possible now
      */
     LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look);
   }
 
   /**
-   * Reserves sequence values for other clients to use during the hold. Call once, first. Blocks,
-   * and must not be called with the writer's lock.
+   * Reserves sequence values in advance, so that other clients can still get values while their
+   * writes are kept out of the log. Call once, before any other method. Blocks; the caller must not
+   * hold the write connection's lock.
    *
    * @param statements the statements that the transaction has run or is about to run; no values are
    *     reserved from the sequences that they use
@@ -43,7 +44,7 @@ public interface LogHold extends AutoCloseable {
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
-  /** Whether a client's proposal is waiting for the hold to end. */
+  /** Whether another client's write is waiting for this barrier to be lifted. */
   boolean isWaitedFor();
 
   /** Whether {@link #close} was called. A hold may close itself after an error. */
@@ -52,12 +53,15 @@ public interface LogHold extends AutoCloseable {
   }
 
   /**
-   * Runs {@code proposal} so that it bypasses the hold, and returns its result. A concurrent close
-   * takes effect after the call.
+   * Runs {@code proposal}, letting its entry into the log ahead of the blocked writes, and returns
+   * its result. A concurrent close takes effect after the call.
    */
   boolean pass(BooleanSupplier proposal);
 
-  /** Releases the queued proposals asynchronously. Idempotent; never blocks. */
+  /**
+   * Lifts the barrier, so that the blocked writes enter the log asynchronously. Idempotent; never
+   * blocks.
+   */
   @Override
   void close();
 }

@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a long transaction finish despite concurrent writes. The time that other writes wait is
- * charged to a {@link BlockingBudget}. Protection escalates in three stages:
+ * Lets a long transaction finish although other writes compete for the single write connection.
+ * Each such write rolls back the transaction's uncommitted work, which must then be replayed.
+ * Protection escalates in three stages:
  *
  * <ol>
  *   <li>Waiting threads may interrupt the transaction three times, and it is retried each time.
@@ -23,10 +24,14 @@ import java.util.function.BooleanSupplier;
  *   <li>The transaction keeps other writes out of the log until it commits or its client pauses.
  * </ol>
  *
- * Thread-safe; the monitor is held only briefly.
+ * A {@link BlockingBudget} limits how long other writes wait. Thread-safe; the monitor is held only
+ * briefly.
  */
 final class LongWork implements WriterLock.Interruptible {
-  /** The client's next pause may be this many times as long as its last one. */
+  /**
+   * How long other writes may stay blocked while the client's next request is awaited, as a
+   * multiple of the client's previous pause between requests.
+   */
   private static final int PAUSE_MARGIN = 4;
 
   private final TransactionContext context;
@@ -42,8 +47,9 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile LogHold hold;
 
   /**
-   * The most recent log hold, which may still be closing. Confined to the thread that runs the
-   * transaction.
+   * The most recent barrier with which this transaction kept other writes out of the log. Stays set
+   * after the barrier is released, because closing is asynchronous. Confined to the thread that
+   * runs the transaction.
    */
   private LogHold lastHold;
 
@@ -132,8 +138,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Marks the transaction as busy until it is proposed, so that its {@link LogHold} is not released
-   * for idleness. For use when no further client request will come.
+   * Makes the transaction count as busy until its commit is proposed. Otherwise a gap in its work
+   * would look like an idle client, and its {@link LogHold} would stop blocking other writes. Call
+   * only when no further client request will come.
    */
   synchronized void workUntilProposal() {
     worksUntilProposal = true;
@@ -144,14 +151,15 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Records that waiting threads interrupted the work, before it is retried. Aborts the transaction
-   * if its blocking budget is used up.
+   * Records that a statement was interrupted to let waiting writes through, and is about to be
+   * retried. Aborts the transaction if it has already blocked other writes for too long.
    */
   void interrupted() throws TransactionLostException {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
     if (budget.isStarved() && context.replica.lockHolders().contains(session)) {
-      // A session with a named lock is probably a migration, whose statements cannot be split up.
+      // Allow the maximum blocking time: a session that holds a named lock is probably running a
+      // migration, whose statements cannot be split up.
       budget.allow(BlockingBudget.LONGEST_MILLIS);
     }
     if (budget.isStarved() && budget.isUsedUp()) {
@@ -160,8 +168,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Reserves the write connection for as long as the transaction's replay just took. The caller
-   * must hold the write connection's lock.
+   * Reserves the write connection after the transaction's statements were replayed, so that another
+   * write does not roll them back again at once. The reservation lasts as long as the replay took.
+   * The caller must hold the write connection's lock.
    */
   void replayed(long nanos) {
     synchronized (this) {
@@ -242,9 +251,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Charges the time that other writes have waited to the blocking budget. If the budget is used
-   * up, aborts a running transaction or releases an idle transaction's log hold. A long client
-   * pause also releases the hold.
+   * Deducts the time that other writes have waited from this transaction's budget; called
+   * periodically. If the budget is used up, a running transaction is aborted, and an idle one stops
+   * blocking the log. The transaction also stops blocking the log if its client pauses too long.
    */
   void look() {
     boolean works;
@@ -291,7 +300,10 @@ final class LongWork implements WriterLock.Interruptible {
     return hold;
   }
 
-  /** Whether the given hold is the current one and still open. False for null. */
+  /**
+   * Whether this transaction is still keeping other writes out of the log with the given barrier.
+   * False for null.
+   */
   boolean isInForce(LogHold one) {
     return one != null && one == hold && !one.isClosed();
   }
@@ -312,7 +324,10 @@ final class LongWork implements WriterLock.Interruptible {
     return inForce[0] ? Optional.of(given) : Optional.empty();
   }
 
-  /** Releases the writer lease and the log hold. Idempotent; never blocks. */
+  /**
+   * Stops blocking other writes, both on the write connection and in the log. Idempotent; never
+   * blocks.
+   */
   void release() {
     WriterLease present = reservation;
     if (present != null) {

@@ -17,7 +17,10 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
     return ranges.statements();
   }
 
-  /** Whether to record the step with this result. Otherwise the result only goes to the client. */
+  /**
+   * Whether a request with this result is recorded in the transaction, to be validated at commit.
+   * If not, the result is only sent to the client.
+   */
   boolean counts(CommandResult result, TransactionLimits limits) {
     return result != ValueLimit.EXCEEDED
         && !limits.refuse(result)

@@ -22,17 +22,21 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Runs on a snapshot those queries of a transaction that do not depend on its own writes.
+ * Runs a transaction's queries on a read-only snapshot, if they do not depend on the transaction's
+ * own writes.
  *
- * <p>The snapshot is kept until an applied entry changes what a new query reads. It then advances
- * to the latest state, where the affected earlier steps are replayed. If a result differs, a
- * read-only transaction stays on its old snapshot. Every step thus sees a state consistent with all
- * earlier results.
+ * <p>The snapshot is kept until a new query needs rows that have changed since. The snapshot then
+ * advances to the latest commit, and the earlier queries that the changes may affect are rerun. If
+ * a result differs, a transaction that has not written stays on its old snapshot. Every query thus
+ * sees data consistent with all earlier results.
  *
- * <p>Confined to the working thread, except where noted.
+ * <p>Confined to the thread that runs the transaction, except where noted.
  */
 final class ReadView {
-  /** How often one query may advance the snapshot before it runs on the current one regardless. */
+  /**
+   * How many times a query may switch to a newer snapshot because the rows that it needs have
+   * changed. After that, it runs on the snapshot that it has.
+   */
   private static final int MOVES_MAX = 2;
 
   private final TransactionContext context;
@@ -64,7 +68,8 @@ final class ReadView {
   }
 
   /**
-   * Fixes the snapshot and releases the read locks, for a transaction that is unlikely to write.
+   * Keeps the transaction on its current snapshot from now on, and releases its read locks. For a
+   * transaction that is unlikely to write.
    */
   void freeze() {
     if (!frozen) {
@@ -78,11 +83,11 @@ final class ReadView {
   }
 
   /**
-   * Runs a step that consists of plain queries on the snapshot.
+   * Runs a request that consists of non-locking queries on the snapshot.
    *
-   * @param reads the key ranges that the step reads, before join keys are looked up
-   * @return the result, or null if the step must run on the write connection because earlier writes
-   *     need to be replayed first
+   * @param reads the key ranges that the queries read, before join keys are looked up
+   * @return the result, or null if the request must run on the write connection because the
+   *     transaction's earlier writes need to be replayed first
    */
   StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -94,12 +99,13 @@ final class ReadView {
   }
 
   /**
-   * Takes the step's read locks, advances the snapshot if it is stale, and returns the key ranges
-   * that the step reads. Returns null if the step must run on the write connection instead.
+   * Takes a query's read locks, advances the snapshot if it is stale, and returns the key ranges
+   * that the query reads. Returns null if the query must run on the write connection instead.
    */
   private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
-    // If the snapshot cannot be kept, only locks keep the reads consistent.
+    // Also take read locks when snapshots are scarce: the transaction may then lose its snapshot
+    // between requests, and only locks keep its reads consistent.
     boolean locking =
         !steps.onlyPlainReads()
             || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
@@ -134,9 +140,11 @@ final class ReadView {
   }
 
   /**
-   * Advances the snapshot, or freezes it if an earlier step's result differs in the latest state.
+   * Switches to a snapshot of the latest commit. If an earlier query gives a different result
+   * there, the transaction stays on its old snapshot for good, or aborts if it cannot.
    *
-   * @return false if the steps must be validated on the writer
+   * @return false if the earlier requests can only be checked on the write connection, because they
+   *     involve the transaction's own writes
    */
   private boolean move(QueryMemory room) throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());

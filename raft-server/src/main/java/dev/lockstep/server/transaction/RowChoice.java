@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * The rows that a SKIP LOCKED query selected. The selection depends on other transactions' locks,
- * which a new leader does not know. The rows are therefore sent to the client in the step's
- * receipt, for a replay after a failover. Not thread-safe.
+ * so a new leader could not reproduce it. The client therefore receives the row keys, and sends
+ * them back when it replays the transaction after a failover. Not thread-safe.
  */
 public final class RowChoice {
   private List<LockedRows> rows;

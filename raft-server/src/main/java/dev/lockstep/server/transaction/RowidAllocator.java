@@ -12,14 +12,14 @@ import java.util.function.LongSupplier;
  */
 public final class RowidAllocator {
   /**
-   * The maximum width of an allocated key. SQLite assigns greater keys itself, because they would
-   * not fit in the receipt that the client keeps for a failover.
+   * The maximum number of bits in an allocated key. A wider key would not fit in the receipt with
+   * which the client replays the INSERT after a failover, so SQLite is left to assign such keys.
    */
   public static final int KEY_BITS = 40;
 
   /**
-   * How long a table's autocommit inserts keep getting their keys from this allocator after one of
-   * them ran concurrently with a transaction that held keys.
+   * Autocommit inserts must get their keys from this allocator while an open transaction has keys
+   * in the same table. This is how long they keep doing so after the last such overlap.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 

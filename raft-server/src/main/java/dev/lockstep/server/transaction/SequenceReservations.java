@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A transaction's use of sequences. It either consumes values reserved through the log, or updates
- * the sequence's table like an ordinary row. Confined to the working thread.
+ * Tracks how a transaction gets sequence values. It either uses values that a separate log entry
+ * has reserved, or updates the sequence's table itself, like any other table. Confined to the
+ * thread that runs the transaction.
  */
 public final class SequenceReservations {
   /** Determines which tables a statement uses. */
@@ -35,7 +36,10 @@ public final class SequenceReservations {
 
     long times;
 
-    /** The number of leading steps already checked and found not to use the sequence's table. */
+    /**
+     * How many of the transaction's requests, counted from the first, are known not to use the
+     * sequence's table.
+     */
     int stepsSeen;
   }
 
@@ -44,7 +48,10 @@ public final class SequenceReservations {
   private final LongWork longWork;
   private final Map<String, Stock> stocks = new HashMap<>(0);
 
-  /** The sequences that the transaction updates as ordinary rows. */
+  /**
+   * The sequences whose tables the transaction updates itself, instead of using values reserved in
+   * a separate log entry.
+   */
   private final Set<String> asRows = new HashSet<>(0);
 
   private Map<String, Long> lacking = Map.of();
@@ -69,7 +76,10 @@ public final class SequenceReservations {
     return !asRows.isEmpty();
   }
 
-  /** Makes later steps update this sequence's table directly. */
+  /**
+   * Makes the transaction update this sequence's table itself from now on, instead of using
+   * reserved values.
+   */
   public void takeAsRow(String sequence) {
     asRows.add(sequence);
   }
@@ -116,9 +126,9 @@ public final class SequenceReservations {
   }
 
   /**
-   * Releases the transaction's {@link LogHold}, so that an entry that reserves sequence values can
-   * enter the log. Each such entry forces the transaction to replay, so a long transaction reserves
-   * extra values, up to doubling its total.
+   * Prepares to reserve sequence values, by releasing the {@link LogHold} that would keep the
+   * reservation out of the log. Every reservation forces the transaction to replay its statements,
+   * so an expensive transaction should reserve extra values, at most as many as it has used so far.
    *
    * @return the number of values to reserve in addition to {@code count}
    */
@@ -133,14 +143,17 @@ public final class SequenceReservations {
     stockOf(drawn.sequence()).left = drawn;
   }
 
-  /** Enables reservations: the caller must now check {@link #takeLacking} after each step. */
+  /**
+   * Makes later requests roll back if they run out of reserved sequence values. After each request,
+   * the caller must check {@link #takeLacking} to see whether to reserve more and retry.
+   */
   public void reserveFromNowOn() {
     strict = true;
   }
 
   /**
-   * Returns and clears the number of values that the last step lacked, by sequence. If there are
-   * any, the step was rolled back and not recorded.
+   * Returns, for each sequence, how many more reserved values the last request needed, and clears
+   * these counts. If the map is not empty, the request was rolled back and not recorded.
    */
   public Map<String, Long> takeLacking() {
     Map<String, Long> told = lacking;
@@ -149,15 +162,18 @@ public final class SequenceReservations {
   }
 
   /**
-   * Tells the runner which sequences the next step may update directly. After DDL it may update all
-   * of them, because a sequence may be uncommitted and thus impossible to reserve from.
+   * Tells the runner which sequences the next request may update directly, instead of using
+   * reserved values. After DDL in the transaction that is all of them, because values cannot be
+   * reserved from a sequence whose creation is uncommitted.
    */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
     strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);
     runner.limitNextStep(strict ? asRows::contains : null);
   }
 
-  /** Whether the step failed because it ran out of reserved values. */
+  /**
+   * Whether the request that has just run failed because it ran out of reserved sequence values.
+   */
   boolean lacked(ScriptRunner runner) {
     if (runner.lackingNumbers().isEmpty()) {
       return false;

@@ -38,7 +38,7 @@ final class SnapshotReader implements AutoCloseable {
   private int schemaVersion;
   private long index;
 
-  /** When the reader was returned to the pool. Guarded by the pool. */
+  /** When this connection was returned to the pool. Guarded by the pool's lock. */
   long unusedSinceNanos;
 
   SnapshotReader(Path file) throws SQLException {
@@ -46,7 +46,10 @@ final class SnapshotReader implements AutoCloseable {
     this.reader = SqliteReader.open(file);
   }
 
-  /** Schema access for a reader: allows no DDL, and assumes that session functions are in use. */
+  /**
+   * The schema callbacks for a read-only connection. They reject DDL, and assume that the schema
+   * may call functions that depend on the client's session.
+   */
   private static final class Unchanging implements SchemaAccess {
     @Override
     public boolean schemaUsesSession() {
@@ -77,24 +80,27 @@ final class SnapshotReader implements AutoCloseable {
     return reader;
   }
 
-  /** Begins a read transaction, which fixes this reader's snapshot at the last committed state. */
+  /**
+   * Begins an SQLite read transaction, so that this connection keeps seeing the data that is
+   * committed now.
+   */
   void pin() throws SQLException {
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
-      // Replace the runner, which caches result columns.
+      // Create a new runner, because the old one has cached result columns for the previous schema.
       statements = new StatementRunner(reader, new Unchanging());
       schemaVersion = version;
     }
     index = Stepping.queryLong(reader.prepare("SELECT applied_index FROM sqlite_lockstep_state"));
   }
 
-  /** Returns the index of the last log entry that this reader's snapshot includes. */
+  /** Returns the index of the last log entry that this connection's snapshot includes. */
   long index() {
     return index;
   }
 
   /**
-   * Runs the queries of one transaction step on the snapshot.
+   * Runs the queries of one client request on the snapshot.
    *
    * @param resultBytesMax the maximum size of the returned rows
    * @param sink receives the rows of a result without a size limit

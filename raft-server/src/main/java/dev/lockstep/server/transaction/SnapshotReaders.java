@@ -26,8 +26,8 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   /**
-   * Borrows a reader with a snapshot of the last committed state. The caller must return it with
-   * {@link #giveBack}.
+   * Borrows a read-only connection with a snapshot of the latest commit. The caller must return it
+   * with {@link #giveBack}.
    */
   SnapshotReader take() throws SQLException {
     Path file = replica.currentFile();
@@ -76,7 +76,7 @@ final class SnapshotReaders implements AutoCloseable {
     return lent > PINS_MAX || replica.isWalLong();
   }
 
-  /** Closes the readers that have not been used for a while. */
+  /** Closes the pooled connections that have not been used for a while. */
   void sweep() {
     long now = System.nanoTime();
     closeUnused(reader -> now - reader.unusedSinceNanos > UNUSED_NANOS_MAX);

@@ -4,7 +4,7 @@ import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.sql.program.StatementCost.Loops;
 
 /**
- * The estimated cost of a step's statements.
+ * The estimated cost of the statements in one request of a transaction.
  *
  * @param mayHang whether SQLite may ignore an interrupt for hours
  */

@@ -26,11 +26,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs a new step on the writer: a write, or a query that needs a write of its own transaction.
+ * Runs a transaction's next request on the shared write connection. The request is a write, or a
+ * query that must see the transaction's own writes.
  *
- * <p>A short transaction runs the step first, and then locks exactly the rows that it has changed.
- * If it has to wait, the run is undone. A long one cannot afford that, so it first locks all that
- * the step may change. For the working thread, with the writer's lock held.
+ * <p>A short transaction runs a write first, and then locks exactly the rows changed. If a lock is
+ * unavailable, the write is rolled back and retried later. That would be too costly for a long
+ * transaction, which instead first locks everything that the write might change. Call on the
+ * transaction's thread, with the write connection's lock held.
  */
 final class StepExecutor {
   /** A transaction is classified as long once a single write changes more than this many rows. */
@@ -62,11 +64,15 @@ final class StepExecutor {
     return context.writer.connection().writer();
   }
 
-  /** Replays the earlier steps that a new step depends on, and returns their numbers. */
+  /**
+   * Replays the transaction's earlier requests on which a new request depends, so that their writes
+   * are visible on the write connection. Returns the positions of those requests.
+   */
   BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
     if (session.isLong()) {
-      // A long transaction has replayed all its steps, and does not track dependencies.
+      // Nothing to do: for a long transaction, validation has already replayed every earlier
+      // request.
       return new BitSet(0);
     }
     Set<String> appended = ranges.appendedTables();
@@ -161,7 +167,8 @@ final class StepExecutor {
     boolean inPlace = true;
     try {
       capture.begin(ranges.ranges().get(0), ranges.parameterRows());
-      // Without earlier steps to preserve, a full rollback is cheaper than a savepoint.
+      // The write may have to be undone. Set a savepoint only if the SQLite transaction holds
+      // earlier work to preserve; otherwise a full rollback is cheaper.
       boolean hasSavepoint = session.holdsAnyStep();
       if (hasSavepoint) {
         connection.savepoint();
@@ -216,10 +223,10 @@ final class StepExecutor {
   }
 
   /**
-   * Runs and records a step. The caller has already taken the locks and replayed the earlier steps
-   * on which it depends.
+   * Runs a request and records it in the transaction. The caller has already taken the locks and
+   * replayed the earlier requests on which it depends.
    *
-   * @param ranges null if {@code reads} was not derived from the step's SQL
+   * @param ranges null if {@code reads} was not derived from the request's SQL
    */
   StepResult runLocked(NewStep step, StepRanges ranges, List<KeyRange> reads, BitSet needs)
       throws SQLException, TransactionAbortedException, Interrupted {
@@ -235,7 +242,7 @@ final class StepExecutor {
   }
 
   /**
-   * The result of running a step's statements.
+   * The result of running the statements of one request.
    *
    * @param step null if the statements were rolled back and are not recorded
    */

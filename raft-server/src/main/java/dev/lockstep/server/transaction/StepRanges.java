@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The key ranges of the statements of one step, or of one log entry.
+ * The key ranges that a list of statements may read and write. The statements are those of one
+ * request in a transaction, or of one log entry.
  *
  * @param ranges the key ranges of each statement
  */
@@ -62,8 +63,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   /**
-   * Whether the step has effects that key ranges cannot describe, and on which later steps may
-   * depend.
+   * Whether any statement has effects that key ranges cannot describe, as DDL does. It is then
+   * unknown which later statements depend on it.
    */
   boolean hasHiddenEffects() {
     for (int i = 0; i < ranges.size(); i++) {
@@ -78,19 +79,28 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return statements.stream().anyMatch(each -> each.rows() != StatementCommand.Rows.NONE);
   }
 
-  /** Whether the step is a single write whose changed rows SQLite's update hook can report. */
+  /**
+   * Whether the statement list is a single write whose changed rows SQLite's update hook can
+   * report.
+   */
   boolean canCapture() {
     return ranges.size() == 1
         && statements.get(0).kind() == Kind.CHANGE
         && !ranges.get(0).isOpaque();
   }
 
-  /** Returns the parameter rows of a step that has a single statement. */
+  /**
+   * Returns the statement's parameter values, one array per execution. Use only if there is a
+   * single statement.
+   */
   List<Object[]> parameterRows() {
     return statements.get(0).call().parameterRows();
   }
 
-  /** Returns the read ranges that follow from the parameters alone. */
+  /**
+   * Returns the key ranges that the statements may read, computed from their SQL and parameters
+   * without querying the database.
+   */
   List<KeyRange> reads() {
     if (ranges.size() == 1) {
       return ranges.get(0).reads(parameterRows());
@@ -110,7 +120,10 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return ranges.size() == 1 && ranges.get(0).needsLookups();
   }
 
-  /** Returns the read ranges in the connection's state, with join keys looked up. */
+  /**
+   * Returns the key ranges that the statements may read. For a join, narrows the ranges by looking
+   * up the join keys on the given connection.
+   */
   List<KeyRange> reads(ScriptConnection connection) throws SQLException {
     try {
       return needsLookups() ? ranges.get(0).reads(parameterRows(), connection) : reads();
@@ -136,14 +149,14 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   /**
-   * Whether a rowid that SQLite assigns in this step may be returned to the client, or copied to
-   * another table by a trigger.
+   * Whether a rowid that SQLite assigns during these statements may be returned to the client, or
+   * copied to another table by a trigger.
    */
   boolean exposesRowids() {
     return returnsRows() || coarseChanges().stream().map(KeyRange::table).distinct().count() > 1;
   }
 
-  /** Returns the tables in which SQLite may assign rowids to rows that this step inserts. */
+  /** Returns the tables in which SQLite may assign rowids to rows that these statements insert. */
   Set<String> appendedTables() {
     Set<String> tables = new HashSet<>(0);
     for (int i = 0; i < ranges.size(); i++) {

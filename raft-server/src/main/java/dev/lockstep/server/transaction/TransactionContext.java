@@ -70,7 +70,10 @@ final class TransactionContext {
     return isAnalyzerCurrent() ? analyzer.ranges(sql) : StatementRanges.OPAQUE;
   }
 
-  /** Like {@link #rangesOf}, but never blocks. For callers that hold the writer's lock. */
+  /**
+   * Like {@link #rangesOf}, but never blocks: SQL that has not been analyzed yet is assumed to
+   * access everything. For callers that hold the write connection's lock.
+   */
   StatementRanges knownRangesOf(String sql) {
     if (rangesForTests != null) {
       return rangesForTests;

@@ -58,9 +58,9 @@ final class TransactionLocks {
   private boolean resuming;
 
   /**
-   * Whether the current request has already queued for a short use of the write connection. That
-   * lock is not retained once granted, so requesting it again would queue the request after the
-   * next long transaction.
+   * Whether the current request has already waited for its turn on the write connection. The lock
+   * manager does not remember such a turn, so without this flag the retried request would queue
+   * again, after the next long transaction.
    */
   private boolean awaitsWriter;
 
@@ -79,7 +79,10 @@ final class TransactionLocks {
     return owner;
   }
 
-  /** Returns the transaction's contention profile, or null before its first step. */
+  /**
+   * Returns the locking statistics shared by all transactions that begin with the same SQL as this
+   * one, or null before this transaction's first request.
+   */
   Profile profile() {
     return profile;
   }
@@ -93,8 +96,9 @@ final class TransactionLocks {
   }
 
   /**
-   * Applies admission control; call before each step. The SQL of the first step selects the
-   * transaction's contention profile, and that step may have to wait for a free slot.
+   * Limits how many similar transactions run at once; call before each request. Transactions are
+   * similar if they begin with the same SQL. Only a transaction's first request may have to wait
+   * for a free slot.
    */
   void admit(String sql) throws LockWaitException {
     synchronized (this) {
@@ -182,10 +186,12 @@ final class TransactionLocks {
   }
 
   /**
-   * Whether the changes overlap an earlier read, so that future transactions should take an update
-   * lock for that read. A read of the whole database, such as a full-text search, overlaps every
-   * change. It counts only if the write locks the whole database anyway, and only after a
-   * transaction has aborted.
+   * Whether the transaction is changing rows that it read earlier. If so, future transactions
+   * should take an update lock for that read.
+   *
+   * <p>A read of the whole database, such as a full-text search, overlaps every change, and locking
+   * it would block all writers. Such a read counts only if the write locks the whole database
+   * anyway and this or a similar transaction has been aborted.
    */
   private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {
@@ -194,7 +200,10 @@ final class TransactionLocks {
     return KeyRange.anyOverlap(changes, List.of(read.range));
   }
 
-  /** Updates the profile after the transaction aborted while attempting these changes. */
+  /**
+   * Records that the transaction was aborted while attempting these changes, so that its retry
+   * locks the affected rows as soon as it reads them.
+   */
   void learnFromLoss(List<KeyRange> changes) {
     noteIntent(changes, true);
     context.policy.learn(profile, true, sites);
@@ -360,7 +369,10 @@ final class TransactionLocks {
     return manager.isWaitedFor(owner);
   }
 
-  /** Records that a replayed step's result has changed, and returns the exception with 40001. */
+  /**
+   * Records that a statement gave a different result when replayed, and returns the serialization
+   * failure (SQLSTATE 40001) to throw.
+   */
   TransactionLostException conflict() {
     context.counters.count(Event.LOST);
     learnIfDeadlockVictim();
@@ -370,8 +382,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Notifies admission control if this aborted transaction had lost locks in a deadlock.
-   * Thread-safe.
+   * If this aborted transaction had locks revoked to resolve a deadlock, lowers the number of
+   * similar transactions that may run at once. Thread-safe.
    */
   void learnIfDeadlockVictim() {
     LockOwner winner = owner.yieldedTo();

@@ -95,7 +95,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
       synchronized (TransactionRegistry.this) {
         long others = stepBytes - heldBytes.getOrDefault(id, 0L);
         if (!open.containsKey(id)) {
-          // The transaction has ended and would never release a reservation.
+          // Reserve nothing: the transaction has already ended, so the memory would never be
+          // released.
           return true;
         } else if (others > 0 && others + bytes > stepBytesMax) {
           return false;
@@ -150,7 +151,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     context.holds = source;
   }
 
-  /** Lowers the memory budget for steps. For tests. */
+  /** Lowers the memory budget for the statements of all open transactions. For tests. */
   synchronized void limitSteps(long bytesMax) {
     stepBytesMax = bytesMax;
   }
@@ -284,7 +285,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     context.readers.closeUnused(reader -> true);
   }
 
-  /** Rolls back all transactions, and closes their readers. Idempotent. */
+  /** Rolls back all transactions, and closes their read-only connections. Idempotent. */
   @Override
   public void close() {
     context.readers.close();

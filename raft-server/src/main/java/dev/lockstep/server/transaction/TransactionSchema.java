@@ -27,7 +27,8 @@ public final class TransactionSchema {
   }
 
   /**
-   * Analyzes SQL against the transaction's schema. Blocks like a step.
+   * Analyzes SQL against the schema that the transaction sees. After DDL in the transaction, this
+   * needs the write connection and may wait for it.
    *
    * @throws StatementException if a statement is invalid or not allowed; the transaction stays open
    * @throws SQLException if a failure local to this node occurs
@@ -39,7 +40,10 @@ public final class TransactionSchema {
         : analyzer.analyze(sql);
   }
 
-  /** Returns the types of one statement, against the transaction's schema. */
+  /**
+   * Returns the parameter and column types of one statement, under the schema that the transaction
+   * sees.
+   */
   public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
     if (!transaction.definesSchema()) {
@@ -51,7 +55,10 @@ public final class TransactionSchema {
     }
   }
 
-  /** An analysis that runs on the writer, where it sees the transaction's DDL. */
+  /**
+   * An SQL analysis that runs on the write connection, where the transaction's uncommitted DDL is
+   * visible.
+   */
   private interface Question<T> {
     T ask(SqliteWriter writer) throws StatementException, SQLException;
   }

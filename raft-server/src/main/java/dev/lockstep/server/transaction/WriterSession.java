@@ -33,19 +33,23 @@ import java.util.Set;
  */
 final class WriterSession {
   /**
-   * A transaction is classified as long when it reaches this many steps, or when a replay exceeds
-   * {@link #SHORT_OPERATIONS_MAX} SQLite operations.
+   * A transaction is classified as long when it reaches this many requests, or when replaying its
+   * statements takes more than {@link #SHORT_OPERATIONS_MAX} SQLite bytecode operations.
    */
   private static final int SHORT_STEPS_MAX = 128;
 
   private static final int SHORT_OPERATIONS_MAX = 50_000;
 
-  /** The minimum time per SQLite operation, to estimate operations from a reader's CPU time. */
+  /**
+   * The minimum time that one SQLite bytecode operation takes. Used to estimate the operation count
+   * of queries on read-only connections, for which only CPU time is measured.
+   */
   private static final int NANOS_PER_OPERATION = 10;
 
   /**
-   * An action on the write connection. It should first call {@link #validate}, and then {@link
-   * #replay} the earlier steps that it depends on.
+   * An action of a transaction on the write connection. Other users of the connection may have
+   * rolled back the transaction's work, so the action should first call {@link #validate}, and then
+   * {@link #replay} the earlier requests that it depends on.
    */
   interface Work<T> {
     T run()
@@ -78,7 +82,7 @@ final class WriterSession {
    */
   private boolean costly;
 
-  /** The schema under which the transaction's steps were analyzed and last run. */
+  /** The schema under which the transaction's statements were analyzed and last run. */
   private SchemaStamp schema;
 
   /** The time spent so far in the open SQLite transaction, which estimates the cost of a replay. */
@@ -112,7 +116,7 @@ final class WriterSession {
     }
   }
 
-  /** Whether the transaction's steps can be replayed at little cost. */
+  /** Whether rerunning all of the transaction's statements would cost little. */
   boolean isCheap() {
     return steps.count() < SHORT_STEPS_MAX
         && steps.operations() <= SHORT_OPERATIONS_MAX
@@ -132,7 +136,7 @@ final class WriterSession {
     costly = true;
   }
 
-  /** Whether the committed schema has changed since the transaction's steps last ran. */
+  /** Whether the committed schema has changed since the transaction's statements last ran. */
   boolean hasOldSchema() {
     return !schema.equals(access.schema());
   }
@@ -157,7 +161,10 @@ final class WriterSession {
     return !ran.isEmpty();
   }
 
-  /** Records that the latest step's effects are in the open SQLite transaction. */
+  /**
+   * Records that the effects of the transaction's latest request are in the open SQLite
+   * transaction, so that the request needs no replay.
+   */
   void ranLastStep() {
     ran.set(steps.count() - 1);
   }
@@ -215,7 +222,8 @@ final class WriterSession {
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
       if (steps.count() > 0 && !isLong) {
-        // Analyze the applied statements now, rather than while holding the writer's lock.
+        // Validation will need the key ranges of recently applied writes. Compute and cache them
+        // now, because that analysis must not block while the write connection is locked.
         context.changesAfter(steps.validAt());
       }
     } catch (SQLException e) {
@@ -241,7 +249,8 @@ final class WriterSession {
     } finally {
       access.lock().unlock();
       if (state.isOver()) {
-        // The transaction ended while this thread held the writer, so roll it back here.
+        // If another thread ended the transaction while this thread held the write connection, it
+        // could not roll back the SQLite transaction. Do that here.
         access.abandon(this);
       }
     }
@@ -273,7 +282,8 @@ final class WriterSession {
     access.start(longWork);
     try {
       if (state.isUnwanted()) {
-        // The cancel arrived before the work could be interrupted.
+        // The request was cancelled before it was registered as interruptible, so no interrupt will
+        // reach it.
         throw new Interrupted();
       }
       return work.run();
@@ -315,8 +325,8 @@ final class WriterSession {
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
     if (hasOldSchema()) {
-      // The schema change may have invalidated the key ranges of all steps, including the next.
-      // Switch to long mode, which replays every step.
+      // After a schema change, the key ranges that tell which statements depend on each other may
+      // be wrong. Classify the transaction as long, so that all its statements are replayed.
       becomeLong();
     }
     if (!access.isOpenFor(this)) {
@@ -345,8 +355,9 @@ final class WriterSession {
   }
 
   /**
-   * Replays all writes, and the queries that overlap the changes or depend on a write. Ranges and
-   * dependencies are recomputed, because a write may now affect different rows.
+   * Revalidates the transaction after other commits changed the given ranges. Reruns all of its
+   * writes, and each query that overlaps {@code changes} or depends on one of those writes. Also
+   * recomputes key ranges and dependencies, because a write may now affect different rows.
    */
   private void renew(List<KeyRange> changes)
       throws SQLException, Interrupted, TransactionLostException {
@@ -380,10 +391,10 @@ final class WriterSession {
   }
 
   /**
-   * Replays the given steps that are not yet in the open SQLite transaction. Call after {@link
-   * #validate}.
+   * Reruns the transaction's requests at the given positions, unless their effects are already in
+   * the open SQLite transaction. Call after {@link #validate}, which opens that SQLite transaction.
    *
-   * @return whether any step had to run
+   * @return whether any request had to run
    */
   boolean replay(BitSet needed) throws SQLException, Interrupted, TransactionLostException {
     BitSet missing = (BitSet) needed.clone();
@@ -417,8 +428,8 @@ final class WriterSession {
       throw new Interrupted();
     }
     script.setStatementsRun(step.firstStatement);
-    // Limit the replay: on data that others have written since its first run, the step may take far
-    // longer or never finish.
+    // Limit the replay's operations: other transactions may have changed the data since the first
+    // run, so the statements could take far longer or never finish.
     writer.limitOperations(
         OperationBudget.forReplay(
             Math.max(steps.operations(), steps.processorNanos() / NANOS_PER_OPERATION)));
@@ -450,7 +461,9 @@ final class WriterSession {
   }
 
   /**
-   * Records that a step's result changed although its read set did not, and forces full replays.
+   * Records a miss of the key range analysis: a result changed although no range that the statement
+   * was thought to read did. From now on, transactions that begin with the same SQL replay all
+   * their statements instead of relying on that analysis.
    */
   void missedDependency() {
     context.counters.count(Event.MISSED_DEPENDENCY);

@@ -34,7 +34,10 @@ public final class CondemnedStates {
 
   static final int KEPT_MAX = 2;
 
-  /** The name of the diagnostic file beside a database file. It uses the node's status keys. */
+  /**
+   * The name of the file that describes why a database was found to be wrong. It is stored beside
+   * the database file, and its property names are those of the node's status output.
+   */
   static final String NOTE = "note.properties";
 
   private static final long UNREADABLE = -1;
@@ -55,7 +58,10 @@ public final class CondemnedStates {
     this.disk = disk;
   }
 
-  /** Adds values to the live database's diagnostic note. A write failure is only logged. */
+  /**
+   * Adds values to the file that describes why the current database was found to be wrong. A write
+   * failure is only logged.
+   */
   public void note(Map<String, String> values) {
     try {
       Path generation = last(StateDirectory.numberedIn(state));
@@ -125,7 +131,7 @@ public final class CondemnedStates {
 
   private static long appliedIndexOf(Path file) {
     if (!Files.exists(file)) {
-      // A crash has interrupted the deletion of this generation.
+      // The database file is missing because a crash interrupted the deletion of its directory.
       return 0;
     }
     try (SqliteReader reader = SqliteReader.open(file);
@@ -139,8 +145,9 @@ public final class CondemnedStates {
   }
 
   /**
-   * Deletes retained databases, oldest first, until the disk has space for the node's new database.
-   * Deletes nothing if that would not free enough space. Diagnostic notes are always kept.
+   * Frees disk space for the node's new database by deleting, oldest first, the faulty databases
+   * that were kept for examination. Deletes nothing if that would not free enough space. Their
+   * diagnostic notes are always kept.
    */
   public void makeRoom(long bytes) throws IOException {
     List<Path> kept = StateDirectory.numberedIn(directory);
@@ -171,8 +178,8 @@ public final class CondemnedStates {
   }
 
   /**
-   * Adds the newest diagnostic note to a node's status, along with the path of the retained
-   * database file if that file still exists.
+   * Adds to the node's status the details of the most recent database that was found to be wrong,
+   * including the path of its file if that is still kept.
    */
   public void describe(Map<String, String> values) {
     try {

@@ -91,7 +91,8 @@ public final class NewState {
         row.setLong(3, FIRST_TERM);
         row.execute();
       }
-      // Consumers may have seen changes that the restored state does not have.
+      // Restart the change feeds, because their consumers may have seen changes that the restored
+      // database does not contain.
       FeedStorage.restartAll(writer.connection(), System.currentTimeMillis());
       statement.execute("COMMIT");
     }
