@@ -237,8 +237,8 @@ final class LockingStep {
   private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
       throws SQLException {
     String table = key.table();
-    if (steps
-        .definesSchema()) { // This transaction has run DDL, which the analyzer does not see, so the
+    if (steps.definesSchema()) {
+      // This transaction has run DDL, which the analyzer does not see, so the
       // row's key range cannot be computed. Use the whole table as the range.
 
       rows.add(new Lock(LockMode.ROW, KeyRange.wholeTable(table), identity));
