@@ -45,7 +45,10 @@ record ReadMoment(String table, String column, Object stored, Object written)
     }
   }
 
-  /** Records the column and stored value that an object was read from. */
+  /**
+   * Records which column a date object was read from and how it was stored there, in case the
+   * application later binds the object as a parameter.
+   */
   static void remember(Date object, ReadMoment origin) {
     for (Object gone = GONE.poll(); gone != null; gone = GONE.poll()) {
       READ.remove(gone);
@@ -54,12 +57,13 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the parameter value to bind for a date or time object. If {@link #remember} recorded
-   * the column that the object was read from, and the object still converts to the same value as
-   * then, returns that {@code ReadMoment}. Otherwise returns {@code written}.
+   * Returns the value to bind for a date or time parameter. If the application read this very
+   * object from a column and it is unchanged, returns the {@code ReadMoment} that holds the
+   * column's original value. Otherwise returns {@code written}.
    *
-   * @param written the object converted to the driver's storage format; this value changes if the
-   *     object is modified or is bound on a connection with other settings
+   * @param written the object converted to the driver's storage format. The object counts as
+   *     changed if this value differs from the one recorded when it was read, which other
+   *     connection settings can also cause
    */
   static Object of(Object object, Object written) {
     if (READ.isEmpty() || !(object instanceof Date date)) {
@@ -70,9 +74,13 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the date exactly as it was stored if the parameter is compared with the column that the
-   * date was read from. Otherwise returns the date in the driver's format, so that stored values
-   * sort chronologically.
+   * Returns the value to bind when the application passes a date that it read earlier back as a
+   * statement parameter.
+   *
+   * <p>If the parameter is compared with the column that the date came from, returns the column's
+   * original value. SQLite compares dates as text, so the same date in another format would not
+   * match. Anywhere else, such as in an INSERT, returns the date in the driver's own format, so
+   * that newly written dates sort chronologically.
    */
   @Override
   public Object at(Place place) {

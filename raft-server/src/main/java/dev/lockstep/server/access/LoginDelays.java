@@ -28,12 +28,17 @@ public final class LoginDelays {
   private static final long FORGIVEN_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int KEYS_MAX = 10_000;
 
-  /** An attempt is rejected after this many concurrent attempts have failed. */
+  /**
+   * A login attempt is rejected if this many other attempts with the same user and address have
+   * failed since it began.
+   */
   private static final int FAILURES_MEANWHILE_MAX = 5;
 
   /**
+   * The failed logins of one user from one address.
+   *
    * @param failures the number of failed attempts since the last successful login
-   * @param next {@link System#nanoTime} before which no attempt is answered
+   * @param next the {@link System#nanoTime} before which no attempt is answered
    */
   private record Failures(int failures, long next) {
     boolean areForgiven(long nanoTime) {

@@ -26,7 +26,10 @@ public final class Users {
   /** The effective rights by user, computed lazily because there may be many users. */
   private final Map<String, Rights> rights = new ConcurrentHashMap<>();
 
-  /** A stable cluster-wide secret from which fake verifiers for unknown users are derived. */
+  /**
+   * A stable cluster-wide secret from which fake password verifiers for unknown users are derived,
+   * so that a login attempt does not reveal whether a user exists.
+   */
   private final byte[] secret;
 
   /**
@@ -96,7 +99,10 @@ public final class Users {
         .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
   }
 
-  /** Returns a user's verifier. An unknown user gets a fake one that clients cannot tell apart. */
+  /**
+   * Returns a user's SCRAM password verifier. For an unknown user, returns a realistic fake, so
+   * that clients cannot find out which users exist.
+   */
   public ScramVerifier verifierOf(String user) {
     Entry entry = users.get(user);
     ScramVerifier known =

@@ -62,8 +62,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Calls {
   /**
-   * Returned instead of an answer when the answer will come from applying the log entry, or from
-   * the session's stored result.
+   * The return value for a request whose answer is sent by other code, for example when the write's
+   * log entry is applied or a retry gets the stored result.
    */
   private static final ServerMessage ANSWERED_ELSEWHERE = null;
 
@@ -76,7 +76,10 @@ final class Calls {
   /** The first log format in which a command can disable foreign key enforcement. */
   private static final int FOREIGN_KEYS_FORMAT = 2;
 
-  /** The requests that need no database, and work while it is out of service. */
+  /**
+   * The request types that concern the node itself. They are served even if the database is out of
+   * service or the client has named no database.
+   */
   private static final Set<MessageType> OF_THE_NODE =
       EnumSet.of(
           MessageType.PING,
@@ -173,11 +176,15 @@ final class Calls {
                 && execute.calls().size() <= CALLS_ON_EVENT_LOOP_MAX
             ? statements.knownPlan(execute)
             : null;
-    // A write that needs a trial run on the leader goes to a worker, just like uncached SQL.
+    // Return null for a write that may be slow, so that a worker thread handles it. The leader must
+    // first run such a write as a trial, which would block the event loop.
     return known != null && known.writes() && !writes.isPlain(known) ? null : known;
   }
 
-  /** Whether {@link #raiseInitialFormat} must be called before the request. Does not block. */
+  /**
+   * Returns whether the database is new and its log format must be upgraded before this request
+   * runs. Does not block.
+   */
   boolean needsInitialFormat(ClientMessage message) {
     return database.initialFormat().isPending()
         && FIRST_USES.contains(message.type())
@@ -189,7 +196,8 @@ final class Calls {
   }
 
   /**
-   * Chooses where a request runs. Cancels and the like need no worker, so they work under overload.
+   * Chooses whether a request runs on the event loop or on a worker thread. Cheap requests such as
+   * Cancel stay on the event loop, so that they work even when all workers are busy.
    */
   Way wayOf(ClientMessage message, Plan known) {
     if (known != null && known.writes()) {
@@ -319,7 +327,8 @@ final class Calls {
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
     }
-    // A query that continues a lost cursor has already waited.
+    // Honor the WAIT clause only if the client has no rows yet. Otherwise the client is
+    // re-executing the query to replace a lost cursor, and the first execution has already waited.
     if (plan.waitClause() != null && execute.seen().count() == 0) {
       return shared
           .waiting()
@@ -336,8 +345,8 @@ final class Calls {
       transactions.rollback(commit.transaction());
       outcomes.notCommitted(request, commit, why);
     } else if (request.message() instanceof Execute step && step.transaction() > 0) {
-      // A cancelled statement leaves its transaction open, so begin the transaction if this was its
-      // first statement.
+      // The client expects its transaction to be open after a cancelled statement. Begin the
+      // transaction now, in case the cancelled statement was its first.
       transactions.begin(step, foreignKeys);
       request.outcome().decide(why);
     } else {

@@ -10,7 +10,10 @@ public interface Conversation {
   /** Accepts a request, and guarantees that it is answered exactly once. */
   void receive(Request request);
 
-  /** Returns how far the feed that the client has named has moved, or null if it has named none. */
+  /**
+   * Returns a message that says when the change feed watched by this client last changed. Returns
+   * null if the client named no feed in its handshake.
+   */
   ServerMessage.FeedMoved feedMoved();
 
   /**

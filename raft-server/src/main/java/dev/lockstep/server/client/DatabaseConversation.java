@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one connection's requests in order. Each starts after the previous answer, except that
- * autocommit writes with cached plans are pipelined. Confined to the connection's event loop,
- * except where noted.
+ * Runs one connection's requests in order. Each request starts after the previous one is answered,
+ * except that autocommit writes with cached plans are pipelined. Confined to the connection's event
+ * loop, except where noted.
  */
 final class DatabaseConversation implements Conversation {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseConversation.class);
@@ -49,7 +49,10 @@ final class DatabaseConversation implements Conversation {
   /** The request being executed, which all later requests wait for; null if there is none. */
   private volatile Request running;
 
-  /** Writes that were proposed and are not answered yet. */
+  /**
+   * The number of this connection's writes that were proposed to the Raft log and are not answered
+   * yet.
+   */
   private int proposed;
 
   /** The action to run once all proposed writes are answered, or null. */
@@ -99,11 +102,13 @@ final class DatabaseConversation implements Conversation {
   @Override
   public void receive(Request request) {
     if (request.message() instanceof Ping) {
-      // Answer pings out of order: clients send them during long requests.
+      // Answer a ping immediately instead of queueing it. Clients send pings during long requests,
+      // and would otherwise get no reply until the request ends.
       request.answer(ended ? ENDED : shared.database().done());
       return;
     }
-    // Set the abort handler before a cancel can find the request.
+    // Set the abort handler before other threads can see the request. Otherwise a cancel could fail
+    // a retried write without checking whether its first attempt was applied.
     request.outcome().await(why -> calls.endedBeforeCall(request, why));
     shared.conversations().requestBegan();
     latest = request;
@@ -204,16 +209,21 @@ final class DatabaseConversation implements Conversation {
       throw e;
     } finally {
       if (gone || ended) {
-        // The call may have begun a transaction after the connection was released.
+        // The connection has been closed or terminated. Release its resources again, because this
+        // request may have begun a transaction after the first release.
         calls.release();
       }
     }
   }
 
-  /** Answers an unexpected failure before logging it, since logging may run out of memory. */
+  /**
+   * Reports an unexpected exception to the client, and then logs it. Logging comes last because it
+   * may run out of memory, which would leave the client without an answer.
+   */
   private static void failed(Request request, Failure why, Throwable cause) {
     if (!request.answer(why)) {
-      // The failed call may have claimed the sole right to answer. No other party will answer then.
+      // The code that threw may have claimed the exclusive right to answer, which makes answer()
+      // fail. Answer on its behalf, or the client would wait forever.
       request
           .outcome()
           .decide(
@@ -300,7 +310,8 @@ final class DatabaseConversation implements Conversation {
     waiting.clear();
     Request present = present();
     if (present != null) {
-      // Abort only this attempt: the client may have resent the write to get its result.
+      // Abort only this connection's request, not other attempts of the same write. The client may
+      // already have resent the write on a new connection to learn its result.
       present.outcome().end(why);
     }
     calls.release();
@@ -327,8 +338,9 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // If no request is running, the latest one may be a write proposed to the log. The log may
-    // still hand that write back unapplied.
+    // If no request is running, fall back to the latest one, which may be a write proposed to the
+    // Raft log. Aborting such a write still matters if it is not executed at once, for example
+    // because it is too costly.
     return present == null ? latest : present;
   }
 

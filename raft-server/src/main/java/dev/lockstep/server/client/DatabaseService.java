@@ -44,9 +44,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one database to the clients of this node. Safe for use by several threads.
+ * Serves one database to the clients of this node. Thread-safe.
  *
- * <p>Owns its readers, and borrows the workers, the timer and memory from the node.
+ * <p>Owns the pool of read-only SQLite connections. The worker threads, the timer and the memory
+ * budget belong to the node.
  */
 public final class DatabaseService implements ClientService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseService.class);
@@ -70,8 +71,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final Future<?> sweeper;
 
   /**
-   * Toggles with each half-second sweep, to run a task once per second. Confined to the sweep
-   * thread.
+   * Flips on each run of the half-second maintenance task, so that part of the task runs only once
+   * per second. Used only by that task's thread.
    */
   private boolean secondHalf;
 
@@ -285,12 +286,16 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     return conversations.openRequests();
   }
 
-  /** Closes the readers. Call it after the client listener has closed. Idempotent. */
+  /**
+   * Stops background work and closes the read-only SQLite connections. Call after the client
+   * listener has closed. Idempotent.
+   */
   @Override
   public void close() {
     refuseRequests();
     sweeper.cancel(false);
-    // Close the pool first, which fails the requests that wait for a reader.
+    // Close the connection pool first, so that requests waiting for a SQLite connection fail
+    // immediately.
     readers.close();
     writes.close();
     autoAnalyze.close();
@@ -303,7 +308,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       writes.sweep(now);
       autoAnalyze.sweep(now);
       feeds.sweep(now);
-      // The slow-statement log is rate-limited per second, so reset its limit on every other sweep.
+      // This method runs twice a second. Reset the slow-statement log's per-second rate limit only
+      // on every other run.
       secondHalf = !secondHalf;
       if (secondHalf) {
         slow.sweep();

@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 final class FeedAnnouncements {
   private FeedAnnouncements() {}
 
-  /** Returns a thread-safe supplier, which gives null if the client has named no feed. */
+  /**
+   * Returns a thread-safe supplier of the latest position of the change feed that the client named
+   * in its handshake. The supplier returns null if the client named no feed.
+   */
   static Supplier<FeedMoved> of(Hello hello, FeedProgress progress, Permissions permissions) {
     String name = hello.properties().get(FeedMoved.PROPERTY);
     if (name == null) {

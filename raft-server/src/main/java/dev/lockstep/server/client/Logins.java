@@ -39,7 +39,10 @@ final class Logins {
   private final LoginOptions options;
   private final LoginDelays delays = new LoginDelays();
 
-  /** Admits an authenticated caller, given the server's proof for the client. */
+  /**
+   * Completes a successful login. Takes the client's identity and the SCRAM signature by which the
+   * server authenticates itself, and returns the response for the client.
+   */
   interface Entrance extends BiFunction<Caller, String, Greeting> {}
 
   Logins(ServedDatabase database, Measurements measurements, LoginOptions options) {
@@ -67,8 +70,9 @@ final class Logins {
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
     }
-    // Do not throttle logins that use the node's own secret. The secret cannot be guessed, and
-    // others' failed attempts must not delay the process that owns the node.
+    // A node that is private to one process requires a secret instead of a user's password. Do not
+    // throttle such logins: the secret cannot be guessed, and failed attempts by others would delay
+    // the owning process.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
       return refused(
@@ -132,8 +136,8 @@ final class Logins {
 
     Greeting first(ClientMessage.Login login) {
       if (caller.kind() == Kind.ANYBODY && database.loginRequired()) {
-        // After catching up with the log, this node knows that users exist. The client must
-        // reconnect with a user's password.
+        // The login began anonymously, but this node has since caught up with the log and found
+        // that users exist. The client must reconnect with a user's password.
         return Greeting.refusal(Failures.unavailable("the cluster has users now: log in"));
       }
       failuresBefore = delays.failures(connection.address(), hello.user());

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a copy of this node's state to one connection. A request for offset 0 creates the copy;
- * the next such request or a disconnect deletes it. Uses the snapshot rate limit. Thread-safe;
- * blocks.
+ * Lets another node download a copy of this node's database over one connection. A request for
+ * offset 0 creates the copy; the next such request or a disconnect deletes it. The download is
+ * subject to the rate limit for snapshots. Thread-safe; methods may block.
  */
 final class StateSource {
   private static final Logger LOG = LoggerFactory.getLogger(StateSource.class);
@@ -87,8 +87,8 @@ final class StateSource {
     copy = database.replica().copyState(directory, () -> !closed);
     String fault = database.replica().fault().orElse(null);
     if (fault != null) {
-      // A replica that is known to be wrong drops log entries, so the copy may not reach the
-      // requested index.
+      // Do not serve a copy of a faulty replica. Such a replica skips log entries, so the copy may
+      // lack writes up to the requested log index.
       throw new IOException("the state is not served any more: " + fault);
     }
     checksum = Files.asByteSource(copy.file().toFile()).hash(Hashing.murmur3_128()).asBytes();
@@ -125,7 +125,8 @@ final class StateSource {
 
   /** Removes the copy. */
   void close() {
-    // Set before locking, so that a running copy aborts and releases the lock.
+    // Set the flag before locking. A thread that is copying the database holds the lock, and would
+    // finish the whole copy unless it sees the flag.
     closed = true;
     synchronized (this) {
       remove();

@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes FTS5 load its tables' settings before a write. {@code rebuild} and {@code delete-all} store
- * the version of the loaded settings, which is 0 until the connection's first search. A restarted
- * node would otherwise store different bytes than the others.
+ * Makes SQLite's full-text module FTS5 load its tables' settings before a write. The FTS5 commands
+ * {@code rebuild} and {@code delete-all} write the version number of the loaded settings to the
+ * database, and that number is 0 until the connection's first search. Without this class, a
+ * restarted node would therefore store different bytes than the other nodes.
  */
 final class FullTextSettings {
   private final SqliteWriter writer;
@@ -34,7 +35,10 @@ final class FullTextSettings {
     writes.schemaChanged();
   }
 
-  /** Loads the settings if the statement may write a virtual table. Call before each write. */
+  /**
+   * Makes all full-text tables load their settings if the statement may write a virtual table. Call
+   * before each write; otherwise replicas could store different bytes.
+   */
   void readBefore(String sql) throws SQLException {
     if (searches == null) {
       searches = searches();

@@ -17,7 +17,7 @@ import dev.lockstep.server.state.StateConnection;
  * SQLite executes 1 to 35 million per second. Counts are accurate to 1,000 operations.
  */
 public final class OperationBudget {
-  /** The first log format with budgets. */
+  /** The first log format that limits how many SQLite operations a command may execute. */
   public static final int FORMAT = 2;
 
   /**
@@ -26,16 +26,19 @@ public final class OperationBudget {
    */
   public static final int UNCOUNTED_FORMAT = 3;
 
-  /** The minimum budget of a command. */
+  /** The number of SQLite operations that even the smallest command may execute. */
   public static final long LEAST = 1_000_000;
 
-  /** The budget per parameter row. */
+  /** The number of SQLite operations allowed for each row of parameters in a batch. */
   static final long EACH_ROW = 500;
 
-  /** The minimum budget of a transaction's commit. */
+  /** The minimum number of SQLite operations allowed for replaying a transaction at its commit. */
   public static final long SCRIPT_LEAST = 10_000_000;
 
-  /** The budget of a commit, as a multiple of the operations that its steps took. */
+  /**
+   * A transaction's replay at commit may execute this many times the SQLite operations that its
+   * statements originally took.
+   */
   private static final long SCRIPT_SPARE = 10;
 
   /**
@@ -59,15 +62,17 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns a lower bound for the budget of a write after its trial run on the leader, since that
-   * run may have been incomplete.
+   * Returns the minimum number of SQLite operations to allow a write that the leader has run as a
+   * trial. The count measured in the trial is not enough on its own, because the trial may have
+   * been incomplete.
    */
   public static long untried(ExecuteCommand command) {
     return 10 * ofFormat(command);
   }
 
   /**
-   * Returns the budget to put in a commit's command, or 0 if the default suffices.
+   * Returns the limit on SQLite operations to store in a transaction's log entry, or 0 if the
+   * default limit suffices.
    *
    * @param operations the number of SQLite operations that the transaction's requests used when
    *     they last ran in sequence
@@ -77,12 +82,17 @@ public final class OperationBudget {
     return operationsMax > SCRIPT_LEAST ? operationsMax : 0;
   }
 
-  /** Returns the leader's budget for replaying steps, given their original operations. */
+  /**
+   * Returns how many SQLite operations the leader may spend re-executing an open transaction's
+   * statements, given how many they originally took.
+   */
   public static long forReplay(long operations) {
     return Math.max(SCRIPT_LEAST, SCRIPT_SPARE * operations);
   }
 
-  /** Returns the budget of a write or a commit. */
+  /**
+   * Returns how many SQLite operations an autocommit write or a committed transaction may execute.
+   */
   public static long of(Command command) {
     if (command instanceof TransactionCommand transaction) {
       return transaction.operationsMax() > 0 ? transaction.operationsMax() : SCRIPT_LEAST;
@@ -100,13 +110,13 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns the operation limit for a command that runs in a batch on cached statements, where the
-   * count may be too high or up to a tenth too low. A command that exceeds this limit is rerun
-   * alone for an exact count.
+   * Returns a reduced operation limit, for use when operations are counted only approximately. That
+   * happens when a command runs in a batch on cached statements: the count may be too high, or up
+   * to a tenth too low. A command that exceeds the reduced limit is rerun alone for an exact count.
    *
-   * <p>On a replica that skips unchanged reads, a commit's count may be lower by up to a tenth of
-   * its budget. Limiting a commit to half of its budget ensures that all replicas still reach the
-   * same result.
+   * <p>A transaction gets only half of its budget. A replica may skip queries whose data has not
+   * changed, which lowers its count by up to a tenth of the budget; without the wider margin,
+   * replicas could disagree on the result.
    */
   public static long unchecked(Command command) {
     long budget = of(command);

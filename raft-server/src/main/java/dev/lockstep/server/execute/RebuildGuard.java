@@ -28,7 +28,10 @@ final class RebuildGuard {
   private static final Pattern DEFERS =
       Pattern.compile("(?i)defer_foreign_keys\\W{1,20}(on|true|yes|1)");
 
-  /** The number of the statement that has deferred foreign keys. */
+  /**
+   * The position, within the command or transaction, of the statement that turned on {@code
+   * defer_foreign_keys}; {@code NEVER} if there is none.
+   */
   private int deferredAt = NEVER;
 
   /**

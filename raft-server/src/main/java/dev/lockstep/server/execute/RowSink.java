@@ -6,7 +6,10 @@ import java.util.List;
 
 /** Receives the rows of a result that may be too large to keep in memory. */
 public interface RowSink {
-  /** Discards the rows, for runs that only compare digests. */
+  /**
+   * A sink that discards all rows. Used when a statement is re-executed only to compare the digest
+   * of its result.
+   */
   RowSink NOWHERE = () -> false;
 
   /** Refuses the result, for a connection that has too many open results. */
@@ -33,6 +36,9 @@ public interface RowSink {
   /** Called after the last row, while the statement can still be rolled back. */
   default void end() throws StatementRefused {}
 
-  /** Whether this sink has failed the statement, an error that other nodes would not reproduce. */
+  /**
+   * Returns whether this sink made the statement fail, for example for lack of disk space. Other
+   * nodes would not reproduce such a failure.
+   */
   boolean hasRefused();
 }

@@ -3,9 +3,10 @@ package dev.lockstep.server.execute;
 import java.sql.SQLException;
 
 /**
- * Signals that a failed statement may have used the maximum rowid (see {@code GreatestRowid}),
- * which would make its error nondeterministic. The statement must be rolled back, and rerun with
- * temporary triggers that detect that rowid.
+ * Signals that a failed statement may have inserted a row with the maximum possible rowid (see
+ * {@code GreatestRowid}). SQLite then picks further rowids at random, so the error could differ
+ * between replicas. The statement must be rolled back, and rerun with temporary triggers that
+ * detect that rowid.
  */
 public final class RowidDoubt extends Exception {
   private static final long serialVersionUID = 1L;

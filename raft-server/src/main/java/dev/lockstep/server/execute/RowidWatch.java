@@ -10,17 +10,19 @@ import java.sql.SQLException;
 
 /**
  * Rejects a statement that stores a row with the maximum possible rowid, even temporarily. After
- * that rowid, SQLite no longer assigns rowids in order.
+ * that rowid, SQLite picks rowids at random, so replicas could diverge.
  *
- * <p>Usually {@code last_insert_rowid()} and SQLite's counters suffice. Otherwise the tables are
- * checked after each execution. Triggers catch rows that exist only during an execution; for a
- * failed execution they are installed in a second run, requested by a {@link RowidDoubt}.
+ * <p>Usually {@code last_insert_rowid()} and SQLite's change counters rule out such a row, at
+ * negligible cost for repeated single-row statements. Otherwise the tables are searched after each
+ * execution, which roughly doubles the cost of a multi-row INSERT.
  *
- * <p>The cost is negligible for repeated single-row statements, about that of the statement for a
- * multi-row INSERT, and many times more with triggers. Those are mostly needed for a multi-row
- * {@code INSERT OR REPLACE} with explicit keys into a table with another UNIQUE column. A row that
- * is added to and removed from a virtual table in one execution, with another insert in between,
- * goes unnoticed.
+ * <p>Rows that exist only during an execution are detected by temporary triggers, which cost many
+ * times more. The triggers are mostly needed for a multi-row {@code INSERT OR REPLACE} with
+ * explicit keys into a table with another UNIQUE column. A failed statement may be rerun with the
+ * triggers; see {@link RowidDoubt}.
+ *
+ * <p>One case goes unnoticed: a single execution adds the row to a virtual table, inserts another
+ * row, and removes the first.
  */
 final class RowidWatch {
   private final GreatestRowid rowids;
@@ -73,11 +75,13 @@ final class RowidWatch {
   }
 
   /**
-   * Records the counters, immediately before the first execution.
+   * Records SQLite's change count and last rowid as a baseline for later checks. Call immediately
+   * before the statement's first execution.
    *
    * @param rowid the session's {@code last_insert_rowid()}
-   * @param followsChanges whether the connection's value is valid only after a row has changed
-   * @param appends whether SQLite assigns all rowids, each after the table's greatest
+   * @param followsChanges whether the SQLite connection's {@code last_insert_rowid()} is valid only
+   *     after the statement has changed a row
+   * @param appends whether SQLite chooses all new rowids, each above the table's greatest
    */
   void count(long rowid, boolean followsChanges, boolean appends) throws SQLException {
     this.lastInsertRowid = rowid;
@@ -86,7 +90,11 @@ final class RowidWatch {
     totalBefore = connection.totalChanges();
   }
 
-  /** Checks a successful execution, given the number of rows that it changed directly. */
+  /**
+   * Throws if the execution that has just succeeded stored a row with the maximum possible rowid.
+   *
+   * @param changes the number of rows that the statement changed directly
+   */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
     // Treat the execution as a plain append only if no trigger changed rows, since a trigger can
@@ -141,7 +149,8 @@ final class RowidWatch {
       throw StatementRefused.greatestRowid(seen);
     }
     if (!full && connection.totalChanges() != totalBefore) {
-      // With OR FAIL, the changes before the error are kept.
+      // A statement with OR FAIL keeps the rows that it changed before the error, so search the
+      // tables for the maximum rowid.
       look();
     }
     if (!careful && !watching && rowids.needsWatch(risk)) {
@@ -159,7 +168,10 @@ final class RowidWatch {
     }
   }
 
-  /** Removes the watch triggers. Must always be called. */
+  /**
+   * Removes any temporary triggers that were installed to detect the maximum rowid. Call even after
+   * a failure, or the triggers would fire for later statements.
+   */
   void end() throws SQLException {
     if (watching) {
       watching = false;

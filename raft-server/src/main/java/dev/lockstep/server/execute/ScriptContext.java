@@ -54,7 +54,10 @@ public final class ScriptContext {
     return statementsRun;
   }
 
-  /** Sets the statement count, to discard or replay a step. */
+  /**
+   * Sets the number of statements executed so far. Used when a request of the transaction is
+   * discarded or re-executed.
+   */
   public void setStatementsRun(int count) {
     statementsRun = count;
     if (rebuilds != null) {

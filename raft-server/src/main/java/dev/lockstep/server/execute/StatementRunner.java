@@ -37,8 +37,9 @@ public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
   /**
-   * The largest changes() value that is restored without first checking whether the schema calls
-   * changes(). Up to this value, restoring is as cheap as checking.
+   * Restoring a session's {@code changes()} value requires changing that many rows. Values up to
+   * this limit are restored unconditionally, which is as cheap as checking whether the schema calls
+   * {@code changes()} at all.
    */
   private static final int FEW_CHANGES = 200;
 
@@ -48,23 +49,32 @@ public final class StatementRunner {
    */
   private static final int LARGE_BYTES = 16 << 10;
 
-  /** The size limit for one row of an unlimited result. Part of the log format. */
+  /**
+   * The size limit for one row of a streamed result. It is part of the log format, because all
+   * replicas must reject the same rows.
+   */
   private static final int ROW_BYTES_MAX = 33 << 20;
 
   private final SchemaAccess schema;
   private final ScriptConnection connection;
 
-  /** Guards against the maximum rowid; null on a reader. */
+  /**
+   * Detects rows with the maximum possible rowid, which are forbidden; null on a read-only
+   * connection.
+   */
   private final GreatestRowid rowids;
 
   private final InsertedRowids inserted;
 
-  /** Loads full-text settings before writes; null on a reader. */
+  /** Loads the settings of full-text tables before writes; null on a read-only connection. */
   private final FullTextSettings fullText;
 
   private RowSink sink = RowSink.NOWHERE;
 
-  /** Whether the schema may call a session function; null if not yet known. */
+  /**
+   * Whether a schema object, such as a trigger, may call a session-dependent function like {@code
+   * changes()}; null if not yet known.
+   */
   private Boolean schemaUsesSession;
 
   /** An LRU cache of result columns by SQL string. Entries stay valid until the schema changes. */
@@ -106,7 +116,10 @@ public final class StatementRunner {
     this.inserted = inserted;
   }
 
-  /** The shared context and progress of the statements of one command or step. */
+  /**
+   * Tracks the execution of the statements of one autocommit command, or of one client request
+   * within a transaction.
+   */
   public static final class Run {
     private final ScriptContext script;
     private final int resultBytesMax;
@@ -123,7 +136,10 @@ public final class StatementRunner {
       this.totalChangesBefore = totalChanges;
     }
 
-    /** Counts a statement as begun, so that a failure is reported for it. */
+    /**
+     * Advances the statement index, so that a subsequent failure is attributed to the statement
+     * that is starting.
+     */
     void advance() {
       statement++;
       row = 0;
@@ -181,7 +197,8 @@ public final class StatementRunner {
       schemaMayHaveChanged();
     }
     if (command.kind() == Kind.DEFINITION) {
-      // Check at apply time, since the virtual table may have been created after the analysis.
+      // Reject a foreign key that refers to a virtual table's internal (shadow) table. Checking
+      // during analysis is not enough, because the virtual table may have been created since.
       String table = schema.referringToShadowTable();
       if (table != null) {
         throw StatementRefused.refersToShadowTable(table);
@@ -191,8 +208,9 @@ public final class StatementRunner {
   }
 
   /**
-   * Loads the session's values into the connection if the statement may read them. SQLite's {@code
-   * changes()} can only be set by changing that many rows.
+   * Restores the client session's {@code last_insert_rowid()}, {@code changes()} and {@code
+   * total_changes()} on the SQLite connection. Does so only if the statement may read them, because
+   * setting {@code changes()} requires changing that many rows.
    *
    * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, even if the statement
    *     does not set it
@@ -209,7 +227,10 @@ public final class StatementRunner {
     run.totalChangesBefore = connection.totalChanges();
   }
 
-  /** Whether the schema may use session values. Cached only for the committed schema. */
+  /**
+   * Returns whether a schema object, such as a trigger, may call a session-dependent function like
+   * {@code changes()}. The answer is not cached while there is uncommitted DDL.
+   */
   private boolean schemaMayUse(SessionValues values) throws SQLException {
     if (schema.isBeingDefined()) {
       schemaUsesSession = null;
@@ -228,7 +249,8 @@ public final class StatementRunner {
     boolean mayInsert = mayInsert(sql);
     RowidWatch watch = new RowidWatch(rowids, connection, command, mayInsert, run.careful);
     try {
-      // Begin the watch first, because its statements advance SQLite's counters.
+      // Set up the check for the maximum rowid before restoring the session's change counters. The
+      // setup runs SQL of its own, which would alter the restored counters.
       watch.begin();
       boolean followsChanges = mayInsert && inserted.followsChanges(sql);
       giveSession(command, mayInsert && !followsChanges, run);

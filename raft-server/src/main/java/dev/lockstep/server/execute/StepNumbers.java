@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Hands out a step's reserved sequence values during one run, and counts requests beyond them. */
+/**
+ * Hands out the sequence values that were reserved for one client request within a transaction, and
+ * counts how many more values its statements ask for.
+ */
 final class StepNumbers implements ReservedNumbers {
   private final List<NumberRange> ranges;
   private final Map<String, Long> calls = new HashMap<>(0);

@@ -23,7 +23,8 @@ public record TransactionLimits(
     int scriptBytesMax,
     int resultBytesMax) {
   /**
-   * The limit on a step's result size. Equal on all nodes, since the error is a replicated result.
+   * The maximum size of the rows returned by one request within a transaction. It must be equal on
+   * all nodes, or replicas would disagree on whether the request failed.
    */
   public static final int RESULT_BYTES_MAX = 15 << 20;
 

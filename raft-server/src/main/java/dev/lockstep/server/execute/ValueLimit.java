@@ -22,7 +22,10 @@ import java.util.List;
 public record ValueLimit(int bytesMax) {
   public static final ValueLimit NONE = new ValueLimit(QueryMemory.VALUE_BYTES_MAX);
 
-  /** The result of statements that have exceeded the limit. They are undone. */
+  /**
+   * The result of statements that needed a larger text, blob or row than the limit allows. Their
+   * changes are rolled back.
+   */
   public static final Failed EXCEEDED =
       new Failed(
           Cause.STATEMENT,
@@ -40,7 +43,10 @@ public record ValueLimit(int bytesMax) {
     return bytesMax < NONE.bytesMax;
   }
 
-  /** Returns the result of the run, or {@link #EXCEEDED}. */
+  /**
+   * Runs the statements with this limit on value size. Returns their result, or {@link #EXCEEDED}
+   * if a value was too large.
+   */
   public CommandResult run(SqliteWriter writer, List<StatementCommand> statements, Run run)
       throws SQLException, TransactionAbortedException, Interrupted {
     if (!isLower()) {

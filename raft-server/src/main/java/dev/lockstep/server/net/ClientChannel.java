@@ -91,7 +91,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Whether a handshake response is being delayed. */
   private boolean delayed;
 
-  /** What the client was last told about its feed, or null. */
+  /**
+   * The last notification sent to the client about the change feed that it watches; null if none
+   * was sent.
+   */
   private ServerMessage.FeedMoved announced;
 
   private int openRequests;
@@ -190,7 +193,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         conversation.answered(request);
       }
     } finally {
-      // Unlock before sending: the client may preempt this thread and send its next request.
+      // Unlock before sending. The client's next request can arrive before this thread runs again,
+      // and the event loop would then block on the lock.
       lock.unlock();
       if (frame != null) {
         output.sendDirectly(frame);
@@ -211,7 +215,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Sends the current leader and members to the client, if the handshake is complete. */
   void push(Topology topology) {
     if (replyQueue == null) {
-      // handlerAdded has not run yet. The Welcome message will carry the topology.
+      // The channel is not initialized yet. The client will learn the leader and members from the
+      // handshake response instead.
       return;
     }
     reply(
@@ -280,7 +285,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     if (!assembler.holdsMemory()) {
       return StalledClientDetector.DONE;
     }
-    // If this node has paused reading, the client is not stalled.
+    // While this node has paused reading, the lack of progress is not the client's fault. Return an
+    // ever-changing number then, so that the client is not disconnected as stalled.
     return mayRead() ? receivedBytes : System.nanoTime();
   }
 
@@ -379,8 +385,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       greet(frame);
       return;
     }
-    // Reject requests in a transaction while the result budget is full. They may return any number
-    // of rows, whereas plain reads reserve memory for their rows themselves.
+    // Reject a transaction's statements while unsent results fill the memory budget, because their
+    // rows would be added to it unchecked. Autocommit queries need no check here, since they
+    // reserve memory as they read rows.
     if (frame.message() instanceof ClientMessage.Execute execute
         && execute.transaction() > 0
         && results.isFull()) {
@@ -502,7 +509,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         && failure.kind() == FailureKind.PROTOCOL;
   }
 
-  /** Writes an answer before the next request starts, since an oversized answer needs cleanup. */
+  /**
+   * Writes a request's answer, or an error if the answer is too large. Call before the next request
+   * starts: an oversized answer may roll back the transaction, and the next request would otherwise
+   * already be running in it.
+   */
   private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
     try {
       if (hasFeedMoved()) {
@@ -517,7 +528,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   /** Closes the connection because an answer cannot be written. */
   void hangUp(Throwable cause) {
-    // Close first, because logging may also run out of memory.
+    // Close before logging. Logging may run out of memory, which would leave the connection open
+    // and the client waiting.
     context.close();
     LOG.warn("{}: connection closed, because an answer cannot be written: {}", peer(), cause + "");
     service.refused(SqlState.OUT_OF_MEMORY.code());

@@ -105,8 +105,8 @@ final class ClientOutput {
   }
 
   /**
-   * Sends a frame from {@link #prepareDirectly} and releases the socket. Any thread; does not
-   * block.
+   * Sends a frame from {@link #prepareDirectly}, and hands the socket back to the event loop. May
+   * be called on any thread, and does not block.
    */
   void sendDirectly(ByteBuffer frame) {
     boolean givenBack = false;

@@ -57,12 +57,15 @@ final class DirectWrite {
         });
   }
 
-  /** Whether the socket could be borrowed at the moment. */
+  /** Returns whether a worker thread could write directly to the socket at the moment. */
   synchronized boolean isFree() {
     return deferred == null && socket.isClear();
   }
 
-  /** Tries to borrow the socket. On success the caller must call {@link #write}. */
+  /**
+   * Tries to reserve the socket for the calling worker thread. On success the caller must call
+   * {@link #write}; otherwise the event loop's writes stay deferred forever.
+   */
   synchronized boolean borrow() {
     if (!isFree()) {
       return false;

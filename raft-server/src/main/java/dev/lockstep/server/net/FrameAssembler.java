@@ -17,7 +17,7 @@ final class FrameAssembler {
   enum Progress {
     /** A frame is not complete yet. */
     MORE,
-    /** A frame is complete: {@link #takeContent}. */
+    /** A frame is complete, and can be obtained from {@link #takeContent}. */
     FRAME,
     /** A frame was discarded for lack of memory. Call {@link #refusedRequestId} next. */
     REFUSED
@@ -87,8 +87,8 @@ final class FrameAssembler {
   }
 
   /**
-   * Returns the completed frame. The caller owns the array, and must also call {@link
-   * #takeHeldBytes}.
+   * Returns the completed frame, whose array the caller then owns. The caller must also call {@link
+   * #takeHeldBytes} to take over the frame's memory reservation.
    */
   byte[] takeContent() {
     byte[] taken = content.length == length ? content : Arrays.copyOf(content, length);
@@ -136,7 +136,8 @@ final class FrameAssembler {
     if (needed <= content.length) {
       return true;
     }
-    // Only authenticated clients may exceed HELLO_BYTES_MAX, so their length is trusted.
+    // Allocate a large frame's announced length at once. That is safe because only authenticated
+    // clients may exceed HELLO_BYTES_MAX. For smaller frames, grow the buffer as bytes arrive.
     int capacity =
         length > Limits.HELLO_BYTES_MAX
             ? length

@@ -17,7 +17,10 @@ final class PendingRequest extends Request implements ReplyQueue.Reply {
     this.heldBytes = heldBytes;
   }
 
-  /** Bytes of frame memory that the request holds until it is answered. */
+  /**
+   * Returns the bytes that this request has reserved from the memory budget for large requests.
+   * They stay reserved until the request is answered.
+   */
   long heldBytes() {
     return heldBytes;
   }

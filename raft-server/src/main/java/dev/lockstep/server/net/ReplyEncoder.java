@@ -24,7 +24,8 @@ final class ReplyEncoder {
   private WireWriter writer = newWriter();
 
   /**
-   * Estimates an answer's memory from its rows and update counts. Encoding does not enlarge them.
+   * Estimates the size of an answer in bytes from its rows and update counts. These take no more
+   * space after encoding.
    */
   static long sizeOf(ServerMessage message) {
     if (message instanceof ServerMessage.Rows rows) {

@@ -9,15 +9,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Queues answers for one event loop. The answers of an applied batch share one wakeup of the loop,
- * and one flush per client. Thread-safe.
+ * Queues answers for one event loop to send. When a batch of log entries is applied, all of its
+ * answers thus need only one wakeup of the loop, and one flush per client. Thread-safe.
  */
 final class ReplyQueue {
   /** A message waiting to be written to a client's connection. */
   interface Reply {
     ClientChannel channel();
 
-    /** Writes the answer, without a flush; on the event loop. */
+    /** Writes the message without flushing. Called on the event loop. */
     void write();
   }
 
@@ -43,7 +43,8 @@ final class ReplyQueue {
   }
 
   private void drain() {
-    // Reset before polling, so that an answer added later schedules another drain.
+    // Clear the flag before polling. Otherwise an answer added just after the last poll would
+    // schedule no new drain, and stay unsent.
     scheduled.set(false);
     for (Reply reply = replies.poll(); reply != null; reply = replies.poll()) {
       try {
@@ -52,8 +53,8 @@ final class ReplyQueue {
           written.add(reply.channel());
         }
       } catch (RuntimeException | Error e) {
-        // Usually out of memory. Disconnect, so that the client retries and gets its original
-        // result.
+        // The answer could not be written, usually for lack of memory. Disconnect, so that the
+        // client retries instead of waiting; a retried write gets its stored result.
         reply.channel().hangUp(e);
       }
     }

@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
  * loop.
  */
 final class StalledClientDetector {
-  /** The progress value which means that the client no longer holds memory. */
+  /**
+   * The value that the progress supplier returns when no large message is in transit any more,
+   * which ends the checks.
+   */
   static final long DONE = Long.MIN_VALUE;
 
   /** The interval between progress checks. A stall is detected after one to two intervals. */

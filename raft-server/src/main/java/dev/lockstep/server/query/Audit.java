@@ -24,7 +24,10 @@ public final class Audit {
     LOG.warn("denied user={} peer={} reason={}", clean(caller.user()), peer, clean(why));
   }
 
-  /** Logs a requested change, which may still fail. */
+  /**
+   * Logs that a client has requested a change to the schema, users or privileges. The change has
+   * not run yet and may still fail.
+   */
   static void changes(Caller caller, String peer, String what) {
     LOG.info("change user={} peer={} statement={}", clean(caller.user()), peer, clean(what));
   }

@@ -26,9 +26,10 @@ public final class BatchText {
   }
 
   /**
-   * Returns whether the batch must be analyzed as one script, because a call after the first is DDL
-   * that consists of several statements. Such statements are valid only for the schema that they
-   * were translated for, which an earlier call may change.
+   * Returns whether the batch must be analyzed as one script. That is the case if an SQL string
+   * after the first is DDL whose analysis yields several statements. Those statements were
+   * generated for the current schema, and could be wrong once an earlier part of the batch has
+   * changed the schema.
    */
   public static boolean isNeededFor(List<Analysis> separate) {
     for (int i = 1; i < separate.size(); i++) {
@@ -41,8 +42,8 @@ public final class BatchText {
   }
 
   /**
-   * Splits a joined batch's analysis into one analysis per call. Each call gets one statement, and
-   * the last call gets all remaining statements.
+   * Splits the analysis of a script that was joined from a batch into one analysis per original SQL
+   * string. Each analysis gets one statement, and the last gets all remaining statements.
    */
   public static List<Analysis> divide(Analysis whole, int calls) {
     List<AnalyzedStatement> statements = whole.statements();

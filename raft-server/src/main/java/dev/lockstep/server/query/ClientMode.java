@@ -38,7 +38,10 @@ public final class ClientMode {
     }
   }
 
-  /** Whether the Welcome message announces the standard mode. */
+  /**
+   * Returns whether the handshake response tells this client that the database is in the standard
+   * SQL mode.
+   */
   public boolean welcomedAsStandard() {
     return welcomedAsStandard;
   }
@@ -57,7 +60,10 @@ public final class ClientMode {
     return hasSql && learnsMode && !welcomedAsStandard && isStandard() ? RECONNECT : null;
   }
 
-  /** Whether all statements of the client are refused. */
+  /**
+   * Returns whether the database is in the standard SQL mode and the client does not support that
+   * mode. All of the client's statements are then rejected.
+   */
   boolean isLockedOut() {
     return obstacle != null && isStandard();
   }

@@ -24,7 +24,10 @@ public final class ClientZone {
     this.offsets = text == null ? null : ZoneOffsets.parse(text);
   }
 
-  /** Returns the zone offsets for log entries; null for UTC, or if the format has no zones. */
+  /**
+   * Returns the client's time zone, to be stored in the log entries of its writes. Returns null for
+   * UTC, or if the cluster's log format is too old to store time zones.
+   */
   public ZoneOffsets offsets() {
     return isAgreed() ? offsets : null;
   }
@@ -47,7 +50,10 @@ public final class ClientZone {
     return database.replica().format() >= StatementCommand.ZONE_FORMAT;
   }
 
-  /** Sets the client's time zone on a reader, within its snapshot. */
+  /**
+   * Sets the client's time zone on a read-only SQLite connection. Call after opening the
+   * connection's snapshot.
+   */
   void use(SqliteReader reader) throws SQLException {
     reader.setZone(offsets == null ? null : offsets::at);
   }

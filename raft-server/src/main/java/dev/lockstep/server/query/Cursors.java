@@ -12,7 +12,10 @@ import java.util.Objects;
 
 /** The open cursors of one connection. A fetch takes a cursor for exclusive use. Thread-safe. */
 public final class Cursors {
-  /** How many timed-out cursors are remembered, for a precise error message. */
+  /**
+   * How many ids of timed-out cursors are remembered, so that a later fetch can tell the client why
+   * its cursor is closed.
+   */
   private static final int EXPIRED_MAX = 256;
 
   private final int cursorsMax;
@@ -133,8 +136,9 @@ public final class Cursors {
   }
 
   /**
-   * Removes the cursors whose rows are in an answer that cannot be sent, since a further fetch
-   * would skip those rows. The caller must close the returned cursors.
+   * Unregisters and returns the cursors that supplied rows to a response that cannot be sent. If
+   * they stayed open, the client's next fetch would silently skip the lost rows. The caller must
+   * close the returned cursors.
    */
   public List<OpenRows> removeUnanswered(ClientMessage request, ServerMessage answer) {
     List<Long> ids = new ArrayList<>();

@@ -124,7 +124,10 @@ final class Explanations {
         };
   }
 
-  /** Lists the session functions that the statement uses. */
+  /**
+   * Returns a comma-separated list of those of {@code last_insert_rowid()} and {@code changes()}
+   * that the statement calls.
+   */
   private static String session(AnalyzedStatement statement) {
     List<String> used = new ArrayList<>(2);
     if (statement.usesLastInsertRowid()) {

@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until this node's state is as new as a request needs it. Safe for use by several threads.
+ * Delays a request until this node has applied enough of the Raft log to satisfy the request's
+ * consistency level. Thread-safe.
  */
 public final class Freshness {
   private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
@@ -27,22 +28,29 @@ public final class Freshness {
   /** How long a session-consistent read waits for this node to catch up. */
   private static final long SESSION_WAIT_MILLIS = 2_000;
 
-  /** The replica counts as stalled if it commits no log entry for this long while a read waits. */
+  /**
+   * How long a waiting read must see no log entry applied before the replica counts as stalled. The
+   * read then checks whether it depends on the outstanding writes at all.
+   */
   private static final long STALL_MILLIS = 4;
 
   /**
-   * The longest interval between checks whether a waiting read can run before the unapplied writes.
+   * While a read waits for committed writes to be applied, it repeatedly checks whether they affect
+   * its tables at all. This is the longest interval between two checks.
    */
   private static final long BACKOFF_MILLIS_MAX = 32;
 
   private final ServedDatabase database;
 
-  /** The committed writes that were still unapplied when the replica last stalled, or null. */
+  /**
+   * Records which tables the committed but unapplied log entries write. Created when a waiting read
+   * finds that applying makes no progress; null until then.
+   */
   private volatile UnappliedWrites unapplied;
 
   /**
-   * When the latest read index that this node has applied was requested. The local database
-   * contains all writes committed before that time.
+   * A time at which this node is known to have been up to date: the local database contains all
+   * writes that the cluster committed before then.
    */
   private volatile long freshSinceNanos;
 
@@ -90,7 +98,8 @@ public final class Freshness {
     if (queries != null && !read.applied.isDone()) {
       StateVersion sufficient = awaitOrPass(request, read, queries);
       if (sufficient != null) {
-        // Only the queried tables are known to be up to date, so do not advance freshSinceNanos.
+        // The read may proceed because the unapplied writes do not touch its tables. Other tables
+        // may be stale, so do not record the whole node as up to date.
         read.withdraw.run();
         return sufficient.index();
       }
@@ -149,7 +158,8 @@ public final class Freshness {
   }
 
   /**
-   * Waits for the session's last seen index. Times out, so that the client can try another node.
+   * Waits until this node has applied the highest log index that the client's session has seen, and
+   * returns that index. Fails after a timeout, so that the client can try another node.
    */
   private long awaitSeen(Request request, long index) throws RefusedException {
     if (database.replica().appliedIndex() < index) {

@@ -41,7 +41,10 @@ public final class OpenResults implements AutoCloseable {
     this.memory = new RowsMemory(budget);
   }
 
-  /** Creates another instance for the same request, which the caller must close. */
+  /**
+   * Creates a second, empty set of results that uses the same request's memory budgets. The caller
+   * must close the new set.
+   */
   public OpenResults others() {
     return new OpenResults(budget, query);
   }
@@ -61,8 +64,8 @@ public final class OpenResults implements AutoCloseable {
   }
 
   /**
-   * Returns whether a result starts with the rows that the client fetched earlier. Compares
-   * digests, reading past the result's first batch if necessary.
+   * Returns whether the result of a re-executed query starts with the same rows that the client
+   * fetched from the original execution. Reads as many rows as needed, and compares their digests.
    */
   public boolean hasRows(ScriptStep.Fetched fetched) throws SQLException {
     StatementResult.RowSet first =
@@ -129,7 +132,8 @@ public final class OpenResults implements AutoCloseable {
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
     }
-    // Read a full batch: results within a transaction must not depend on this node's free memory.
+    // Fail rather than shorten the first batch when memory is low: within a transaction, the rows
+    // returned must not depend on this node's free memory.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
     return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));
@@ -143,7 +147,10 @@ public final class OpenResults implements AutoCloseable {
     return new ServerMessage.Executed(index, false, results);
   }
 
-  /** Skips the rows that the client already has, and fails if they have changed. */
+  /**
+   * Skips the rows that the client received from an earlier execution of the query. Fails if this
+   * execution produces different rows.
+   */
   private void skip(QueryCursor cursor, RowsSeen seen) throws SQLException, RefusedException {
     RowsDigest digest = new RowsDigest();
     take(cursor, seen.count(), digest);

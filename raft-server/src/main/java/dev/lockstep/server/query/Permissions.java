@@ -30,12 +30,17 @@ public final class Permissions {
   private final String peer;
   private final ClientMode mode;
 
-  /** Prevents a second audit entry when a denied request is rechecked on a fresh state. */
+  /**
+   * Whether a denial of the current request is already in the audit log. A denied request is
+   * checked again after this node has caught up with the Raft log, and would otherwise be logged
+   * twice.
+   */
   private volatile boolean denialLogged;
 
   /**
-   * Whether the current request has no session. The client must resend such a write with a session,
-   * so only the second attempt is written to the audit log.
+   * Whether the current request is an autocommit statement sent without a session. A write sent
+   * that way is rejected and then resent with a session, so auditing the first attempt would log
+   * the write twice.
    */
   private volatile boolean lacksSession;
 
@@ -67,8 +72,8 @@ public final class Permissions {
   }
 
   /**
-   * Begins a request. Returns the refusal for this client and message type, or null. Does not
-   * block.
+   * Checks at the start of each request that the client may send this type of message. Returns the
+   * error for the client, or null if the message is allowed. Does not block.
    */
   public Failure refusal(ClientMessage message) {
     denialLogged = false;
@@ -78,7 +83,8 @@ public final class Permissions {
             && execute.session().isNone();
     Rights rights = rights();
     if (rights == null) {
-      // The driver reconnects, and logs in if it has credentials.
+      // The client must log in again. An UNAVAILABLE failure makes the driver reconnect, and log in
+      // if it has credentials.
       return new Failure(
           FailureKind.UNAVAILABLE,
           SqlState.INVALID_AUTHORIZATION.code(),
@@ -251,7 +257,10 @@ public final class Permissions {
         && caller.user().equals(statement.access().user());
   }
 
-  /** Whether a statement defines a feed, which the cluster's format does not have yet. */
+  /**
+   * Returns whether any statement is DDL for a change feed while the cluster's log format is still
+   * too old for change feeds.
+   */
   private boolean lacksFormat(List<Analysis> analyses) {
     return database.replica().format() < Feed.FORMAT
         && analyses.stream()

@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * A reader's snapshot. Every read goes through this class, which checks that the snapshot is fresh
- * enough and trustworthy.
+ * Describes the database snapshot that a read-only SQLite connection has open. Every read obtains
+ * its snapshot through this class, which rejects stale snapshots and those of a faulty replica.
  *
  * @param index the last log entry included in the snapshot
  * @param schemaVersion the snapshot's schema version, used to detect statements that were analyzed
@@ -21,12 +21,16 @@ public record PinnedState(long index, int schemaVersion) {
   private static final String APPLIED_INDEX = "SELECT applied_index FROM sqlite_lockstep_state";
 
   /**
-   * Opens a snapshot of the last committed state, or returns the reader's already open snapshot.
+   * Opens a snapshot of the last committed state on a read-only connection, unless a snapshot is
+   * already open.
+   *
+   * <p>A replica that is known to be wrong skips log entries, although the log counts them as
+   * applied. Such a replica is marked as faulty before it skips any entry, so this method never
+   * returns its incomplete data.
    *
    * @param indexMin the minimum log index that the request must see
-   * @throws RefusedException if the snapshot is too old or untrustworthy; the client then tries
-   *     another node. A replica that is known to be wrong drops entries that the log counts as
-   *     applied, but it is marked as faulty before it drops any.
+   * @throws RefusedException if the snapshot is too old or the node is out of service; the client
+   *     then tries another node
    */
   public static PinnedState of(ServedDatabase database, SqliteReader reader, long indexMin)
       throws SQLException, RefusedException {
@@ -45,7 +49,10 @@ public record PinnedState(long index, int schemaVersion) {
     return new PinnedState(appliedIndex(reader), schemaVersion).checked(indexMin, health);
   }
 
-  /** Returns this state if it is healthy and fresh enough for another request. */
+  /**
+   * Returns this snapshot after checking that the node is healthy and that the snapshot includes
+   * log index {@code indexMin}. Throws otherwise.
+   */
   PinnedState checked(long indexMin, Supplier<Failure> health) throws RefusedException {
     Failure unavailable = health.get();
     if (unavailable != null) {

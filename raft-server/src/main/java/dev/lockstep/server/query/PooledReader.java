@@ -13,7 +13,10 @@ import java.util.function.Supplier;
  * writes, because open snapshots prevent WAL resets. Not thread-safe.
  */
 final class PooledReader {
-  /** The number of consecutive queries on the same state after which sharing starts. */
+  /**
+   * How many consecutive queries must find the database unchanged before this connection keeps its
+   * snapshot open for later queries.
+   */
   static final int CALM_QUERIES = 32;
 
   /** The maximum number of queries that share one snapshot. */
@@ -22,12 +25,12 @@ final class PooledReader {
   private final SqliteReader reader;
   private final Path file;
 
-  /** The state that the last {@link #queries} queries have seen. */
+  /** The database snapshot that the most recent queries on this connection have seen. */
   private PinnedState found;
 
   private long queries;
 
-  /** Whether the reader still has the snapshot {@link #found} open. */
+  /** Whether the SQLite connection still has the snapshot {@link #found} open. */
   private boolean pinned;
 
   PooledReader(Path file) throws SQLException {
@@ -57,7 +60,10 @@ final class PooledReader {
     return state;
   }
 
-  /** Called on release. Ends the snapshot unless the next query may share it. */
+  /**
+   * Ends the snapshot when the connection returns to the pool. If the database has not changed for
+   * many queries, the snapshot may instead stay open for the next query.
+   */
   void rest() throws SQLException {
     if (!pinned || queries <= CALM_QUERIES || queries % SHARING_MAX == 0) {
       unpin();
@@ -65,8 +71,8 @@ final class PooledReader {
   }
 
   /**
-   * Ends a snapshot left open by an earlier query, unless the snapshot is at this log index and the
-   * reader was not interrupted.
+   * Ends a snapshot that an earlier query left open, unless the snapshot is at the given log index
+   * and the SQLite connection was not interrupted.
    */
   void keepOnly(long index) throws SQLException {
     if (pinned && (found.index() != index || reader.wasInterrupted())) {

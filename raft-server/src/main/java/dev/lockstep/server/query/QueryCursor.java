@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The unsent rows of a query. Holds its reader until closed. Not thread-safe, apart from one thread
- * that {@linkplain #readAhead(int, RowBatch) reads ahead}.
+ * A cursor over the rows of a query that have not been sent to the client yet. Occupies a read-only
+ * SQLite connection until closed. Not thread-safe, except that one other thread may {@linkplain
+ * #readAhead(int, RowBatch) prefetch rows}.
  */
 public final class QueryCursor implements OpenRows {
   private static final Logger LOG = LoggerFactory.getLogger(QueryCursor.class);
@@ -34,7 +35,10 @@ public final class QueryCursor implements OpenRows {
   /** The target size of a batch. A batch ends with the first row that reaches this size. */
   static final int BATCH_BYTES = 256 << 10;
 
-  /** The minimum batch size for read-ahead. Smaller batches take less time to read than to send. */
+  /**
+   * The minimum size of a batch of rows for the next batch to be prefetched. Smaller batches take
+   * less time to read than to send, so prefetching would gain little.
+   */
   private static final int AHEAD_BYTES_MIN = 8 << 10;
 
   /**
@@ -101,11 +105,12 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Executes the query inside the reader's snapshot.
+   * Starts a query in the snapshot of the leased SQLite connection, and returns a cursor over its
+   * rows.
    *
    * @param known the result columns under the snapshot's schema, or null to get them from SQLite
-   * @param counted the SQL under which the statement statistics count the rows
-   * @param alone whether no other statement will be prepared on the reader while the cursor is
+   * @param counted the query's key in the statement statistics
+   * @param alone whether no other statement will be prepared on the connection while the cursor is
    *     open, in which case a cached prepared statement can be used
    */
   static QueryCursor open(
@@ -153,7 +158,7 @@ public final class QueryCursor implements OpenRows {
     return !columns.isEmpty();
   }
 
-  /** Returns the SQL under which the statement statistics count this cursor's rows. */
+  /** Returns the SQL string that identifies this cursor's query in the statement statistics. */
   String counted() {
     return counted;
   }
@@ -217,13 +222,14 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Reserves the reader for prefetching the batches after the given batch, if that is worthwhile.
+   * Reserves the cursor's SQLite connection for prefetching the rows that follow the given batch,
+   * if prefetching is worthwhile.
    *
-   * @return whether the reader was reserved; if so, the caller must call {@link #readAhead}
+   * @return whether the connection was reserved; if so, the caller must call {@link #readAhead}
    */
   boolean reserveAfter(RowBatch batch) {
-    // Prefetch only if this is the reader's sole cursor: prefetching is cancelled by an interrupt,
-    // which would also abort other cursors.
+    // Prefetch only if no other cursor shares this SQLite connection. Prefetching is cancelled by
+    // interrupting the connection, which would abort the other cursors too.
     if (ahead != null && ahead.isReading() || !isWorthReadingOn(batch) || !lease.hasOneCursor()) {
       return false;
     }
@@ -249,8 +255,9 @@ public final class QueryCursor implements OpenRows {
    */
   void readAhead(int count, RowBatch before) {
     try {
-      // Free this worker's slot: the next row may never come, and closing the cursor needs a
-      // worker.
+      // Declare the prefetch as blocking, so that the thread pool lets another worker run. SQLite
+      // may search for the next row forever, and the task that closes the cursor would otherwise
+      // find no free worker.
       Blocking.run(() -> readAhead(count, before.byteCount() + before.byteCount() / 8));
     } finally {
       lease.readsAhead().release();
@@ -282,7 +289,9 @@ public final class QueryCursor implements OpenRows {
     memory.close();
     try {
       if (closed) {
-        // Release before marking the reader as free, while the interrupt is still in force.
+        // The cursor was closed during the prefetch, which interrupted its SQLite connection.
+        // Release the query before ahead.fail() lets other requests use that connection; otherwise
+        // the interrupt could abort their statements.
         release();
       }
     } finally {
@@ -352,8 +361,8 @@ public final class QueryCursor implements OpenRows {
     } catch (RowsMemory.ShortException | OutOfMemoryError e) {
       return false;
     } catch (SQLException e) {
-      // For a whole batch, rethrow: a read-only transaction must learn that SQLite ran out of
-      // memory.
+      // If the caller needs a complete batch, rethrow SQLite's out-of-memory error instead of
+      // returning false, which would hide the error from an enclosing read-only transaction.
       if (!whole && SqlErrors.isNoMemory(e)) {
         return false;
       }
@@ -395,7 +404,8 @@ public final class QueryCursor implements OpenRows {
       }
       closed = true;
       if (ahead != null && ahead.isReading()) {
-        // The read-ahead thread will release the cursor.
+        // Another thread is prefetching rows. Interrupt its query; that thread then releases the
+        // cursor's resources.
         Reads.interrupt(reader);
         return;
       }

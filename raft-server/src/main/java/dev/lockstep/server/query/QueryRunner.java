@@ -13,7 +13,7 @@ import dev.lockstep.sql.system.SystemRead;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Runs the queries of one connection in the snapshot of a reader. */
+/** Runs one client's queries in the snapshot of a read-only SQLite connection. */
 public final class QueryRunner {
   private final ServedDatabase database;
   private final SystemContent system;
@@ -36,12 +36,16 @@ public final class QueryRunner {
 
   /** Supplies the clock and random seed for the statements of a read-only transaction. */
   public interface StatementClock {
-    /** Counts a statement, and returns the action that sets clock and seed before each attempt. */
+    /**
+     * Advances to the transaction's next statement. Returns an action that sets that statement's
+     * time and random seed on the SQLite connection, to be run before each attempt to execute the
+     * statement.
+     */
     Runnable next(SqliteReader reader);
   }
 
   /**
-   * Executes all statements of the plan in the reader's snapshot.
+   * Executes all statements of the plan in the snapshot of the leased SQLite connection.
    *
    * @param planned the plan, which is rebuilt if the snapshot has a different schema. That happens
    *     if this node was lagging, DDL ran in between, or the transaction's snapshot is older
@@ -94,8 +98,8 @@ public final class QueryRunner {
   }
 
   /**
-   * Makes the system tables visible on the reader, if the query needs them. The reader is then
-   * excluded from reuse, so that other queries do not see those tables.
+   * Makes the system tables visible on the leased SQLite connection, if the query needs them. That
+   * connection is never reused afterwards, because other queries would see those tables too.
    */
   private void showSystem(SystemRead read, ReaderPool.Lease lease) throws SQLException {
     if (read != null) {

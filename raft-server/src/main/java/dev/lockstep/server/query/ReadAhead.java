@@ -10,20 +10,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A queue of batches that a cursor prefetches while the client processes earlier batches. One
- * thread has exclusive use of the SQLite reader from {@link #begin} until {@link #add} returns
- * false or {@link #fail} is called. Thread-safe.
+ * A queue of row batches that a cursor prefetches while the client processes earlier batches. The
+ * prefetching thread has exclusive use of the cursor's SQLite connection from {@link #begin} until
+ * {@link #add} returns false or {@link #fail} is called. Thread-safe.
  */
 final class ReadAhead {
-  /** The default queue depth. With two batches, reading continues while a fetch takes a batch. */
+  /**
+   * The default number of row batches to prefetch. With two, one batch can be read from SQLite
+   * while the client fetches the other.
+   */
   private static final int BATCHES_MIN = 2;
 
-  /** The queue depth once the client has fetched this many batches, if memory is plentiful. */
+  /**
+   * The number of row batches to prefetch for a long result if memory is plentiful. A result counts
+   * as long once the client has fetched the same number of batches.
+   */
   static final int BATCHES_MAX = 8;
 
   /**
-   * The pause in {@link #gather}. It is shorter than the time needed to fill the queue with large
-   * batches.
+   * How long a fetch that finds the queue empty sleeps to let prefetched batches accumulate.
+   * Filling the queue with large batches takes longer than this.
    */
   private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -39,7 +45,10 @@ final class ReadAhead {
 
   private int takenBytes;
 
-  /** A read error, deferred until a fetch reaches it. */
+  /**
+   * The error that ended prefetching, or null. It is thrown only after the client has fetched the
+   * batches queued before it.
+   */
   private Throwable failure;
 
   private boolean reading;
@@ -94,7 +103,10 @@ final class ReadAhead {
     changed.complete(null);
   }
 
-  /** Stops reading after the current row. The future completes when the reader is free. */
+  /**
+   * Asks the prefetching thread to stop after its current row. Returns a future that completes when
+   * that thread no longer uses the SQLite connection.
+   */
   synchronized CompletableFuture<Void> hurry() {
     hurried = true;
     return reading ? changed.copy() : CompletableFuture.completedFuture(null);
@@ -109,8 +121,9 @@ final class ReadAhead {
   }
 
   /**
-   * Pauses so that batches of a long result accumulate. Waking the consumer for every batch would
-   * cost the producer a tenth of its time.
+   * Sleeps briefly if the client fetches a long result faster than it is prefetched, so that
+   * several batches accumulate. Otherwise the prefetching thread would spend a tenth of its time
+   * waking the fetching thread for each batch.
    */
   void gather() {
     if (isOutrun()) {

@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 public final class ReaderPool implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
 
-  /** How long a request waits for a reader. */
+  /** How long a request waits for a free pooled connection. */
   private static final long WAIT_MILLIS = 5_000;
 
-  /** How long a reader stays open without use. */
+  /** How long an unused pooled connection stays open. */
   private static final long IDLE_NANOS = 30_000_000_000L;
 
   /** A sentinel log index that matches no snapshot. */
@@ -45,11 +45,14 @@ public final class ReaderPool implements AutoCloseable {
   /** The budget for large values that SQLite holds in native memory for open results. */
   private final MemoryBudget openRows;
 
-  /** Limits read-ahead, which is speculative, to half of the processors. */
+  /**
+   * Limits the number of threads that prefetch rows to half of the processors, since clients may
+   * never ask for those rows.
+   */
   private final Semaphore readsAhead =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-  /** The idle readers, most recently used first. */
+  /** The idle SQLite connections, most recently used first. */
   private final Deque<Idle> idle = new ArrayDeque<>();
 
   /** The waiting callers. Each future completes with a lease, or with null on timeout or close. */
@@ -76,9 +79,9 @@ public final class ReaderPool implements AutoCloseable {
   }
 
   /**
-   * Waits until a reader is free.
+   * Waits until a pooled connection is free.
    *
-   * @return a lease on the reader, which the caller must release
+   * @return a lease on the connection, which the caller must release
    */
   public Lease take(Request request) throws RefusedException {
     Lease lease = request.await(queue());
@@ -88,7 +91,10 @@ public final class ReaderPool implements AutoCloseable {
     return lease;
   }
 
-  /** Waits for a reader for internal use. Returns null if none is available in time. */
+  /**
+   * Leases a pooled connection for the node's own background work. Returns null if none becomes
+   * free in time.
+   */
   public Lease take() {
     return Blocking.join(queue());
   }
@@ -106,7 +112,10 @@ public final class ReaderPool implements AutoCloseable {
     return turn.completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes readers that have been idle too long, and ends the snapshots of the other idle ones. */
+  /**
+   * Closes the connections that have been idle too long, and ends any snapshots that the remaining
+   * idle connections have open.
+   */
   public void sweep(long nanoTime) {
     List<PooledReader> unused = new ArrayList<>();
     Path current = file.get();
@@ -123,7 +132,11 @@ public final class ReaderPool implements AutoCloseable {
     unused.forEach(ReaderPool::closeQuietly);
   }
 
-  /** Whether an idle reader is reusable. Also ends its snapshot, unless that is at this index. */
+  /**
+   * Returns whether an idle connection can be reused, which requires that it is open on the current
+   * database file. Also ends the connection's snapshot, unless the snapshot is at the given log
+   * index.
+   */
   private static boolean isFit(PooledReader reader, Path current, long index) {
     try {
       reader.keepOnly(index);
@@ -147,7 +160,9 @@ public final class ReaderPool implements AutoCloseable {
     return idle.size();
   }
 
-  /** Closes the pool and its idle readers. Leased readers are closed when returned. */
+  /**
+   * Closes the pool and its idle connections. Leased connections are closed when they are returned.
+   */
   @Override
   public void close() {
     List<Idle> unused;
@@ -199,7 +214,10 @@ public final class ReaderPool implements AutoCloseable {
     }
   }
 
-  /** A reference-counted lease on one reader. The reader itself is not thread-safe. */
+  /**
+   * A reference-counted lease on one pooled SQLite connection. The connection itself is not
+   * thread-safe.
+   */
   public final class Lease {
     private PooledReader reader;
     private long acceptedIndex = NO_INDEX;
@@ -211,7 +229,8 @@ public final class ReaderPool implements AutoCloseable {
     private Lease() {}
 
     /**
-     * Returns the reader for a new request, after stopping any read-ahead that is using the reader.
+     * Returns the leased SQLite connection for a new request, after stopping any thread that is
+     * prefetching rows on it.
      */
     public SqliteReader reader(Request request) throws SQLException, RefusedException {
       ReadAhead reading = ahead;
@@ -221,7 +240,10 @@ public final class ReaderPool implements AutoCloseable {
       return reader();
     }
 
-    /** Returns the reader. The first call may have to open it, which blocks on disk I/O. */
+    /**
+     * Returns the leased SQLite connection. The first call may have to open it, which blocks on
+     * disk I/O.
+     */
     public SqliteReader reader() throws SQLException {
       if (reader == null) {
         Path current = file.get();
@@ -237,7 +259,10 @@ public final class ReaderPool implements AutoCloseable {
       return reader.reader();
     }
 
-    /** Allows {@link #pin} to reuse a pooled reader's snapshot, if it is at this index. */
+    /**
+     * Allows this lease to reuse a snapshot that an earlier query left open, if the snapshot is at
+     * the given log index.
+     */
     void accept(long appliedIndex) {
       acceptedIndex = appliedIndex;
     }
@@ -247,7 +272,10 @@ public final class ReaderPool implements AutoCloseable {
       return reader.pin(indexMin, health);
     }
 
-    /** Prevents the reader from being reused after this lease. */
+    /**
+     * Marks the SQLite connection to be closed when this lease ends, instead of returning to the
+     * pool.
+     */
     public synchronized void spoil() {
       healthy = false;
     }
@@ -276,7 +304,10 @@ public final class ReaderPool implements AutoCloseable {
       return cursors == 1;
     }
 
-    /** Registers the read-ahead for which other requests on this reader must wait. */
+    /**
+     * Records that a cursor is prefetching rows on the leased connection, so that other requests
+     * stop the prefetch before using the connection.
+     */
     void lendTo(ReadAhead reading) {
       ahead = reading;
     }

@@ -50,12 +50,15 @@ public final class Reads {
     this.cursors = cursors;
   }
 
-  /** What a request does with a reader. */
+  /** The part of a request that runs on a read-only SQLite connection and produces the response. */
   public interface Work {
     ServerMessage run(OpenResults results) throws SQLException, RefusedException;
   }
 
-  /** Examines a result while its cursors are open. */
+  /**
+   * Decides which response, if any, a query's result produces. Called while the result's cursors
+   * are still open.
+   */
   public interface ResultFilter {
     /** Returns the answer, or null to discard the result. */
     ServerMessage apply(ServerMessage.Executed executed, OpenResults results)
@@ -68,10 +71,11 @@ public final class Reads {
   }
 
   /**
-   * Runs queries in autocommit mode, and returns what the filter makes of the result. Blocks.
+   * Runs queries in autocommit mode, passes the result to the filter, and returns the filter's
+   * response. Blocks.
    *
-   * @param fresh whether to wait for the read's consistency; false if the request has done so
-   *     before
+   * @param fresh whether to wait first until this node satisfies the requested consistency level;
+   *     false if the request has already waited
    */
   public ServerMessage read(
       Request request, Execute execute, Plan plan, boolean fresh, ResultFilter filter)
@@ -79,7 +83,9 @@ public final class Reads {
     long indexMin = fresh ? freshness.await(request, execute, plan) : 0;
     ReaderPool.Lease lease = readers.take(request);
     try {
-      // The client may have seen a commit whose index the replica has not published yet.
+      // Reuse an open snapshot only if it is at the newest known log index. The client's index can
+      // be the higher one, because a commit becomes visible before the replica updates
+      // appliedIndex().
       lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
           request,
@@ -92,8 +98,8 @@ public final class Reads {
   }
 
   /**
-   * Runs work on the leased reader, and interrupts the work if the request is aborted. Cursors that
-   * stay open retain the lease.
+   * Runs {@code work} on the leased SQLite connection, and interrupts it if the request is aborted.
+   * Any cursor that stays open afterwards keeps the connection leased.
    */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
@@ -139,9 +145,12 @@ public final class Reads {
   }
 
   /**
-   * Fetches more rows from a cursor. Blocks.
+   * Handles a client's request for the next batch of rows from a cursor. Blocks.
    *
-   * @return the answer, or null if this method has already sent the answer and prefetched more rows
+   * <p>If further batches are worth prefetching, this method sends the response itself, so that the
+   * client does not wait for the prefetch.
+   *
+   * @return the response for the caller to send, or null if it has already been sent
    */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
@@ -210,7 +219,10 @@ public final class Reads {
         SqlState.PROGRAM_LIMIT_EXCEEDED, "a row is too large: " + e.getMessage());
   }
 
-  /** Converts a read error to the client's failure. After a fault the reader is not reused. */
+  /**
+   * Converts a query's SQLite error to the failure for the client. If the error is a problem of
+   * this node rather than of the statement, also prevents reuse of the SQLite connection.
+   */
   public Failure failure(SQLException e, int statement, ReaderPool.Lease lease) {
     SqlFailure failure = SqlErrors.classify(e);
     return switch (failure.kind()) {
@@ -218,7 +230,8 @@ public final class Reads {
       case FAULT, DISK_FULL -> {
         lease.spoil();
         if (e.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code) {
-          // A reader writes only temporary files. Another try would fill the disk again.
+          // On a read-only connection, "disk full" can only concern the query's temporary files.
+          // Report a final error, because a retry would fill the disk again.
           yield Failures.statement(
               SqlState.DISK_FULL,
               "the query needs more room for temporary files than the node has: see SQLITE_TMPDIR");

@@ -15,7 +15,7 @@ final class RowsMemory implements WireWriter.Growth, AutoCloseable {
     this.budget = budget;
   }
 
-  /** There is no memory for more rows at the moment. */
+  /** Signals that the memory budget currently has no room for more rows. */
   static final class ShortException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -44,9 +44,10 @@ public final class SpooledResults {
   }
 
   /**
-   * Opens a cursor on a finished spool file. Takes ownership of the spool, even on failure.
+   * Opens a cursor on a completely written temporary file of rows. Takes ownership of the file,
+   * even on failure.
    *
-   * @param counted the SQL under which the statement statistics count the rows
+   * @param counted the query's key in the statement statistics
    * @return the cursor's id, or 0 if the connection is closed or has too many cursors
    */
   public long add(RowSpool spool, String counted) {
@@ -57,14 +58,15 @@ public final class SpooledResults {
     return id;
   }
 
-  /** Whether this id names an open spooled cursor. */
+  /** Returns whether the id belongs to an open cursor whose rows are stored in a temporary file. */
   public boolean has(long id) {
     return cursors.isSpooled(id);
   }
 
   /**
-   * Returns the first batch of a result within a transaction. Ignores the memory budget, because
-   * the statement has already run and its first row has just fit in the heap.
+   * Returns the first batch of a result that a transaction's statement has stored in a temporary
+   * file. Does not check the memory budget: the statement has already run, and the first row fit in
+   * the heap when it was written to the file.
    */
   public RowSet first(long id, int fetchSize) throws RefusedException {
     return use(

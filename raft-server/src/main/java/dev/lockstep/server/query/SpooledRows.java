@@ -15,9 +15,9 @@ final class SpooledRows implements OpenRows {
   private final String counted;
 
   /**
-   * Creates a cursor that takes ownership of the spool file.
+   * Creates a cursor that takes ownership of a temporary file of rows.
    *
-   * @param counted the SQL under which the statement statistics count the rows
+   * @param counted the query's key in the statement statistics
    */
   SpooledRows(RowSpool spool, String counted) {
     this.spool = spool;

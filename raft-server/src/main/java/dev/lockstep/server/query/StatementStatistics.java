@@ -25,8 +25,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 
 /**
- * Execution statistics, keyed by SQL without literals. Thread-safe; known statements take no lock,
- * and eviction blocks no other thread.
+ * Collects execution statistics per statement, keyed by the SQL without its literals. Thread-safe.
+ * Updating a statement that is already tracked takes no lock, and evicting old statements blocks no
+ * other thread.
  */
 public final class StatementStatistics {
   /** The maximum number of distinct statements tracked. */
@@ -37,7 +38,10 @@ public final class StatementStatistics {
   /** The length at which statements are truncated. */
   public static final int TEXT_CHARACTERS_MAX = 4_096;
 
-  /** Each eviction frees the capacity divided by this number. */
+  /**
+   * The divisor that sets how much is evicted when the statistics are full: 10 frees a tenth of the
+   * capacity.
+   */
   private static final int MAKES_ROOM = 10;
 
   /** The size limit of the cache from raw SQL to counters, which saves tokenizing. */
@@ -48,7 +52,7 @@ public final class StatementStatistics {
 
   private static final Pattern PASSWORD = Pattern.compile("password", Pattern.CASE_INSENSITIVE);
 
-  /** Keywords that may precede the actual statement. */
+  /** Keywords that form a prefix of another statement, as in {@code EXPLAIN QUERY PLAN SELECT}. */
   private static final Set<String> BEFORE_STATEMENT =
       Set.of("EXPLAIN", "QUERY", "PLAN", "LOCKSTEP");
 
@@ -124,8 +128,8 @@ public final class StatementStatistics {
       if (failure != null) {
         counters.errors.increment();
       }
-      // An SQL string with several statements yields extra results. Attribute them to the last
-      // call.
+      // An SQL string with several statements yields several results, so a request can have more
+      // results than SQL strings. Count the surplus for the last SQL string.
       int until = i + 1 == calls.size() ? results.size() : Math.min(i + 1, results.size());
       for (int result = Math.min(i, results.size()); result < until; result++) {
         counters.rows.add(rows(results.get(result)));
@@ -152,7 +156,10 @@ public final class StatementStatistics {
     settle(counters);
   }
 
-  /** Moves counts that raced with an eviction into {@link #others}. */
+  /**
+   * If another thread has evicted these counters during an update, moves their values to the totals
+   * of evicted statements. The update would otherwise be lost.
+   */
   private void settle(Counters counters) {
     if (counters.gone) {
       others.addAll(counters);
@@ -240,7 +247,8 @@ public final class StatementStatistics {
       if (token.isSymbol(read, ';')) {
         secretFrom = Integer.MAX_VALUE;
       } else if (i >= secretFrom) {
-        // Keep only the words CREATE USER, so that even a misquoted password is hidden.
+        // This statement may contain a password. Drop everything after its first two words, such as
+        // CREATE USER, so that even a wrongly quoted password is hidden.
         continue;
       } else if (begins
           && i + 1 < tokens.size()

@@ -81,8 +81,9 @@ public final class Statements {
           }
           Plan.Statement insert = drawingInsert(plan);
           if (insert != null) {
-            // Cache the analysis of the rows that the INSERT accesses now, because proposing the
-            // write to the log must not block.
+            // Analyze now which rows the INSERT accesses, so that the result is cached. The code
+            // that proposes the write to the Raft log needs that result, and must not block to
+            // compute it.
             database.analyzer().rowAccess(insert.analyzed());
           }
           ModeAnswers.attach(request, plan);
@@ -106,8 +107,9 @@ public final class Statements {
   }
 
   /**
-   * Throws the error that EXPLAIN LOCKSTEP would report, if any. Throwing makes the caller analyze
-   * the statement again after this node has caught up with the log.
+   * Throws if the plan has an EXPLAIN LOCKSTEP whose explained statement is invalid. The cause may
+   * be a stale schema on this node, and throwing makes the caller analyze the statement again after
+   * catching up with the log.
    */
   private static void checkExplained(Plan plan) throws RefusedException {
     for (Plan.Statement statement : plan.statements()) {
@@ -198,7 +200,8 @@ public final class Statements {
   }
 
   /**
-   * Returns a plan that matches the schema of the reader's snapshot.
+   * Returns a plan that is valid for the schema in the given SQLite connection's snapshot,
+   * analyzing the statements again if necessary.
    *
    * @param schemaVersion the snapshot's schema version
    * @param plan an existing plan or null; reused if its schema version matches, as it nearly always
@@ -238,12 +241,16 @@ public final class Statements {
       if (reader.showsSystem()) {
         throw e;
       }
-      // The statement may still be valid in the snapshot's schema.
+      // The statement is invalid in the latest schema, but may be valid in the snapshot's older
+      // schema, which is tried below.
     }
     return database.analyzer().analyzeIn(reader, sql);
   }
 
-  /** Describes a statement against the schema of a reader's snapshot. */
+  /**
+   * Describes a statement's parameters and columns, using the schema in the given SQLite
+   * connection's snapshot.
+   */
   public ServerMessage.Described describedUnder(
       int schemaVersion, SqliteReader reader, Describe describe)
       throws RefusedException, SQLException {

@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a read-write transaction's query of system tables or other node-local values. It uses a
- * separate reader on the last committed state. Any thread may call {@link #interrupt}.
+ * Runs a query of system tables, or of other values that differ between nodes, on behalf of a
+ * read-write transaction. The query uses a separate read-only SQLite connection, and sees only
+ * committed data. Any thread may call {@link #interrupt}.
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);

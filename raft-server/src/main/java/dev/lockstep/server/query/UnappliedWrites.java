@@ -26,8 +26,8 @@ import java.util.function.LongFunction;
  */
 final class UnappliedWrites {
   /**
-   * The size of the largest log entry that is examined, since decoding doubles an entry's memory.
-   * Reads always wait for larger entries.
+   * The size of the largest log entry that is decoded to find out which tables it writes. Decoding
+   * doubles an entry's memory use, so for a larger entry all reads simply wait until it is applied.
    */
   private static final int ENTRY_BYTES_MAX = 4 << 20;
 
@@ -42,13 +42,14 @@ final class UnappliedWrites {
   private volatile long examinedIndex;
 
   /**
-   * Whether all reads must wait for the entry after {@link #examinedIndex}. Guarded by the lock.
+   * Whether the tables written by the log entry after {@link #examinedIndex} cannot be determined,
+   * so that all reads must wait until that entry is applied. Guarded by the lock.
    */
   private boolean atBarrier;
 
   /**
-   * Whether an examined entry adds a unique key. The applied schema then no longer shows which
-   * tables later writes affect. Guarded by the lock.
+   * Whether one of the unapplied log entries adds a unique key. Later writes may then affect other
+   * tables than their analysis under the current schema shows. Guarded by the lock.
    */
   private boolean hasNewUniqueKey;
 

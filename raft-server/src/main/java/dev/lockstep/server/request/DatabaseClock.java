@@ -12,21 +12,22 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DatabaseClock {
   /**
-   * The tolerated clock skew. It is below the lease of named locks, so that a leader change does
-   * not expire them.
+   * The largest tolerated difference between two nodes' clocks. It is shorter than the lease of a
+   * named lock; otherwise a new leader with a fast clock could expire all such locks at once.
    */
   static final long ERROR_MILLIS_MAX = 30_000;
 
   /**
-   * If database time is ahead of real time by more than this, a command must reset it. With a
-   * smaller lead, database time stands still until real time catches up.
+   * How far the database's latest timestamp may be ahead of real time before the database clock
+   * needs an explicit reset. Below this limit, new writes reuse that timestamp until real time
+   * catches up.
    */
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
-   * In a single-node cluster, a forward clock jump larger than this is accepted only after a longer
-   * delay, since a mistake would freeze database time for months. Smaller jumps are normal after a
-   * suspend or without a hardware clock.
+   * The size of a forward jump of the system clock that a single-node cluster distrusts for several
+   * minutes. Timestamps of writes never decrease, so accepting a wrong jump would freeze them for
+   * months. Smaller jumps are normal after a suspend or without a hardware clock.
    */
   private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
 
@@ -62,13 +63,16 @@ public final class DatabaseClock {
   /** The latest comparison with the other members' clocks, or null before the first comparison. */
   private volatile Compared compared;
 
-  /** Whether new writes get the correct time even though earlier writes had later timestamps. */
+  /**
+   * Whether an operator is setting the database clock back. New writes then get the current time,
+   * even if earlier writes have later timestamps.
+   */
   private volatile boolean resets;
 
   /** On a single node: whether the last comparison found a clock jump that is not yet accepted. */
   private boolean hadLeapt;
 
-  /** When the jump was first seen, by the monotonic clock. */
+  /** When a jump of the system clock was first noticed, according to {@code System.nanoTime()}. */
   private long leaptNanos;
 
   /**
@@ -88,7 +92,9 @@ public final class DatabaseClock {
   }
 
   /**
-   * Returns the local time if it is plausible, otherwise the time extrapolated from the last check.
+   * Returns the current time in epoch milliseconds. Uses the system clock, unless it differs too
+   * much from the time extrapolated from the last comparison with the other nodes' clocks; then
+   * returns the extrapolated time.
    */
   public long now() {
     return now(System.currentTimeMillis(), System.nanoTime());
@@ -105,7 +111,10 @@ public final class DatabaseClock {
     return Math.abs(one - other) <= ERROR_MILLIS_MAX;
   }
 
-  /** Lets writes use the correct time while database time is being set back. */
+  /**
+   * Allows the timestamps of new writes to go back to the current time. Called when an operator
+   * resets a database clock that has run ahead.
+   */
   public void reset() {
     resets = true;
   }

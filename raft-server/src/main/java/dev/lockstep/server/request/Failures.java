@@ -37,7 +37,10 @@ public final class Failures {
           SqlState.OUT_OF_MEMORY.code(),
           "this node is short of memory at the moment");
 
-  /** Memory ran out after the request had started, for example during a transaction step. */
+  /**
+   * The failure for a request that ran out of memory after it had started, for example during a
+   * statement of a transaction.
+   */
   public static final Failure MEMORY_LOST =
       new Failure(FailureKind.UNAVAILABLE, SqlState.OUT_OF_MEMORY.code(), NO_MEMORY.message());
 
@@ -98,7 +101,9 @@ public final class Failures {
   }
 
   /**
-   * Returns the only failure with SQLSTATE 54000 that a client can avoid by splitting the write.
+   * Returns the failure for a write that is too large for one log entry. Its vendor code
+   * distinguishes it from other failures with SQLSTATE 54000, which the client cannot avoid by
+   * splitting the write.
    */
   public static Failure entryTooLarge(String why) {
     return new Failure(
@@ -149,7 +154,8 @@ public final class Failures {
   }
 
   /**
-   * Maps a lost transaction to a failure. If the cause is local, the client can replay elsewhere.
+   * Returns the failure for a client whose transaction was aborted by the server. If the cause is
+   * specific to this node, the failure lets the driver replay the transaction on another node.
    */
   public static Failure of(TransactionLostException lost, Topology topology) {
     FailureKind kind =
@@ -188,8 +194,8 @@ public final class Failures {
   }
 
   /**
-   * Returns the failure for a feature that needs a format that the cluster has not agreed on yet.
-   * The driver retries, because a new cluster agrees on its format within seconds.
+   * Returns the failure for a feature that needs a newer log format than the cluster currently
+   * uses. The failure is retryable, because a new cluster upgrades its log format within seconds.
    */
   public static Failure formatNotAgreed(String why) {
     return new Failure(FailureKind.BUSY, SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);

@@ -22,9 +22,11 @@ public final class FreedMemory {
   private FreedMemory() {}
 
   /**
-   * Trims the native heap on the thread {@code lockstep-trim}, because that can be slow.
+   * Starts returning freed native memory to the operating system. Uses a background thread, because
+   * the operation can be slow.
    *
-   * @return false if no trim was started; a running one may miss recently freed memory
+   * @return false if nothing was started, for example because an earlier run is still active; that
+   *     run may miss recently freed memory
    */
   static boolean giveBackSoon() {
     if (!GIVING.compareAndSet(false, true)) {

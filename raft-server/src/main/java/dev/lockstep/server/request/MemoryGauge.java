@@ -28,7 +28,10 @@ final class MemoryGauge {
 
   private long residentBytes;
 
-  /** The lowest resident size measured since the process was last free of query memory. */
+  /**
+   * The process's baseline resident size: the last measurement that no query contributed to, or any
+   * lower measurement since.
+   */
   private long quietBytes;
 
   private long grownBytes;

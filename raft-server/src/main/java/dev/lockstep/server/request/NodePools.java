@@ -5,9 +5,10 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads and the memory that belong to a node, and that its database borrows.
+ * The thread pools and the memory budget that a node owns and makes available to its database
+ * service.
  *
- * @param results memory for large answers until their clients have read them
+ * @param results the memory budget for large answers that clients have not read yet
  */
 public record NodePools(ScheduledThreadPoolExecutor timer, Workers workers, MemoryBudget results) {
   /**

@@ -34,7 +34,10 @@ public record PeerStatus(
   /** The status of a node that does not answer. */
   public static final PeerStatus UNKNOWN = parse(Map.of());
 
-  /** Parses a status report. Versions that report no format have format 1. */
+  /**
+   * Parses another node's status report. Old versions do not report a log format, and are assumed
+   * to use format 1.
+   */
   public static PeerStatus parse(Map<String, String> values) {
     return new PeerStatus(
         values.getOrDefault("node", ""),

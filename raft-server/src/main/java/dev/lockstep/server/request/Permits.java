@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
-/** A fair asynchronous semaphore for queries with values up to a given size. Thread-safe. */
+/**
+ * A fair, asynchronous semaphore that limits how many queries may handle large text or blob values
+ * at once. A permit allows values up to a fixed size. Thread-safe.
+ */
 final class Permits {
   private final int valueBytesMax;
   private final Deque<Waiter> waiters = new ArrayDeque<>();

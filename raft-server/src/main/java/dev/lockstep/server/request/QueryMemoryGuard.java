@@ -19,10 +19,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps queries within the process's memory limit. A query needs one of the {@link Permits} for
- * large values, and must reserve memory for the last step of sorting them. For other growth, the
- * guard polls the resident size and interrupts the youngest query. Writes are watched only in their
- * trial run on the leader, because applying must be deterministic. Thread-safe.
+ * Keeps queries within the process's memory limit. Thread-safe.
+ *
+ * <p>A query must acquire a permit before it handles large text or blob values, and must reserve
+ * memory for the final phase of sorting such values. To catch other memory growth, this class polls
+ * the process's resident size, and interrupts the newest query when memory is low.
+ *
+ * <p>A write is monitored only while the leader runs it as a trial. Interrupting it while its log
+ * entry is applied would make the replicas diverge.
  */
 public final class QueryMemoryGuard {
   static final Failure TOO_LARGE =
@@ -52,15 +56,19 @@ public final class QueryMemoryGuard {
    */
   private static final int MEDIUM_PERMITS_MIN = 4;
 
-  /** The copies of a row during a sort: as values, as a record, in the sorter and as output. */
+  /**
+   * How many copies of a row SQLite holds during a sort: the separate values, the encoded record,
+   * the sorter's copy and the output.
+   */
   private static final long COPIES = 4;
 
   /** How long a finished query's memory may still be resident. */
   private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long queries with large values run one at a time after several queries have exhausted the
-   * memory. Those queries were all cancelled, and might never finish if retried concurrently.
+   * If concurrent queries exhaust the memory, all of them are cancelled. For this long afterwards,
+   * queries with large values run one at a time; otherwise their retries could exhaust the memory
+   * again and never finish.
    */
   private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -81,10 +89,10 @@ public final class QueryMemoryGuard {
   /** When the periodic check last saw a query during which the process had grown significantly. */
   private long hungryNanos;
 
-  /** When several queries have last exhausted the memory together. */
+  /** The last time at which several concurrent queries exhausted the memory. */
   private long collidedNanos;
 
-  /** Whether no query was running at the end of the last check. */
+  /** Whether no query was running at the end of the last periodic memory check. */
   private boolean rested = true;
 
   private final LongSupplier nanoTime;
@@ -120,10 +128,13 @@ public final class QueryMemoryGuard {
     private final Request request;
     private Runnable interrupt = () -> {};
 
-    /** The pool from which the query holds a permit; null while its values are small. */
+    /**
+     * The semaphore from which this query holds a permit to handle large text or blob values; null
+     * if it holds no permit.
+     */
     private Permits permits;
 
-    /** This query's share of {@link #sortedBytes}. */
+    /** The bytes that this query has reserved for sorting. Included in {@link #sortedBytes}. */
     private long sortBytes;
 
     // When the query started or resumed. Set before it is added to {@link #running}.
@@ -135,8 +146,8 @@ public final class QueryMemoryGuard {
     }
 
     /**
-     * Registers the interrupt action with {@link Request#enter}, and saves the action so that it
-     * can be registered again after a wait for a permit.
+     * Registers the action that interrupts this query if its request is aborted. Also saves the
+     * action, because waiting for memory unregisters it and it must be registered again.
      */
     public void enter(Runnable newInterrupt) throws RefusedException {
       interrupt = newInterrupt;
@@ -163,8 +174,9 @@ public final class QueryMemoryGuard {
       end();
       try {
         if (!awaitPermit(wanted)) {
-          // Clear the interrupt action before aborting. The query is not running, so an interrupt
-          // would only hit the transaction's other cursors.
+          // The wait for a permit timed out, so abort the request. Call check() first, which
+          // unregisters the interrupt action: this query is not running, and interrupting SQLite
+          // would only break the transaction's other cursors.
           request.check();
           request.outcome().end(GIVES_WAY);
           return false;
@@ -184,7 +196,8 @@ public final class QueryMemoryGuard {
         keepLooking();
         return request.await(admitted);
       } finally {
-        // Cancel the wait, and record a permit that was granted anyway so that it is released.
+        // Withdraw the request for a permit. If the permit has already been granted, record it;
+        // otherwise end() would never release it.
         permits = !admitted.cancel(false) && admitted.join() ? wanted : null;
       }
     }
@@ -294,9 +307,9 @@ public final class QueryMemoryGuard {
   }
 
   /**
-   * Returns the size limit per value for a statement on the writing connection, such that all its
-   * values fit in memory together. Polling would react too late, because SQLite cannot be
-   * interrupted within a row.
+   * Returns the maximum size of one text or blob for a statement on the write connection, chosen so
+   * that all of the statement's values fit in memory together. Monitoring memory use instead would
+   * react too late, because SQLite cannot be interrupted while it computes a row.
    *
    * @param largeValues how many large values the statement may hold at once, besides the row it
    *     writes
@@ -339,7 +352,8 @@ public final class QueryMemoryGuard {
       later.execute(this::look);
       scheduled = true;
     } catch (RejectedExecutionException e) {
-      // The node has stopped.
+      // The timer rejects tasks because the node has stopped. Fail the queries that wait for
+      // memory, since no periodic check will time them out.
       refuseSince(nanoTime.getAsLong());
     } finally {
       if (!scheduled) {
@@ -367,7 +381,8 @@ public final class QueryMemoryGuard {
   }
 
   private void judge(long now) {
-    // Capture the ages first: a query may restart during the sort and change its key.
+    // Compute each query's age before sorting. A query may restart concurrently, which would change
+    // its sort key in the middle of the sort.
     record Aged(Query query, long nanos) {}
     List<Query> oldestFirst =
         running.stream()
@@ -391,7 +406,8 @@ public final class QueryMemoryGuard {
     } else if (level == MemoryGauge.Level.EXHAUSTED) {
       endAll(oldestFirst);
     }
-    // Trim freed memory, which would otherwise inflate the baseline and shrink query memory.
+    // Return the memory of finished queries to the operating system. Otherwise it would count as
+    // the node's own memory use, and leave less for new queries.
     if (freed.getAndSet(false) && gauge.isSwollen() && !memory.trim().getAsBoolean()) {
       freed.set(true);
     }
@@ -423,7 +439,8 @@ public final class QueryMemoryGuard {
 
   private static void endAll(List<Query> queries) {
     for (Query query : queries) {
-      // A query that exhausted the memory alone would fail again.
+      // Let the client retry only if several queries were running. A query that exhausted the
+      // memory on its own would just fail again.
       boolean again = queries.size() > 1 && query.isRepeatable();
       query.request.outcome().end(again ? GIVES_WAY : TOO_LARGE);
     }

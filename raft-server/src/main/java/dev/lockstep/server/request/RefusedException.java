@@ -14,9 +14,11 @@ public final class RefusedException extends Exception {
   }
 
   /**
-   * Creates an exception for a failure that may depend on the schema.
+   * Creates an exception for a statement that may have been rejected because of the schema, for
+   * example because a table is missing.
    *
-   * @param probe a query that fails while the schema problem persists, or null
+   * @param probe the SQL of a query that fails for the same reason, or null if the schema is not
+   *     the cause
    */
   public RefusedException(ServerMessage.Failure failure, String probe) {
     super(failure.message(), null, false, false);
@@ -24,7 +26,7 @@ public final class RefusedException extends Exception {
     this.probe = probe;
   }
 
-  /** Throws the refusal, unless it is null. */
+  /** Throws a {@code RefusedException} with the given failure, unless the failure is null. */
   public static void throwIfAny(ServerMessage.Failure refusal) throws RefusedException {
     if (refusal != null) {
       throw new RefusedException(refusal);
@@ -36,8 +38,11 @@ public final class RefusedException extends Exception {
   }
 
   /**
-   * Returns a query that keeps failing while the schema problem behind this failure persists, or
-   * null if the failure is unrelated to the schema.
+   * If the client's statement was rejected because of the schema, for example because a table is
+   * missing, returns the SQL of a query that fails for the same reason. Otherwise returns null.
+   *
+   * <p>A transaction records this query as one of its reads, so that its commit can verify that the
+   * error which the client saw still holds.
    */
   public String probe() {
     return probe;

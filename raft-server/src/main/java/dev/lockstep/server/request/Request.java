@@ -17,7 +17,10 @@ import java.util.function.UnaryOperator;
 public abstract class Request implements RequestOutcome.Recipient {
   private static final Runnable NO_INTERRUPT = () -> {};
 
-  /** A placeholder that is never sent, for a request that another party answers. */
+  /**
+   * The abort reason given to the executing thread when another thread is responsible for answering
+   * the request. It only stops the execution, and never reaches the client.
+   */
   private static final Failure OVER = Failures.unavailable("the request is over");
 
   private final int id;
@@ -25,8 +28,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   private long arrivedNanos = System.nanoTime();
   private final RequestOutcome outcome = new RequestOutcome(this);
 
-  // When execution began. Setting the answer makes this field and the next visible to the event
-  // loop.
+  // When execution began. This field and the next need not be volatile, because the event loop
+  // reads them only after the answer has been published atomically.
   private long begunNanos = arrivedNanos;
   private long committedNanos = arrivedNanos;
 
@@ -54,12 +57,18 @@ public abstract class Request implements RequestOutcome.Recipient {
     return message;
   }
 
-  /** Returns the outcome. Any thread may settle it, which sends the answer without blocking. */
+  /**
+   * Returns the object through which any thread can answer or abort this request. Answering sends
+   * the response without blocking.
+   */
   public final RequestOutcome outcome() {
     return outcome;
   }
 
-  /** Answers the request. Returns false if another party has answered it or claimed that right. */
+  /**
+   * Answers the request. Returns false if it is already answered, or if the exclusive right to
+   * answer has been claimed, as for a write proposed to the Raft log.
+   */
   public final boolean answer(ServerMessage answer) {
     return outcome.answer(answer);
   }
@@ -92,7 +101,10 @@ public abstract class Request implements RequestOutcome.Recipient {
     carrier = null;
   }
 
-  /** Whether the calling thread has taken the request over, and may send the answer itself. */
+  /**
+   * Returns whether the calling thread is executing this request and may write the answer to the
+   * socket itself, instead of leaving that to the event loop.
+   */
   protected final boolean isCarriedHere() {
     return carrier == Thread.currentThread();
   }
@@ -122,7 +134,11 @@ public abstract class Request implements RequestOutcome.Recipient {
     return ended == null && outcome.run(NO_INTERRUPT) ? null : whyEnded();
   }
 
-  /** Makes the request non-cancellable. Call just before proposing its write to the log. */
+  /**
+   * Prevents a cancel or timeout from answering this request. Call just before proposing its write
+   * to the Raft log; otherwise the client could be told that a write was cancelled although it is
+   * applied.
+   */
   public final void claim() throws RefusedException {
     require(ended == null && outcome.claim());
   }
@@ -176,7 +192,10 @@ public abstract class Request implements RequestOutcome.Recipient {
 
   // ---- timings, by System.nanoTime
 
-  /** Counts the request as new, so that the time of a WAIT clause does not appear as latency. */
+  /**
+   * Resets the request's arrival time to now, so that time that a query deliberately spent in its
+   * WAIT clause is not reported as latency.
+   */
   public final void restartTimings() {
     arrivedNanos = System.nanoTime();
     begun(arrivedNanos);

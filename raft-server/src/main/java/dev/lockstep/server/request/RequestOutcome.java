@@ -6,8 +6,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Ensures that a request is answered exactly once. Its result, a cancel, a timeout, an operator and
- * a disconnect race through atomic transitions between these states:
+ * Ensures that a request is answered exactly once, although its normal completion may race with an
+ * abort by a cancel, a timeout, an operator or a disconnect. The request moves atomically between
+ * these states:
  *
  * <ul>
  *   <li><i>waiting</i>: no thread is working. {@link #end} dequeues the request and answers it.
@@ -32,7 +33,8 @@ public final class RequestOutcome {
   /** The abort handler of a request that waits without a thread. */
   public interface Waiting {
     /**
-     * Called when the request is aborted. Must dequeue it, and call {@link #decide} now or later.
+     * Called when the waiting request is aborted. The implementation must remove the request from
+     * its queue and call {@link #decide}, now or later; otherwise the client never gets an answer.
      */
     void ended(Failure why);
   }
@@ -40,10 +42,16 @@ public final class RequestOutcome {
   /** The state in which a thread executes the request. */
   private record Running(Runnable interrupt) {}
 
-  /** The state of an interrupted request. Its monitor is held while the interrupt is delivered. */
+  /**
+   * The state of a request that was aborted while running. The aborting thread holds this object's
+   * monitor while it runs the interrupt action.
+   */
   private record Interrupted(Runnable interrupt, Failure why) {}
 
-  /** The state in which an abort has arrived after {@link #claim}. */
+  /**
+   * The state of a request that was aborted too late to be stopped, for example after its write was
+   * proposed to the Raft log. The reason is kept in case the write is not executed after all.
+   */
   private record Regretted(Failure why) {}
 
   /** The default waiting state, in which an abort answers the request at once. */
@@ -83,7 +91,10 @@ public final class RequestOutcome {
 
   // ---- for the executing thread
 
-  /** Enters the default waiting state. Returns false if the request is {@link #over}. */
+  /**
+   * Marks the request as waiting without an abort handler, so that an abort answers it immediately.
+   * Returns false if the request is already {@link #over}.
+   */
   public boolean await() {
     return goOn(WAITING);
   }
@@ -137,7 +148,9 @@ public final class RequestOutcome {
       now = state.get();
     }
     if (now instanceof Interrupted interrupted) {
-      // Wait for an interrupt in progress, which could hit the SQLite connection's next user.
+      // Another thread may still be delivering the interrupt, and holds this monitor meanwhile.
+      // Wait for it; otherwise the interrupt could hit the next request that uses the same SQLite
+      // connection.
       synchronized (interrupted) {
         state.compareAndSet(interrupted, STOPPED);
       }
@@ -146,13 +159,17 @@ public final class RequestOutcome {
     return null;
   }
 
-  /** Whether the request is answered, interrupted or claimed, so that work should stop. */
+  /**
+   * Returns whether work on the request should stop, because the request is answered or
+   * interrupted, or the exclusive right to answer it has been claimed.
+   */
   public boolean over() {
     return !isOpen(state.get());
   }
 
   /**
-   * Answers the request, unless it is already claimed or answered.
+   * Answers the request, unless it is already answered or the exclusive right to answer it has been
+   * claimed.
    *
    * @return whether the given answer was accepted
    */
@@ -170,9 +187,11 @@ public final class RequestOutcome {
   // ---- for the party that has claimed the right to answer
 
   /**
-   * Enters the deciding state, in which only {@link #decide} can answer.
+   * Claims the exclusive right to answer the request. Afterwards only {@link #decide} can answer,
+   * and an abort is merely recorded.
    *
-   * @return false if the request is over, as for {@link #run}; its write must then not be proposed
+   * @return false if the request is already answered, interrupted or claimed. The caller must then
+   *     not propose the request's write, since the client may be told that it failed
    */
   public boolean claim() {
     return goOn(DECIDING);
@@ -196,9 +215,11 @@ public final class RequestOutcome {
   }
 
   /**
-   * Returns to the waiting state, after the log has returned the write unapplied.
+   * Makes the request abortable again, after its write has passed through the Raft log without
+   * being executed, for example because a named lock was busy.
    *
-   * @return null, or the reason for an intervening abort, in which case the caller must decide
+   * @return null on success. If the request was aborted in the meantime, returns the reason, and
+   *     the caller must answer by calling {@code decide}
    */
   public Failure takeBack(Waiting waiting) {
     return state.compareAndSet(DECIDING, waiting) ? null : regret();
@@ -240,8 +261,9 @@ public final class RequestOutcome {
   }
 
   /**
-   * Repeats a pending interrupt. Call periodically: a transaction ignores an interrupt that arrives
-   * before its step starts.
+   * Interrupts the request's work again if an earlier interrupt has not stopped it yet. Call
+   * periodically, because a transaction ignores an interrupt that arrives just before its statement
+   * starts.
    */
   public void interruptAgain() {
     if (state.get() instanceof Interrupted interrupted) {
@@ -253,7 +275,11 @@ public final class RequestOutcome {
     }
   }
 
-  /** Answers an interrupted request whose work does not stop. That work must have no effect. */
+  /**
+   * Sends an interrupted request's failure to the client without waiting for the work to stop, for
+   * use when the work hangs. The work must not take effect later, since the client is told that it
+   * failed.
+   */
   public void abandon() {
     if (state.get() instanceof Interrupted interrupted) {
       settle(interrupted, interrupted.why());

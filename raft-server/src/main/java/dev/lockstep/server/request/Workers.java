@@ -14,9 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * The thread pool for requests, with a bounded queue. Quick tasks share a few threads, because
- * waking a thread costs as much as such a task. When a worker is slow or waits in {@link Blocking},
- * another one runs instead, so that waiters cannot starve the task they wait for. Thread-safe.
+ * The thread pool for requests, with a bounded queue. Short tasks share a few threads, because
+ * waking a thread costs as much as running such a task. When a worker is slow or waits in {@link
+ * Blocking}, an additional worker starts; otherwise all workers could end up waiting for a task
+ * that is still queued. Thread-safe.
  */
 public final class Workers {
   private static final long THREAD_IDLE_SECONDS = 30;
@@ -142,8 +143,9 @@ public final class Workers {
   }
 
   /**
-   * Wakes one worker if needed, which wakes the next if tasks remain. When all cores are busy, the
-   * running workers take the tasks first, which avoids useless wakeups.
+   * Wakes one additional worker if queued tasks need it. That worker in turn wakes another if tasks
+   * remain. Waking them one by one avoids useless wakeups when all cores are busy, because the
+   * running workers then empty the queue first.
    *
    * @return false if no thread could be started
    */
@@ -170,7 +172,10 @@ public final class Workers {
     }
   }
 
-  /** Whether enough running workers were quick on both their current and their previous task. */
+  /**
+   * Returns whether so many workers are running short tasks that no further worker is needed. A
+   * worker counts only if neither its current nor its previous task was slow.
+   */
   private boolean areEnoughQuick(long now) {
     int quick = 0;
     for (Worker worker : running) {
@@ -186,12 +191,14 @@ public final class Workers {
         lookScheduled = true;
       }
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      // The check is repeated when the next task arrives or ends.
+      // The check for slow workers could not be scheduled. That is harmless, because it also runs
+      // whenever a task arrives or ends.
     }
   }
 
   /**
-   * Checks for slow workers. Reschedules itself under load, so submitters need not wake the timer.
+   * Wakes another worker if queued tasks are stuck behind slow ones. Under load this check
+   * reschedules itself, which saves the threads that submit tasks from waking the timer thread.
    */
   private void look() {
     synchronized (this) {
@@ -225,7 +232,10 @@ public final class Workers {
     }
   }
 
-  /** The next task for the calling thread; null if it is to stop running. */
+  /**
+   * Removes and returns the next task for the calling worker. Returns null if the worker should go
+   * idle, because the queue is empty or enough other workers are running.
+   */
   private synchronized Runnable next() {
     Worker worker = (Worker) Thread.currentThread();
     long now = nanoTime.getAsLong();

@@ -18,7 +18,10 @@ final class Admission {
     this.bytesMax = bytesMax;
   }
 
-  /** Tries to admit a write. A lone write may exceed the byte limit, so that none starves. */
+  /**
+   * Counts a write as pending, or returns false if that would exceed a limit. A write may exceed
+   * the byte limit if no other write is pending; otherwise a very large write could never run.
+   */
   boolean tryAcquire(long writeBytes) {
     if (count.incrementAndGet() <= countMax) {
       if (bytes.addAndGet(writeBytes) <= bytesMax || count.get() == 1) {

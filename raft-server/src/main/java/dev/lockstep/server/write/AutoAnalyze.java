@@ -57,14 +57,17 @@ public final class AutoAnalyze implements AutoCloseable {
   private volatile String lastTable = "";
 
   /**
-   * The log index of the replica's last change when the latest pass over all tables began; -1 to
-   * force another pass.
+   * The log index of the database's last change, recorded when the latest pass over all tables
+   * began. No new pass starts until that index changes; -1 forces another pass.
    */
   private volatile long roundIndex = -1;
 
   private volatile long restsUntilNanos = System.nanoTime();
 
-  /** The reader that is measuring, or null. Guarded by this, like {@link #work}. */
+  /**
+   * The SQLite connection that is computing a table's statistics, or null. Guarded by {@code this},
+   * like {@link #work}.
+   */
   private SqliteReader measuring;
 
   public AutoAnalyze(ServedDatabase database) {
@@ -166,7 +169,10 @@ public final class AutoAnalyze implements AutoCloseable {
             });
   }
 
-  /** Interrupts the measuring, and waits a few seconds at most for its end. Idempotent. */
+  /**
+   * Interrupts the computation of statistics, and waits up to a few seconds for it to stop.
+   * Idempotent.
+   */
   @Override
   public void close() {
     synchronized (this) {

@@ -14,7 +14,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Sets the database's clock back at an operator's request. */
 public final class ClockReset {
-  /** The time allowed for writes with the wrong timestamp to reach the log before the reset. */
+  /**
+   * How long to wait before proposing the clock reset, so that writes that already carry a future
+   * timestamp reach the log first. Arriving after the reset, they would move the clock forward
+   * again.
+   */
   private static final long DRAIN_MILLIS = 1_000;
 
   private ClockReset() {}

@@ -15,19 +15,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles clients while the disk is full or applying lacks memory. A leader refuses new writes and
- * tries to transfer leadership. Pending writes fail with an unknown outcome, and reads that wait
- * for unapplied entries are aborted. Thread-safe.
+ * Keeps clients from waiting indefinitely while this node cannot apply log entries for lack of disk
+ * space or memory. A leader rejects new writes and tries to transfer leadership. Pending writes
+ * fail with an unknown outcome, and reads that wait for unapplied entries are aborted. Thread-safe.
  */
 final class DiskFullGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
 
-  /** The initial backoff between leadership transfers, since all disks may be full. */
+  /**
+   * The initial backoff between attempts to give up leadership because of a full disk. Without a
+   * backoff, leadership would circulate constantly when all nodes' disks are full.
+   */
   private static final long HAND_OVER_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
   private static final long HAND_OVER_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
-  /** How long to tolerate a lack of memory, which usually ends sooner than a failover would. */
+  /**
+   * How long applying the log may be stalled for lack of memory before the leader rejects writes
+   * and tries to step down. Such a shortage usually ends sooner than a failover would.
+   */
   private static final long MEMORY_PATIENCE_MILLIS = 5_000;
 
   private final String node;
@@ -37,13 +43,14 @@ final class DiskFullGuard {
   private final Set<PendingWrite> writes = ConcurrentHashMap.newKeySet();
 
   /**
-   * Whether a leadership transfer has already been attempted during the current shortage, without
-   * relieving this node.
+   * Whether an attempt to transfer leadership has finished during the current shortage of disk
+   * space or memory. If this node is the leader nevertheless, clients are told that the disk is
+   * full instead of being asked to retry.
    */
   private volatile boolean offerFailed;
 
-  // Whether a leadership transfer was started during the current shortage. Confined to the thread
-  // that calls {@link #sweep}.
+  // Whether a leadership transfer was started during the current shortage of disk space or memory.
+  // Confined to the thread that calls {@link #sweep}.
   private boolean offered;
   private long nextHandOverNanos;
   private long handOverNanos = HAND_OVER_NANOS_MIN;
@@ -99,16 +106,17 @@ final class DiskFullGuard {
   }
 
   /**
-   * Aborts all pending attempts of the given write. The abort takes effect only for attempts that
-   * come back from the log without having been executed.
+   * Requests an abort of every proposed attempt of the given write. A log entry cannot be
+   * withdrawn, so the abort takes effect only if the entry ends up not being executed, for example
+   * because a named lock is busy.
    */
   void end(SessionId session, long sequence, Failure why) {
     writes.stream().filter(write -> write.is(session, sequence)).forEach(write -> write.end(why));
   }
 
   /**
-   * Fails blocked requests and offers leadership during a shortage. Call periodically, on one
-   * thread.
+   * While disk space or memory is short, fails the requests that wait for log entries to be
+   * applied, and tries to transfer leadership. Call periodically, on one thread.
    */
   void sweep(long nanoTime) {
     String lack = lack();
@@ -151,7 +159,9 @@ final class DiskFullGuard {
           if (failure != null) {
             LOG.warn("nobody took the leadership over: {}", failure.message());
           }
-          // If leadership returns to this node, the others have the same problem.
+          // Set the flag even after a successful transfer. If this node becomes leader again during
+          // its shortage, the other nodes have the same problem, and clients should stop waiting
+          // for a new leader.
           offerFailed = true;
         });
   }

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every ten seconds, measures the feeds for the node's status and, on the leader, trims the changes
- * that are older than their feed's retention. A round proposes one {@link TrimFeed} at a time, and
- * holds no thread while it waits for the log. Thread-safe.
+ * Enforces the retention period of change feeds. Every ten seconds, measures the feeds for the
+ * node's status and, on the leader, deletes expired changes. Proposes one {@link TrimFeed} command
+ * at a time, and blocks no thread while waiting for the log. Thread-safe.
  */
 public final class FeedRetention {
   private static final Logger LOG = LoggerFactory.getLogger(FeedRetention.class);
@@ -41,14 +41,15 @@ public final class FeedRetention {
   private volatile long nextRoundNanos = System.nanoTime();
 
   /**
-   * The last time at which trimming was allowed to proceed, rather than postponed because of open
-   * transactions.
+   * The last time at which deleting expired changes from the feeds was allowed, rather than
+   * postponed because of open transactions.
    */
   private volatile long proceededNanos = System.nanoTime();
 
   /**
-   * The applied log index when trimming was last allowed to proceed, or the index of the trim
-   * command that directly followed. A change at a higher index shows that someone else is writing.
+   * The log index used to detect whether clients are writing: a change at a higher index did not
+   * come from this class. Updated whenever deleting expired changes is allowed, and after a
+   * deletion that directly follows.
    */
   private volatile long knownChangeIndex;
 
@@ -84,7 +85,7 @@ public final class FeedRetention {
   }
 
   /**
-   * Schedules the next trim of the current pass over the feeds.
+   * Schedules the next deletion of expired changes in the current pass over the change feeds.
    *
    * @param clockMillis the time at which the pass began. With the current time instead, changes
    *     would keep expiring under steady writes, and the pass would never end
@@ -117,8 +118,9 @@ public final class FeedRetention {
     if (index == 0) {
       inRound.set(false);
     } else {
-      // Do not mistake our own trim for another client's write. If other log entries preceded the
-      // trim, keep the old index so that mayTrim() notices them.
+      // Advance past this class's own log entry, so that mayTrim() does not mistake it for a
+      // client's write. If other entries came first, keep the old index so that mayTrim() notices
+      // them.
       if (index == knownChangeIndex + 1) {
         knownChangeIndex = index;
       }
@@ -126,7 +128,10 @@ public final class FeedRetention {
     }
   }
 
-  /** Returns the next trim to propose. If there is none, measures the feeds and returns null. */
+  /**
+   * Returns a command that deletes the next expired changes from a change feed. If nothing should
+   * be deleted now, records the feeds' sizes and returns null.
+   */
   private TrimFeed inspect(long clockMillis) {
     ReaderPool.Lease lease = readers.take();
     if (lease == null) {
@@ -171,9 +176,11 @@ public final class FeedRetention {
   }
 
   /**
-   * Returns whether to trim now. Trimming is postponed, for a limited time, while transactions are
-   * open and nothing else is written. The reason is that every log entry, including a trim, forces
-   * a long transaction to re-execute its statements. Trims alone could thus make a migration use up
+   * Returns whether expired changes may be deleted from the feeds now. Deletion is postponed, for a
+   * limited time, while transactions are open and nothing else is written.
+   *
+   * <p>Each deletion is a log entry, and every log entry forces a long transaction to re-execute
+   * its statements. Without the postponement, deletions alone could make a long migration use up
    * the time for which it may block other writes.
    */
   private boolean mayTrim() {

@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles autocommit writes that are slow or may never finish. Each gets a cancellable trial run on
- * a single background thread, and is proposed only if that succeeds. Other proposals wait
- * meanwhile, so that the state cannot change between trial and apply. Reads continue. Thread-safe.
+ * Handles autocommit writes that are slow or may never finish. Applying a log entry cannot be
+ * cancelled, so the leader first runs each such write as a cancellable trial, on a single
+ * background thread, and proposes it only if the trial succeeds. Other writes wait meanwhile, so
+ * that the write is applied to the same data as in the trial. Reads continue. Thread-safe.
  */
 final class LongWrites {
   private static final Logger LOG = LoggerFactory.getLogger(LongWrites.class);
@@ -46,8 +47,9 @@ final class LongWrites {
   private static final long REST_MILLIS_MAX = 10_000;
 
   /**
-   * A write whose trial run takes at most this long gets no diagnostic log message, and is assumed
-   * not to make followers lag.
+   * The duration up to which the leader's trial run of a write counts as short. After a longer run,
+   * the leader logs a message, and waits for the followers to catch up before it starts the next
+   * long write.
    */
   private static final long SHORT_MILLIS = 100;
 
@@ -63,7 +65,10 @@ final class LongWrites {
   private final ThreadPoolExecutor thread;
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
 
-  /** The end of the pause after the last long write. Confined to the long-write thread. */
+  /**
+   * The time until which the next long write yields to other pending writes. Confined to the thread
+   * that runs long writes.
+   */
   private long restsUntilNanos = System.nanoTime();
 
   /**
@@ -88,8 +93,9 @@ final class LongWrites {
   }
 
   /**
-   * Returns the callbacks for proposing a write directly. If the write is then rejected as too
-   * costly, they queue it for a trial run on the leader.
+   * Returns the completion callbacks for a write that is expected to be fast and is proposed
+   * immediately. If applying it exceeds the limit on SQLite operations after all, the callbacks
+   * queue it for a trial run on the leader.
    *
    * @param refusals answers the request if the write is not applied
    */
@@ -99,8 +105,9 @@ final class LongWrites {
   }
 
   /**
-   * Whether a write counts as long without a dry run: it may never finish, may ignore interrupts,
-   * or builds an index in a large database.
+   * Returns whether a write must be treated as long without first measuring it in a brief test run.
+   * That holds if it may never finish, may ignore interrupts, or builds an index in a large
+   * database.
    */
   boolean comesFirst(Plan plan, ExecuteCommand command) {
     return plan.loops() == Loops.RECURSIVE
@@ -109,9 +116,11 @@ final class LongWrites {
   }
 
   /**
-   * Queues a write for a trial run on the leader before its first proposal.
+   * Queues a write for a trial run on the leader. The write is proposed to the log only if that run
+   * succeeds.
    *
-   * @param request the client's request, which the caller has already claimed
+   * @param request the client's request; the caller must have claimed the exclusive right to answer
+   *     it
    * @param refusals answers the request if the write is not applied
    */
   void tryFirst(
@@ -120,14 +129,17 @@ final class LongWrites {
   }
 
   /**
-   * Whether the given write is queued for a trial run or is in one. If so, a client that retries
-   * the write must not be told that it failed.
+   * Returns whether the given write is awaiting or undergoing its trial run on the leader. Such a
+   * write may still be applied, so a client that retries it must not be told that it failed.
    */
   boolean holds(SessionId session, long sequence) {
     return open.stream().anyMatch(write -> write.is(session, sequence));
   }
 
-  /** Aborts all attempts of the given write that are queued for a trial run or are in one. */
+  /**
+   * Aborts all attempts of the given write that are awaiting or undergoing their trial run on the
+   * leader.
+   */
   void end(SessionId session, long sequence, Failure why) {
     open.stream()
         .filter(write -> write.is(session, sequence))
@@ -270,8 +282,8 @@ final class LongWrites {
 
     private Failure failed(Request request, Failure why, Throwable cause) {
       LOG.error("a long write failed", cause);
-      // Answer here in case this thread had already claimed the request, since no other thread
-      // would then answer it.
+      // This thread may have claimed the exclusive right to answer before the exception occurred.
+      // If so, answer now, or the client would wait forever.
       request.outcome().decide(Failures.outcomeUnknown(cause.toString(), database.topology()));
       return why;
     }
@@ -313,7 +325,10 @@ final class LongWrites {
     }
   }
 
-  /** Answers the request if its statement hangs despite an interrupt. */
+  /**
+   * Starts a periodic check that sends the client its error if the request was aborted but SQLite
+   * does not react to the interrupt. Returns a future for cancelling the check.
+   */
   private Future<?> watchForHang(Request request) {
     return RepeatedTask.schedule(
         database.timer(),

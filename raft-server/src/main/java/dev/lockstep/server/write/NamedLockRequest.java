@@ -16,8 +16,9 @@ import java.util.function.Function;
 
 /**
  * A request that acquires or releases a named lock. While another session holds the lock, the
- * command is retried under the same sequence number, without blocking a thread. An abort waits for
- * a proposed attempt, which may have acquired the lock. Thread-safe.
+ * command is proposed repeatedly under the same sequence number, without blocking a thread. A
+ * cancel or timeout takes effect only between attempts; otherwise the client could get an error
+ * although it has acquired the lock. Thread-safe.
  */
 final class NamedLockRequest implements PendingWrite.Proposer {
   static final Failure TAKES_LONG =
@@ -38,12 +39,18 @@ final class NamedLockRequest implements PendingWrite.Proposer {
 
   private final long begun = System.nanoTime();
 
-  /** The lock that is waited for; null before the first try. */
+  /**
+   * The name of the lock that this request waits for; null until an attempt has found the lock
+   * busy.
+   */
   private String name;
 
   private boolean trying;
 
-  /** Whether to try again as soon as the try in progress has failed. */
+  /**
+   * Whether a retry was requested during the current attempt to acquire the lock. If that attempt
+   * fails, the next starts immediately.
+   */
   private boolean again;
 
   /** Whether the lock timeout has expired, which makes the next attempt the last. */
@@ -67,9 +74,9 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   }
 
   /**
-   * Tries to take the lock.
+   * Proposes an attempt to acquire the lock, or schedules one if an attempt is already in progress.
    *
-   * @return false if the request is over
+   * @return false if the request has ended and needs no further attempts
    */
   boolean tryAgain() {
     boolean waiting;
@@ -82,8 +89,8 @@ final class NamedLockRequest implements PendingWrite.Proposer {
       again = false;
       waiting = !last;
     }
-    // Once the request is claimed, a cancellation or timeout takes effect only after this attempt's
-    // outcome is known.
+    // Claim the exclusive right to answer, which defers any cancel or timeout until this attempt's
+    // outcome is known. Otherwise the client could get an error although it has acquired the lock.
     if (!request.outcome().claim()) {
       over();
       return false;
@@ -115,7 +122,11 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     refusals.notDone(refused, why);
   }
 
-  /** Waits for a retry if the lock is busy. Fails the request if the statement was over budget. */
+  /**
+   * Handles an attempt that passed through the log without effect. If another session holds the
+   * lock, queues the request for a retry. If the statement exceeded its limit on SQLite operations,
+   * fails the request.
+   */
   @Override
   public void returned(Request tried, CommandResult why) {
     if (!(why instanceof LockBusy busy)) {

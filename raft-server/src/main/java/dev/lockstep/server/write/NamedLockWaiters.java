@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
  * timer thread. Thread-safe; never blocks.
  */
 final class NamedLockWaiters implements ReplicaListener {
-  /** Time between two tries, if nobody releases the lock. */
+  /**
+   * The interval at which the first waiter retries a lock that has not been released, in case the
+   * holder's lease has expired.
+   */
   private static final long PERIOD_MILLIS = 250;
 
   private final ScheduledThreadPoolExecutor timer;
@@ -92,7 +95,8 @@ final class NamedLockWaiters implements ReplicaListener {
         Deque<NamedLockRequest> queue = queues.get(name);
         first = queue == null ? null : queue.peek();
       }
-      // A finished request removes itself, so continue with the next one.
+      // tryAgain() returns false for a request that has ended. Such a request leaves the queue, so
+      // the next iteration tries the following waiter.
     } while (first != null && !first.tryAgain());
     return first != null;
   }

@@ -57,16 +57,18 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Whether the request may be a retried write. A request that skips rows resumes a query, although
-   * drivers send it with the sequence number of the last write.
+   * Returns whether the request could be a retry of a write. A request that asks to skip rows
+   * already received is always a resumed query, even though drivers send it with the sequence
+   * number of their last write.
    */
   private static boolean mayWrite(Execute execute) {
     return !execute.readOnly() && execute.seen().count() == 0;
   }
 
   /**
-   * Answers a retried write with its stored result. Call before any validation, which could reject
-   * a write that has already been applied.
+   * Answers a retried write with the stored result of its first execution. Call before validating
+   * the request; otherwise the client could get a validation error for a write that has already
+   * been applied.
    *
    * @return false if this node has not applied the write
    */
@@ -112,8 +114,9 @@ public final class Outcomes implements PendingWrite.Proposer {
         && execute.sequence() > 0
         && execute.transaction() == 0
         && mayWrite(execute)) {
-      // Abort the proposed writes both before and after the trial runs, so that a write moving
-      // between the two is not missed. See decide().
+      // A slow write moves back and forth between the proposed writes (room) and the leader's trial
+      // runs (longWrites). Visit the proposed writes twice, or a write that moves between the calls
+      // could escape the abort.
       room.end(execute.session(), execute.sequence(), why);
       longWrites.end(execute.session(), execute.sequence(), why);
       room.end(execute.session(), execute.sequence(), why);
@@ -131,8 +134,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Takes responsibility for answering the request, and returns whether that succeeded. Does so
-   * even for an aborted request, whose write may still have been applied.
+   * Claims the exclusive right to answer the request, and returns whether that succeeded. Works
+   * even for an interrupted request, because its write may have been applied and the client must
+   * then get the real result.
    */
   private static boolean takeOver(Request request) {
     request.outcome().stop();
@@ -140,9 +144,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Sends the failure to the client. Before reporting an SQL error for a write, checks that no
-   * earlier attempt of that write succeeds: catches up with the log, and waits for any pending
-   * attempt.
+   * Answers a request that was not executed. If the request is a write and the failure is an SQL
+   * error, first catches up with the log and waits for any earlier attempt of the same write. If
+   * such an attempt was applied, the client gets its result instead of the error.
    */
   @Override
   public void notDone(Request request, Failure why) {
@@ -167,9 +171,10 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   private void decide(Request request, SessionId session, long sequence, Failure refusal) {
-    // A long write alternates between the proposed writes and the leader's trial runs, and joins
-    // one set before leaving the other. Checking the proposed writes twice ensures that it is not
-    // missed.
+    // Check whether an earlier attempt of this write is pending. A slow write moves between the
+    // proposed writes (room) and the leader's trial runs (longWrites), joining one set before it
+    // leaves the other. Check the first set twice, or a write that moves between the checks could
+    // be missed.
     boolean onItsWay =
         room.holds(session, sequence)
             || longWrites.holds(session, sequence)
@@ -204,7 +209,10 @@ public final class Outcomes implements PendingWrite.Proposer {
     }
   }
 
-  /** Checks again later, because the outcome of the pending attempt decides the answer. */
+  /**
+   * Postpones rejecting a retried write, and checks again shortly. An earlier attempt of the write
+   * is still pending and may yet succeed.
+   */
   private void lookAgain(Request request, Failure refusal) {
     try {
       database

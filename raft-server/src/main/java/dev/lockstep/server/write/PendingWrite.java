@@ -24,7 +24,10 @@ public final class PendingWrite implements CommandProposal {
    * apply thread or a log thread, and must not block.
    */
   public interface Proposer {
-    /** Returns the group commit delay. Called when the write is proposed. */
+    /**
+     * Returns how the log may delay this write in order to commit it together with others. Called
+     * when the write is proposed.
+     */
     default CommitDelay delay() {
       return CommitDelay.NONE;
     }
@@ -44,12 +47,14 @@ public final class PendingWrite implements CommandProposal {
     }
 
     /**
-     * Called when the write went through the log without effect, because its named lock was busy or
-     * it exceeded its budget. The proposer may retry under the same sequence number.
+     * Called when the write went through the log without effect, because a named lock was busy or
+     * the write exceeded its limit on SQLite operations. The write may be proposed again under the
+     * same sequence number.
      *
-     * <p>First call {@code RequestOutcome.takeBack}. If the request was aborted meanwhile, answer
-     * with {@code RequestOutcome.decide}. Otherwise do any work between {@code RequestOutcome.run}
-     * and {@code RequestOutcome.claim}, and propose again. The request's timeout keeps running.
+     * <p>An implementation must first call {@code RequestOutcome.takeBack}; until then, cancels and
+     * timeouts have no effect. If that call reports an abort, answer with {@code
+     * RequestOutcome.decide}. Otherwise call {@code RequestOutcome.run} before any further work,
+     * and {@code RequestOutcome.claim} before proposing again. The request's timeout keeps running.
      */
     default void returned(Request request, CommandResult why) {
       throw new IllegalStateException("a command that does not wait came back with " + why);
@@ -71,7 +76,10 @@ public final class PendingWrite implements CommandProposal {
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
-   * @param request the client's request, which the proposer has already claimed the right to answer
+   * Creates a write that is about to be proposed to the log.
+   *
+   * @param request the client's request; the caller must have claimed the exclusive right to answer
+   *     it
    */
   PendingWrite(
       Request request,
@@ -97,7 +105,10 @@ public final class PendingWrite implements CommandProposal {
         && execute.session().equals(session);
   }
 
-  /** Aborts the request. Takes effect only if the log returns the write unapplied. */
+  /**
+   * Requests an abort of this write. A log entry cannot be withdrawn, so the abort takes effect
+   * only if the write ends up not being executed, for example because a named lock is busy.
+   */
   void end(Failure why) {
     request.outcome().end(why);
   }
@@ -132,12 +143,14 @@ public final class PendingWrite implements CommandProposal {
         request.outcome().decide(proposer.ended(Failures.answer(index, result)));
       }
     } catch (OutOfMemoryError e) {
-      // This failure makes the client retry, and the retry gets the write's stored result.
+      // There was no memory to build the answer. Report an unknown outcome, which makes the client
+      // retry and get the write's stored result.
       request.outcome().decide(Failures.UNANSWERED);
       throw e;
     } finally {
-      // Unregister the write last, after the proposer may have requeued it, so that a client's
-      // retry always sees that it is pending.
+      // Unregister the write only after the callback, which may queue it for another attempt.
+      // Otherwise a client's retry could find no pending attempt, and report a failure for a write
+      // that is applied later.
       room.ended(this);
     }
   }
@@ -157,7 +170,10 @@ public final class PendingWrite implements CommandProposal {
     }
   }
 
-  /** Releases the write's admission. Returns false if the write has already completed. */
+  /**
+   * Marks the write as completed, so that it no longer counts toward the limits on pending writes.
+   * Returns false if it was already completed.
+   */
   private boolean giveBack() {
     if (!ended.compareAndSet(false, true)) {
       return false;

@@ -32,8 +32,9 @@ public final class Proposals {
   /**
    * Proposes a write to the log in this leader's current term.
    *
-   * @param request the client's request, already claimed by the caller. It is answered when the
-   *     entry completes, or by {@code proposer} if the write does not enter the log
+   * @param request the client's request; the caller must have claimed the exclusive right to answer
+   *     it. It is answered when the entry completes, or by {@code proposer} if the write does not
+   *     enter the log
    * @return whether the write was passed to the log
    */
   public boolean propose(Request request, Command command, PendingWrite.Proposer proposer) {

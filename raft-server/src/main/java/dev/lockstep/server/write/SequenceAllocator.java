@@ -43,8 +43,9 @@ import java.util.function.Consumer;
  */
 public final class SequenceAllocator {
   /**
-   * The digest value that turns off the replicas' check for changed triggers. Used to update
-   * sequences without triggers while other writes are blocked.
+   * A write normally carries a hash of the schema's triggers, by which replicas detect that the
+   * triggers have changed. This value disables that check. It is used to update sequences that have
+   * no triggers while other writes are blocked.
    */
   private static final int ANY_TRIGGERS = 0;
 
@@ -102,8 +103,8 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Whether the UPDATE that advances the sequence is certain to be fast. That is required, because
-   * the UPDATE gets no dry run and cannot be cancelled.
+   * Returns whether the UPDATE that advances the sequence is certain to be fast. The UPDATE enters
+   * the log untested and cannot be cancelled, so a slow one would stall all replicas.
    */
   private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
     try {
@@ -138,9 +139,9 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Allocates values of several sequences. The future completes only after all of the allocation's
-   * log entries are applied, because an unapplied entry would wait for the long transaction that
-   * runs next, and block reads meanwhile.
+   * Reserves values of several sequences before a long transaction runs. The future completes only
+   * after all log entries of the reservation are applied. An entry left unapplied would have to
+   * wait for the long transaction, and would block reads meanwhile.
    */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
@@ -206,8 +207,9 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Proposes the updates in a new session. The future awaits both the write and the session's
-   * close, since the close may be rejected first.
+   * Proposes three log entries, which open a temporary session, run the updates and close the
+   * session. The returned future waits for both of the last two, because the closing entry may be
+   * rejected while the updates are still pending.
    */
   private CompletableFuture<?> write(
       long term,

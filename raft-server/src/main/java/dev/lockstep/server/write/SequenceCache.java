@@ -15,12 +15,15 @@ import java.util.function.LongSupplier;
  * transaction keeps other writes out of the log. Thread-safe; never blocks.
  */
 final class SequenceCache {
-  /** How many values to reserve of an idle sequence. They are lost if the leader fails. */
+  /**
+   * How many values to reserve from a sequence that has not been used recently. If the leader
+   * fails, reserved values are lost and leave a gap in the sequence.
+   */
   static final long IDLE_COUNT = 1_000;
 
   /**
-   * How many values to reserve from a recently used sequence: 10,000 for each second that a
-   * transaction may block other writes by default.
+   * How many values to reserve from a recently used sequence before a long transaction blocks other
+   * writes. This allows 10,000 values per second for as long as the blocking may last by default.
    */
   static final long BUSY_COUNT = 100_000;
 
@@ -31,7 +34,7 @@ final class SequenceCache {
   private enum State {
     /** Nothing is cached, so each allocation needs a log entry. */
     NONE,
-    /** A reservation is about to be made, and requests wait for it. */
+    /** The cache is about to be filled, and requests for sequence values wait until it is. */
     EXPECTED,
     FILLED
   }
@@ -72,11 +75,13 @@ final class SequenceCache {
   }
 
   /**
-   * Takes values, after any pending reservation. Calls exactly one of the callbacks, which must not
-   * block.
+   * Takes {@code count} values from the cache. If the cache is about to be filled, the request is
+   * deferred until then. Calls exactly one of the two callbacks, which must not block.
    *
-   * @param propose allocates through the log instead. It runs under this lock, so no hold that
-   *     could have supplied the values can start meanwhile
+   * @param got receives the cached values
+   * @param propose allocates the values through the log if the cache has too few. It runs under
+   *     this object's lock; otherwise a long transaction could start blocking the log first, and
+   *     the allocation would wait for it
    */
   synchronized void take(String sequence, long count, Consumer<NumberRange> got, Runnable propose) {
     if (askedNanos.size() > SEQUENCES_MAX) {
@@ -97,7 +102,8 @@ final class SequenceCache {
 
   /**
    * Announces that the cache is about to be filled, which makes requests wait for the values. Call
-   * before blocking other writes. On success, the caller must call {@link #close} later.
+   * before blocking other writes; otherwise a request could try to allocate values through the
+   * blocked log. On success, the caller must call {@link #close} later.
    *
    * @return false if the cache is already in use
    */

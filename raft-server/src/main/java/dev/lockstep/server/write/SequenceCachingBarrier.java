@@ -108,18 +108,27 @@ final class SequenceCachingBarrier implements LogHold.Source {
     private final WriteBarrier.Hold hold;
 
     /**
-     * The Raft term in which all of this hold's entries are proposed, so that no other leader's
-     * entries can come between them.
+     * The Raft term in which sequence values are both reserved and given back. Using one term
+     * ensures that no other leader's log entries come between the two.
      */
     private final long term;
 
-    /** Whether this hold still owns the sequence cache. Guarded by the monitor of {@code hold}. */
+    /**
+     * Whether this object still owns the sequence cache, that is, has not yet given back the unused
+     * values. Guarded by the monitor of {@code hold}.
+     */
     private boolean hasStock = true;
 
-    /** Completes when the unused values are returned. Guarded by the hold's monitor. */
+    /**
+     * Completes when the unused reserved values have been given back to their sequences. Guarded by
+     * the monitor of {@code hold}.
+     */
     private CompletableFuture<?> givenBack = CompletableFuture.completedFuture(null);
 
-    /** The sequences with an outstanding reservation. Confined to the working thread. */
+    /**
+     * The sequences from which values were reserved and not yet given back. Confined to the thread
+     * that runs the long transaction.
+     */
     private Set<String> moved = Set.of();
 
     Stocked(WriteBarrier.Hold hold, long term) {
@@ -141,8 +150,9 @@ final class SequenceCachingBarrier implements LogHold.Source {
         if (!counts.isEmpty()) {
           moved = counts.keySet();
           CompletableFuture<List<NumberRange>> taken = hold.passing(() -> draws.take(term, counts));
-          // Wait a while for the reservation even if the request is cancelled, because the values
-          // can be given back only once they are known.
+          // Keep waiting a while for the reserved sequence values even if the request is cancelled.
+          // Values that are never received cannot be given back, and would leave gaps in their
+          // sequences.
           long begun = System.nanoTime();
           ranges =
               hold.await(

@@ -26,12 +26,18 @@ public final class SequenceUses {
     this.analyzer = analyzer;
   }
 
-  /** Returns a test for the tables that a step's statement may use. */
+  /**
+   * Returns a predicate that accepts the names of the tables that a transaction's statement may
+   * access. Very long SQL is only scanned for table names, instead of being analyzed.
+   */
   public Predicate<String> ofStep(String sql) throws SQLException {
     return sql.length() > RowAccesses.CHARACTERS_MAX ? named(sql)::contains : ofText(sql);
   }
 
-  /** Returns a test for the tables that a client's SQL may use, ignoring {@code NEXT VALUE FOR}. */
+  /**
+   * Returns a predicate that accepts the names of the tables that a client's SQL may access, other
+   * than through {@code NEXT VALUE FOR}.
+   */
   public Predicate<String> ofText(String text) throws SQLException {
     try {
       Set<String> named = new HashSet<>();

@@ -36,7 +36,10 @@ final class WriteBarrier implements LogHold.Source {
 
   private static final long LOOK_MILLIS = 20;
 
-  /** How long a queued write waits before its client is told the reason and retries. */
+  /**
+   * How long a write may be blocked by a long write or transaction. It then fails with a retryable
+   * error that tells the client what it was waiting for.
+   */
   static final long OTHERS_WAIT_MILLIS = 5_000;
 
   /**
@@ -46,8 +49,9 @@ final class WriteBarrier implements LogHold.Source {
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
   /**
-   * If a write blocked others for longer than this, its log entry is assumed to apply slowly enough
-   * to delay reads.
+   * If a long write has blocked other writes for more than this time on the leader, applying its
+   * log entry is expected to be slow too. Other writes then stay queued until that entry is
+   * applied.
    */
   private static final long SLOW_APPLY_MILLIS = 50;
 
@@ -109,8 +113,9 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   /**
-   * Proposes a no-op log entry. The entry queues like any other write, so its waiting time is
-   * charged to the transaction that blocks writes.
+   * Proposes a no-op log entry, so that the caller can wait for all earlier writes. If a long
+   * transaction is blocking writes, the entry queues like any other write, and its wait counts
+   * toward that transaction's time limit for blocking others.
    *
    * @return a future that completes with null when the entry is applied, or with the failure
    */
@@ -133,10 +138,16 @@ final class WriteBarrier implements LogHold.Source {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Future<?> watch;
 
-    /** The sessions whose named locks must not expire during the hold. */
+    /**
+     * The sessions that held named locks when the blocking of writes began. They cannot renew their
+     * locks meanwhile, so the leader must keep the locks from expiring.
+     */
     private volatile Set<SessionId> locked = Set.of();
 
-    /** Whether the write or transaction that owns this hold has proposed its log entry. */
+    /**
+     * Whether the long write or transaction that is blocking other writes has proposed its own log
+     * entry.
+     */
     private volatile boolean proposed;
 
     // The action that proposes a final log entry before the queued writes are released. Guarded by
@@ -184,7 +195,10 @@ final class WriteBarrier implements LogHold.Source {
       return Optional.empty();
     }
 
-    /** Sets the action that proposes the hold's last entry, ahead of the queued ones. */
+    /**
+     * Sets an action that proposes one final log entry just before the blocked writes are released.
+     * Runs the action immediately if their release has already begun.
+     */
     synchronized void endWith(Runnable proposal) {
       lastEntry = proposal;
       if (ending) {
@@ -221,7 +235,10 @@ final class WriteBarrier implements LogHold.Source {
       return closed.get();
     }
 
-    /** Fails long-queued proposals as BUSY, which tells their clients the reason. */
+    /**
+     * Fails the writes that have been blocked too long, with a retryable error that tells their
+     * clients what they were waiting for.
+     */
     void giveUpLate() {
       kept.giveUpAfter(OTHERS_WAIT_MILLIS);
     }
@@ -233,8 +250,9 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Runs {@code proposal} so that its entries bypass the barrier, and returns its result.
-     * Synchronized, because the log exempts only one thread at a time.
+     * Runs {@code proposal} and returns its result. The entries that it proposes enter the log
+     * although other writes are blocked. Synchronized, because the log exempts only one thread at a
+     * time.
      */
     synchronized <T> T passing(Supplier<T> proposal) {
       kept.letPass(Thread.currentThread());
@@ -245,7 +263,10 @@ final class WriteBarrier implements LogHold.Source {
       }
     }
 
-    /** Ends the hold on the timer thread, because the caller may be the apply thread. */
+    /**
+     * Stops blocking other writes. The work is handed to the timer thread, because the caller may
+     * be the thread that applies log entries.
+     */
     @Override
     public void close() {
       if (closed.compareAndSet(false, true)) {
@@ -273,7 +294,7 @@ final class WriteBarrier implements LogHold.Source {
       } catch (RuntimeException e) {
         LOG.error("numbers were not given back, or sessions with named locks not renewed", e);
       } finally {
-        // Always release the hold, or all writes would block forever.
+        // Unblock the other writes even after an exception, or they would stay blocked forever.
         if (applied == null) {
           release();
         } else {
@@ -283,9 +304,10 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * If the holder's entry is slow, proposes a no-op entry after it, so that other writes can be
-     * kept queued until both are applied. Those writes could not be applied earlier anyway, and
-     * once committed they would also block reads of their tables.
+     * Proposes a no-op entry after the long write's own log entry, if the long write is expected to
+     * apply slowly. The caller keeps other writes queued until the no-op is applied. They could not
+     * be applied earlier anyway, and committing them earlier would make reads of their tables wait
+     * too.
      *
      * @return the no-op entry's future, or null if other writes may proceed at once
      */
@@ -310,8 +332,9 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Renews the sessions that hold named locks before other sessions can take those locks. The
-     * barrier has blocked the clients' own renewals.
+     * After writes were blocked for a long time, renews the sessions that hold named locks. The
+     * clients' own renewals were blocked too, so other sessions could otherwise take over the
+     * expired locks.
      */
     private void renewLocks() {
       LogStatus status = log.status();

@@ -39,7 +39,10 @@ final class WriteScreening {
     this.longWrites = longWrites;
   }
 
-  /** Whether {@link #isShort} answers without blocking. */
+  /**
+   * Returns whether the write's bytecode alone shows that it needs little time and memory, so that
+   * {@link #isShort} does not have to block for a test run.
+   */
   boolean isPlain(Plan plan) {
     return plan.isPlainlyShort() && !limitOf(plan).isLower();
   }
@@ -58,8 +61,8 @@ final class WriteScreening {
   boolean isShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
-    // Check leadership first. Without this check, a node elected just before the proposal would log
-    // the write unscreened.
+    // Fail now if this node is not the leader. The checks below rely on leadership, so a follower
+    // that is elected just before proposing could otherwise put an unchecked write in the log.
     database.requireLeader();
     if (plan.isVacuum()) {
       return true;
@@ -67,7 +70,8 @@ final class WriteScreening {
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
       return true;
     }
-    // A dry run only pretends to take named locks, so the statement may behave differently when it
+    // Treat a recursive statement that uses named locks as long, without testing it. The leader's
+    // test run only pretends to take the locks, so the statement could behave differently when it
     // is applied.
     boolean isLong =
         plan.usesNamedLocks()
@@ -94,8 +98,8 @@ final class WriteScreening {
 
   private DryRun.Verdict dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
     try {
-      // Postpone the dry run while a long transaction blocks the log: that transaction commits
-      // first, and may change the cost of this write.
+      // Postpone the test run of this write while a long transaction blocks the log. That
+      // transaction commits first, and its changes may alter how long this write takes.
       return holds.isHeld()
           ? DryRun.Verdict.WRITER_BUSY
           : DryRun.of(database.transactions(), write, limitOf(plan));

@@ -55,7 +55,10 @@ public final class Writes implements AutoCloseable {
   private final SequenceCache stock;
   private final SequenceAllocator draws;
 
-  /** Held from key allocation to proposal, so that keys reach the log in ascending order. */
+  /**
+   * The lock held from allocating an INSERT's primary keys until the INSERT is proposed. Without
+   * it, concurrent inserts could reach the log with their keys out of order.
+   */
   private final Object drawing = new Object();
 
   public Writes(
