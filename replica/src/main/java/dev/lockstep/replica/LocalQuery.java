@@ -13,6 +13,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -139,6 +140,9 @@ final class LocalQuery {
     }
     Object[] converted = parameters.clone();
     try {
+      for (ParameterCheck check : statement.mode().checks()) {
+        check.check(parameters);
+      }
       for (ParameterCoercion coercion : statement.mode().parameters()) {
         converted[coercion.number() - 1] = coercion.convert(parameters[coercion.number() - 1]);
       }

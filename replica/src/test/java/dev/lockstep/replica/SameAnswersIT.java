@@ -5,6 +5,7 @@ import static dev.lockstep.replica.Replicas.execute;
 import static dev.lockstep.replica.Replicas.status;
 import static dev.lockstep.replica.Replicas.url;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.connection.SqliteVersion;
 import dev.lockstep.testkit.LocalCluster;
@@ -43,6 +44,9 @@ final class SameAnswersIT {
           Query.of("SELECT id FROM product WHERE since < ? ORDER BY id", LocalDate.of(2026, 2, 1)),
           Query.of("SELECT id FROM product WHERE active = ? ORDER BY id", true),
           Query.of("SELECT id FROM product WHERE name LIKE 't%' ORDER BY id"),
+          Query.of(
+              "SELECT json_array(id) ->> 0, CAST(name || ' ' AS CHAR(9)) FROM product ORDER BY"
+                  + " since, id"),
           Query.of("SELECT sum(price), avg(price), max(since), count(*) FROM product"),
           Query.of(
               "SELECT price * 3, price / 3, upper(name), id > 1, exp(id) FROM product ORDER BY id"),
@@ -97,6 +101,10 @@ final class SameAnswersIT {
 
       main(url(cluster), directory.resolve("here").toString());
 
+      if (mode.equals("standard")) {
+        assertDecimalIsRefusedForAnInteger(url(url(cluster), directory.resolve("here")));
+      }
+
       Path output = directory.resolve("output.txt");
       Process process =
           Replicas.startProcess(
@@ -129,6 +137,16 @@ final class SameAnswersIT {
       }
     }
     System.out.println("compared on SQLite " + SqliteVersion.requireSafe());
+  }
+
+  private static void assertDecimalIsRefusedForAnInteger(String replicaUrl) throws SQLException {
+    String halves = "SELECT coalesce(id, ?) / 2 FROM product";
+    try (Connection replica = connect(replicaUrl)) {
+      Replicas.locally(replica, () -> answer(replica, Query.of(halves, 1), 0));
+
+      assertThatThrownBy(() -> answer(replica, Query.of(halves, new BigDecimal("1.5")), 0))
+          .hasFieldOrPropertyWithValue("SQLState", "42804");
+    }
   }
 
   private static void rewriteRows(Connection node) throws SQLException {
