@@ -7,6 +7,7 @@ import dev.lockstep.sql.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,10 @@ final class ReplicaReader {
 
   static ReplicaReader open(Path file) throws SQLException {
     ReplicaReader reader = new ReplicaReader(SqliteReader.open(file));
-    try {
+    try (Statement statement = reader.sqlite.connection().createStatement()) {
+      // Sort in memory, within the time limit. If a temporary file could not be written, SQLite
+      // would end the reader's snapshot, and the failure would be taken for a damaged copy.
+      statement.execute("PRAGMA temp_store = MEMORY");
       ProgressHandler.setHandler(
           reader.sqlite.connection(), OPERATIONS_PER_TIME_CHECK, reader.new TimeLimit());
       return reader;

@@ -125,9 +125,15 @@ final class Replicas {
 
   /** Starts a class in a process that has Spring Boot's sqlite-jdbc. */
   static Process startProcess(Class<?> main, Path output, String... arguments) throws IOException {
+    return startProcess(List.of(), main, output, arguments);
+  }
+
+  /** Starts such a process through a wrapper, which gets the Java command as its arguments. */
+  static Process startProcess(List<String> wrapper, Class<?> main, Path output, String... arguments)
+      throws IOException {
     Path sqlite = Path.of("target/other-versions/sqlite-jdbc-3.53.4.0.jar");
     assertThat(sqlite).exists();
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(wrapper);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
     command.add(sqlite + File.pathSeparator + System.getProperty("java.class.path"));
