@@ -16,6 +16,9 @@ public interface Membership {
   /** Returns the full member list, with the cluster's identity and leader. */
   ServerMessage.Members describe();
 
+  /** Whether this node recovers from quorum loss, and has yet to restart the feeds. */
+  boolean awaitsFeedRestart();
+
   /**
    * Performs a membership change, if this node is the leader. Blocks until the change is committed
    * or rejected.

@@ -163,6 +163,9 @@ public final class ServedDatabase {
       String reason = replica.fault().orElse("the log is closed");
       return Failures.unavailable("node " + options.nodeId() + " is out of service: " + reason);
     }
+    if (membership.awaitsFeedRestart() && replica.fault().isEmpty()) {
+      return Failures.unavailable("node " + options.nodeId() + " is restarting its feeds");
+    }
     return replica
         .fault()
         .map(

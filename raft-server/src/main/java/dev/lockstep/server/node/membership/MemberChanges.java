@@ -73,6 +73,11 @@ public final class MemberChanges implements Membership {
   }
 
   @Override
+  public boolean awaitsFeedRestart() {
+    return members.identity().alone() && ledger.mustRestartFeeds(members.identity().clusterId());
+  }
+
+  @Override
   public void change(ChangeMember request) throws MemberChangeException {
     String clusterId = members.identity().clusterId();
     if (!request.clusterId().isEmpty() && !request.clusterId().equals(clusterId)) {

@@ -65,13 +65,18 @@ public final class MembershipProposer {
     long term = termToWrite();
     List<ClusterMember> members = change.of(replica.members());
     if (members != null) {
-      String formerId = replica.members().clusterId();
-      if (replica.hasFeeds() && !formerId.isEmpty() && !formerId.equals(clusterId)) {
-        // A new id means a recovery from quorum loss. A crash before the id is stored repeats this.
+      if (mustRestartFeeds(clusterId)) {
+        // A crash before the new id is stored repeats the restart.
         write(term, new RestartFeeds(database, System.currentTimeMillis()));
       }
       write(term, new SetMembers(database, clusterId, members));
     }
+  }
+
+  /** Whether the feeds date from before a recovery from quorum loss, which changes the cluster id. */
+  boolean mustRestartFeeds(String clusterId) {
+    String formerId = replica.members().clusterId();
+    return replica.hasFeeds() && !formerId.isEmpty() && !formerId.equals(clusterId);
   }
 
   /**

@@ -219,10 +219,12 @@ final class MemberCommandIT {
     CommandRun.of("recover", "--data", data.toString(), "--lose-what-the-others-had");
     nodes.add(LockstepNode.start(KnownCluster.stored(data)));
 
-    await()
+    List<List<Object>> firstAnswer = await()
         .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(5))
         .ignoreExceptions()
-        .until(() -> operationsInFeed().equals(List.of(List.of("start"))));
+        .until(this::operationsInFeed, rows -> true);
+    assertThat(firstAnswer).containsExactly(List.of("start"));
   }
 
   private String database() {
