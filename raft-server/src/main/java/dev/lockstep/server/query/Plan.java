@@ -190,11 +190,9 @@ public record Plan(
     return writes && statements.stream().anyMatch(statement -> mayGrow(statement.analyzed()));
   }
 
-  /** ALTER FEED is exempt, because a shorter retention is a way to free space. */
+  /** ALTER FEED without ON is exempt, because a shorter retention is a way to free space. */
   private static boolean mayGrow(AnalyzedStatement statement) {
-    String verb = verb(statement);
-    return GROWING.contains(verb)
-        && !(verb.equals("ALTER") && FeedStatement.isMeantBy(statement.sql()));
+    return GROWING.contains(verb(statement)) && !FeedStatement.altersOnlyRetention(statement.sql());
   }
 
   /** Whether a single uninterruptible SQLite operation of the plan may take hours. */

@@ -91,6 +91,8 @@ final class LimitsIT {
           .atMost(PATIENCE)
           .untilAsserted(
               () -> assertRefused(client.execute(insert), "53100", "the database is full"));
+      assertRefused(client.execute("ALTER FEED f ON growing"), "53100", "the database is full");
+      assertRefused(client.execute("ALTER FEED f KEEP 1 HOUR"), "42P01", "no such feed");
       assertRefused(client.inTransaction(1, insert), "53100", "the database is full");
       assertThat(client.inTransaction(1, "SELECT count(*) FROM growing"))
           .isInstanceOf(Stepped.class);

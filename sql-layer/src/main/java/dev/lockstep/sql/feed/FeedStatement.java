@@ -56,6 +56,15 @@ public final class FeedStatement {
         && (first.isWord(sql, "CREATE") || first.isWord(sql, "ALTER") || first.isWord(sql, "DROP"));
   }
 
+  /** Whether the statement is an ALTER FEED without ON, which cannot copy a table into the feed. */
+  public static boolean altersOnlyRetention(String sql) {
+    if (!isMeantBy(sql)) {
+      return false;
+    }
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    return tokens.get(0).isWord(sql, "ALTER") && tokens.stream().noneMatch(token -> token.isWord(sql, "ON"));
+  }
+
   /**
    * Parses a CREATE FEED, ALTER FEED or DROP FEED statement. The caller must first check the SQL
    * with {@link #isMeantBy}.

@@ -193,12 +193,16 @@ public final class FeedStorage {
   /**
    * Returns the position of the last expired change that the next trim should delete, or 0 if no
    * change has outlived the feed's retention period.
+   * Changes that a wrong clock has dated in the future expire with the next correctly dated change.
    */
   public long expiredPosition(long clockMillis) throws SQLException {
     String limit = TIME.format(Instant.ofEpochMilli(clockMillis).minus(feed.retention()));
+    String now = TIME.format(Instant.ofEpochMilli(clockMillis));
+    long dated = skipFutureChanges(now);
+    long misdatedEnd = dated > 0 && !isDatedAfter(dated, limit) ? dated : 0;
     String sql =
-        "SELECT position, time < '%s', %s FROM %s ORDER BY position LIMIT %s OFFSET 1"
-            .formatted(limit, JSON_BYTES, table, TRIMMED_ROWS_MAX);
+        "SELECT position, time < '%s' OR (time > '%s' AND position < %s), %s FROM %s ORDER BY position LIMIT %s OFFSET 1"
+            .formatted(limit, now, misdatedEnd, JSON_BYTES, table, TRIMMED_ROWS_MAX);
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       long position = 0;
@@ -209,6 +213,33 @@ public final class FeedStorage {
       }
       return position;
     }
+  }
+
+  /**
+   * If the oldest changes are dated after {@code now}, finds by binary search a change that follows
+   * them and is not. Returns its position, or 0.
+   */
+  private long skipFutureChanges(String now) throws SQLException {
+    long future = number("min(position)") + 1;
+    if (!isDatedAfter(future, now)) {
+      return 0;
+    }
+    long end = number("max(position)");
+    long past = end + 1;
+    while (past - future > 1) {
+      long middle = future + (past - future) / 2;
+      if (isDatedAfter(middle, now)) {
+        future = middle;
+      } else {
+        past = middle;
+      }
+    }
+    return past > end ? 0 : past;
+  }
+
+  private boolean isDatedAfter(long position, String time) throws SQLException {
+    String sql = "SELECT 1 FROM " + table + " WHERE position = " + position + " AND time > ?";
+    return !Feeds.texts(connection, sql, time).isEmpty();
   }
 
   /**
