@@ -381,6 +381,12 @@ public final class ScriptRunner {
       reconciliation.finish(run.script().clockMillis());
       reconciliation = null;
       statements.schemaMayHaveChanged();
+      try {
+        connection.feeds().checkSequenceTriggers();
+      } catch (StatementException e) {
+        // The caller would count the statement a second time.
+        throw new StatementRefused(e.error());
+      }
     }
     return result;
   }

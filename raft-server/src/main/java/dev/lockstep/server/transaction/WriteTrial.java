@@ -106,7 +106,7 @@ public final class WriteTrial implements AutoCloseable {
     return new CommandResult.Failed(CommandResult.Cause.STATEMENT, sqlState, message);
   }
 
-  /** Whether the write is a CREATE INDEX, whose result depends on neither clock nor session. */
+  /** Whether the write is a CREATE INDEX, whose result does not depend on the session. */
   public static boolean makesIndex(ExecuteCommand command) {
     String sql = command.statements().get(0).call().sql();
     return command.statements().size() == 1

@@ -175,6 +175,20 @@ final class FeedCaptureTest {
   }
 
   @Test
+  void sequenceTriggerCannotReplaceRowsOfAFedTable() throws Exception {
+    for (var part : cluster.leader.parts.analyzer.analyze("CREATE SEQUENCE s").statements()) {
+      run(part.sql());
+    }
+    String trigger = "CREATE TRIGGER st AFTER UPDATE ON s BEGIN %s INTO t(v) VALUES (1); END";
+    assertRefused("0AL01", trigger.formatted("REPLACE"));
+    run(trigger.formatted("INSERT"), "INSERT INTO other VALUES (nextval('s'))");
+    assertThat(changes()).containsExactly("start", "insert 1");
+
+    run("DROP TRIGGER st", "ALTER FEED f ON other", trigger.formatted("REPLACE"));
+    assertRefused("0AL01", "ALTER FEED f ON t");
+  }
+
+  @Test
   void cascadeThatReturnsToItsRowIsRefused() throws SQLException {
     run("CREATE TABLE n(id INTEGER PRIMARY KEY, p REFERENCES n ON UPDATE CASCADE)");
     run("ALTER FEED f ON n", "INSERT INTO n VALUES (1, 1), (2, NULL), (3, 2)");

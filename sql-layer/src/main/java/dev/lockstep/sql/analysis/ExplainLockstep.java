@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.TableNames;
 import dev.lockstep.sql.program.VirtualTables;
@@ -72,6 +73,9 @@ public final class ExplainLockstep {
           .sorted()
           .forEach(reads::add);
       return new Tables(reads, List.of());
+    }
+    if (FeedStatement.isMeantBy(statement.sql())) {
+      return Tables.NONE;
     }
     return switch (statement.kind()) {
       case QUERY, DML, DDL -> {

@@ -426,6 +426,9 @@ public final class StatementCompiler {
     if (program.touches(internalRoots) || (program.touches(feedRoots) && namesFeedStorage(shape))) {
       throw TextRules.internal();
     }
+    if (program.touchesOutsideTriggers(feedRoots)) {
+      TextRules.checkReaderOfFeed(shape);
+    }
     if (shape.kind() == StatementKind.DML && program.writes(statisticsRoots)) {
       throw TextRules.statistics();
     }

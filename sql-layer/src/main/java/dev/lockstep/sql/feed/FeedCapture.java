@@ -3,6 +3,7 @@ package dev.lockstep.sql.feed;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.SequenceUpdate;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -111,6 +112,23 @@ public final class FeedCapture {
   public void endReplace() throws SQLException {
     ReplaceRule.setRecursion(connection, false);
     recursive = false;
+  }
+
+  /**
+   * Refuses a schema in which a sequence's trigger replaces rows of a fed table. {@code nextval()}
+   * runs that trigger in a nested statement, which {@link #beginReplace} never sees.
+   */
+  public void checkSequenceTriggers() throws SQLException, StatementException {
+    String triggered =
+        "SELECT name FROM main.sqlite_schema WHERE "
+            + SequenceUpdate.IS_SEQUENCE
+            + " AND lower(name) IN (SELECT lower(tbl_name) FROM main.sqlite_schema WHERE type ="
+            + " 'trigger')";
+    for (String sequence : Feeds.texts(connection, triggered)) {
+      if (beginReplace(SequenceUpdate.ofOne(sequence))) {
+        endReplace();
+      }
+    }
   }
 
   /** Removes a feed's changes up to a position. Does nothing if the feed or position is gone. */

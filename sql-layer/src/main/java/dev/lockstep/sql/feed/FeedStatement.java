@@ -62,7 +62,8 @@ public final class FeedStatement {
       return false;
     }
     List<SqlToken> tokens = SqlTokens.of(sql);
-    return tokens.get(0).isWord(sql, "ALTER") && tokens.stream().noneMatch(token -> token.isWord(sql, "ON"));
+    return tokens.get(0).isWord(sql, "ALTER")
+        && tokens.stream().noneMatch(token -> token.isWord(sql, "ON"));
   }
 
   /**

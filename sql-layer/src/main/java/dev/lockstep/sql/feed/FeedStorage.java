@@ -192,8 +192,8 @@ public final class FeedStorage {
 
   /**
    * Returns the position of the last expired change that the next trim should delete, or 0 if no
-   * change has outlived the feed's retention period.
-   * Changes that a wrong clock has dated in the future expire with the next correctly dated change.
+   * change has outlived the feed's retention period. Changes that a wrong clock has dated in the
+   * future expire with the next correctly dated change.
    */
   public long expiredPosition(long clockMillis) throws SQLException {
     String limit = TIME.format(Instant.ofEpochMilli(clockMillis).minus(feed.retention()));

@@ -57,6 +57,7 @@ public final class Program {
 
   private final Set<Integer> roots = new HashSet<>();
   private final Set<Integer> readRoots = new HashSet<>();
+  private final Set<Integer> rootsOutsideTriggers = new HashSet<>();
   private final Set<Integer> writtenRoots = new HashSet<>();
   private final Set<String> functions = new HashSet<>();
   private final Map<Integer, String> virtualCursors = new HashMap<>();
@@ -78,6 +79,9 @@ public final class Program {
   private boolean writesVirtualTable;
   private boolean namesPlace;
   private boolean sorts;
+
+  /** The number of programs listed so far. The statement's own precedes those of its triggers. */
+  private int programs;
 
   /**
    * A virtual table column that the statement reads.
@@ -124,6 +128,7 @@ public final class Program {
     int p1 = row.getInt(3);
     int p2 = row.getInt(4);
     switch (row.getString(2)) {
+      case "Init" -> programs++;
       case "Transaction" -> {
         writes |= p1 == MAIN && p2 != 0;
         writesAttached |= p1 == ATTACHED && p2 != 0;
@@ -177,6 +182,9 @@ public final class Program {
   private void touch(int root, int database, boolean write) {
     if (database == MAIN) {
       roots.add(root);
+      if (programs == 1) {
+        rootsOutsideTriggers.add(root);
+      }
       (write ? writtenRoots : readRoots).add(root);
     } else if (database == ATTACHED) {
       attachedRoots.add(root);
@@ -303,6 +311,10 @@ public final class Program {
 
   public boolean touches(Set<Integer> rootPages) {
     return !java.util.Collections.disjoint(roots, rootPages);
+  }
+
+  public boolean touchesOutsideTriggers(Set<Integer> rootPages) {
+    return !java.util.Collections.disjoint(rootsOutsideTriggers, rootPages);
   }
 
   public boolean writes(Set<Integer> rootPages) {

@@ -173,6 +173,25 @@ public final class TextRules {
     }
   }
 
+  /**
+   * Refuses subqueries in the RETURNING clause of a statement that reads a feed. A memory address
+   * decides whether SQLite evaluates RETURNING before or after the feed's TEMP triggers, so
+   * replicas would return different rows.
+   */
+  public static void checkReaderOfFeed(StatementShape shape) throws StatementException {
+    boolean returning = false;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      String word = shape.word(i);
+      returning |= word.equals("RETURNING");
+      if (returning
+          && (word.equals("SELECT") || (word.equals("IN") && !shape.isSymbol(i + 1, '(')))) {
+        throw Refusal.unsupported(
+            "a write that reads a feed cannot have a subquery in RETURNING; query the feed"
+                + " afterwards");
+      }
+    }
+  }
+
   public static StatementException shadow() {
     return Refusal.notAllowed(
         "the internal tables of a virtual table cannot be changed; change the virtual table"

@@ -34,7 +34,8 @@ final class FeedStorageTest {
       storage.create();
       storage.restart(NOW);
       for (String time : times) {
-        Feeds.execute(connection, "INSERT INTO " + feed.storage() + "(time) VALUES ('" + time + "')");
+        Feeds.execute(
+            connection, "INSERT INTO " + feed.storage() + "(time) VALUES ('" + time + "')");
       }
       while (storage.expiredPosition(NOW) > 0) {
         storage.trim(storage.expiredPosition(NOW));

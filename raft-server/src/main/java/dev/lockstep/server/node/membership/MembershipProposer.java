@@ -73,7 +73,9 @@ public final class MembershipProposer {
     }
   }
 
-  /** Whether the feeds date from before a recovery from quorum loss, which changes the cluster id. */
+  /**
+   * Whether the feeds date from before a recovery from quorum loss, which changes the cluster id.
+   */
   boolean mustRestartFeeds(String clusterId) {
     String formerId = replica.members().clusterId();
     return replica.hasFeeds() && !formerId.isEmpty() && !formerId.equals(clusterId);

@@ -219,11 +219,12 @@ final class MemberCommandIT {
     CommandRun.of("recover", "--data", data.toString(), "--lose-what-the-others-had");
     nodes.add(LockstepNode.start(KnownCluster.stored(data)));
 
-    List<List<Object>> firstAnswer = await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(5))
-        .ignoreExceptions()
-        .until(this::operationsInFeed, rows -> true);
+    List<List<Object>> firstAnswer =
+        await()
+            .atMost(PATIENCE)
+            .pollInterval(Duration.ofMillis(5))
+            .ignoreExceptions()
+            .until(this::operationsInFeed, rows -> true);
     assertThat(firstAnswer).containsExactly(List.of("start"));
   }
 

@@ -100,7 +100,7 @@ final class FeedStatementsIT {
       migration.run("DROP FEED mf");
       migration.connection().rollback();
       migration.run("ALTER TABLE m DROP COLUMN b");
-      migration.run("UPDATE m SET a = 2");
+      migration.run("UPDATE m SET a = 2 RETURNING (SELECT count(*) FROM m)");
       migration.run("CREATE TABLE m2 AS SELECT a * 10 AS c FROM m");
       migration.run("DROP TABLE m");
       migration.run("ALTER TABLE m2 RENAME TO m");
@@ -162,9 +162,16 @@ final class FeedStatementsIT {
         42939 CREATE FEED pragma_table_list ON e KEEP 1 DAY
         42501 DELETE FROM 'sqlite_lockstep_feed_ef'
         42501 INSERT INTO e VALUES (sqlite_lockstep_tx())
+        0AL01 INSERT INTO e VALUES (1) RETURNING (SELECT max(position) FROM ef)
         0AL01 INSERT INTO e SELECT name FROM sqlite_temp_schema
         """;
     cases.lines().forEach(line -> sql.assertRefused(line.substring(0, 5), line.substring(6)));
+  }
+
+  @Test
+  void feedStatementCanBeExplained() throws SQLException {
+    assertThat(sql.run("EXPLAIN LOCKSTEP CREATE FEED x ON ALL TABLES KEEP 1 DAY"))
+        .contains("writes yes");
   }
 
   @Test
