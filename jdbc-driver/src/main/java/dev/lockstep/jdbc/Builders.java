@@ -15,7 +15,7 @@ final class Builders {
   private Builders() {}
 
   /** The credentials and sharding keys that a builder has been given. */
-  private static final class Request {
+  private static final class ExecutionRequest {
     private boolean named;
     private String user;
     private String password;
@@ -46,7 +46,7 @@ final class Builders {
   /** The builder for {@link javax.sql.DataSource}. */
   static final class OfConnections implements ConnectionBuilder {
     private final LockstepDataSource source;
-    private final Request request = new Request();
+    private final ExecutionRequest request = new ExecutionRequest();
 
     OfConnections(LockstepDataSource source) {
       this.source = source;
@@ -88,7 +88,7 @@ final class Builders {
   /** The builder for {@link javax.sql.ConnectionPoolDataSource}. */
   static final class OfPooledConnections implements PooledConnectionBuilder {
     private final LockstepDataSource source;
-    private final Request request = new Request();
+    private final ExecutionRequest request = new ExecutionRequest();
 
     OfPooledConnections(LockstepDataSource source) {
       this.source = source;

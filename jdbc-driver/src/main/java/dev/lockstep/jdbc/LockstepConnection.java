@@ -2,9 +2,9 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.client.ReadTarget;
 import dev.lockstep.jdbc.client.ReplicaOptions;
-import dev.lockstep.jdbc.client.Request;
 import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
 import dev.lockstep.jdbc.spi.LocalReplica;
@@ -152,7 +152,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   // ---- statements
 
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
-  Execution execute(LockstepStatement statement, Request request) throws SQLException {
+  Execution execute(LockstepStatement statement, ExecutionRequest request) throws SQLException {
     checkOpen();
     TransactionControl control =
         request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
@@ -168,7 +168,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   /**
    * Executes one SQL string, handling {@code PRAGMA foreign_keys} as a setting of the connection.
    */
-  private Execution executeText(LockstepStatement statement, Request request) throws SQLException {
+  private Execution executeText(LockstepStatement statement, ExecutionRequest request)
+      throws SQLException {
     String sql = request.calls().get(0).sql();
     if (!ForeignKeysText.mayBe(sql)) {
       return executeNow(statement, request);
@@ -206,7 +207,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return execution;
   }
 
-  private Execution executeNow(LockstepStatement statement, Request request) throws SQLException {
+  private Execution executeNow(LockstepStatement statement, ExecutionRequest request)
+      throws SQLException {
     active = statement;
     boolean follower = readOnly && readsFollowers;
     try {
@@ -227,7 +229,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     }
   }
 
-  private Execution control(TransactionControl control, Request request) throws SQLException {
+  private Execution control(TransactionControl control, ExecutionRequest request)
+      throws SQLException {
     if (request.expectation() == Expectation.ROWS) {
       throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }

@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.Execution;
-import dev.lockstep.jdbc.client.Request;
+import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -156,8 +156,8 @@ class LockstepStatement implements Statement, Self {
   /** Sends the statements to the cluster as one request and returns their results. */
   final Execution executeNow(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
-    Request request =
-        new Request(
+    ExecutionRequest request =
+        new ExecutionRequest(
             connection.isReadOnlyMode(),
             expectation,
             keys,

@@ -9,10 +9,10 @@ import dev.lockstep.protocol.RowsSeen;
  */
 final class AutocommitExecute extends Write {
   private final ClientState state;
-  private final Request request;
+  private final ExecutionRequest request;
   private final ClientOptions options;
 
-  AutocommitExecute(ClientState state, Request request, ClientOptions options) {
+  AutocommitExecute(ClientState state, ExecutionRequest request, ClientOptions options) {
     super(state);
     this.state = state;
     this.request = request;

@@ -86,7 +86,7 @@ final class ClientState {
    * to write. A transaction that begins with such a query should start read-only, so that the
    * result can be streamed.
    */
-  boolean expectsLargeResult(Request request) {
+  boolean expectsLargeResult(ExecutionRequest request) {
     return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);
   }
 
@@ -95,7 +95,7 @@ final class ClientState {
    * write. Streaming such a result is probably wasteful, because a write after streaming makes the
    * driver run the query again.
    */
-  boolean expectsWriteAfter(Request request) {
+  boolean expectsWriteAfter(ExecutionRequest request) {
     return !largeResults.isEmpty() && largeResults.getOrDefault(request.text(), false);
   }
 

@@ -138,7 +138,7 @@ public final class ClusterClient implements AutoCloseable {
    *
    * @param follower whether a follower may serve the request
    */
-  public Execution execute(Request request, boolean follower) throws SQLException {
+  public Execution execute(ExecutionRequest request, boolean follower) throws SQLException {
     lock.lock();
     try {
       checkOpen();
@@ -174,7 +174,7 @@ public final class ClusterClient implements AutoCloseable {
    *
    * @param follower whether a follower may serve a read-only transaction
    */
-  public Execution executeStep(Request request, boolean follower) throws SQLException {
+  public Execution executeStep(ExecutionRequest request, boolean follower) throws SQLException {
     lock.lock();
     try {
       checkOpen();
@@ -213,9 +213,9 @@ public final class ClusterClient implements AutoCloseable {
    * the node rejects the request because it writes, makes the transaction read-write again and
    * retries.
    */
-  private Execution stepWhileStreaming(Transaction transaction, Request request)
+  private Execution stepWhileStreaming(Transaction transaction, ExecutionRequest request)
       throws SQLException {
-    Request reading = request.forReading();
+    ExecutionRequest reading = request.forReading();
     try {
       Execution execution = step(transaction, reading, false);
       if (transaction.endsWith(reading)) {
@@ -240,7 +240,8 @@ public final class ClusterClient implements AutoCloseable {
    * Executes one request in the transaction, without switching the transaction between read-only
    * and read-write. The caller must hold {@code lock}.
    */
-  Execution step(Transaction transaction, Request request, boolean follower) throws SQLException {
+  Execution step(Transaction transaction, ExecutionRequest request, boolean follower)
+      throws SQLException {
     Exchange.Answer answer =
         exchange(
             new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
@@ -565,7 +566,7 @@ public final class ClusterClient implements AutoCloseable {
           "the node with the rest of the result was lost, and a text with several results cannot"
               + " continue elsewhere; run it again");
     }
-    Request again = cursor.request().again(fetchSize);
+    ExecutionRequest again = cursor.request().again(fetchSize);
     RowsSeen seen = cursor.seen();
     Transaction transaction = cursor.transaction();
     boolean inTransaction = transaction != null && transaction == state.transaction;

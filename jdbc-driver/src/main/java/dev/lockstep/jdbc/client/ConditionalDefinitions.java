@@ -30,7 +30,7 @@ final class ConditionalDefinitions {
   private ConditionalDefinitions() {}
 
   /** Runs the request until it succeeds, or fails twice in a row with the same error. */
-  static <T> T run(Request request, Attempt<T> attempt) throws SQLException {
+  static <T> T run(ExecutionRequest request, Attempt<T> attempt) throws SQLException {
     String lastError = "";
     for (int attempts = 1; ; attempts++) {
       try {
@@ -46,7 +46,7 @@ final class ConditionalDefinitions {
     }
   }
 
-  private static boolean mayBeOutdated(Request request, SQLException failure) {
+  private static boolean mayBeOutdated(ExecutionRequest request, SQLException failure) {
     return String.valueOf(failure.getSQLState()).startsWith(NAME_ERRORS)
         && request.calls().stream().map(StatementCall::sql).anyMatch(CONDITION.asPredicate());
   }

@@ -16,7 +16,7 @@ import java.util.List;
  * continue on another node. Guarded by the client's lock.
  */
 public final class Cursor {
-  private final Request request;
+  private final ExecutionRequest request;
   private final int result;
   private final List<Column> columns;
   private final RowsDigest received = new RowsDigest();
@@ -62,7 +62,12 @@ public final class Cursor {
    * @param alone whether this is the request's only result, so that it can fail over by itself
    */
   Cursor(
-      Request request, int result, boolean alone, RowSet rows, Transaction transaction, Link link) {
+      ExecutionRequest request,
+      int result,
+      boolean alone,
+      RowSet rows,
+      Transaction transaction,
+      Link link) {
     this.request = request;
     this.result = result;
     this.alone = alone;
@@ -80,7 +85,7 @@ public final class Cursor {
     return id;
   }
 
-  Request request() {
+  ExecutionRequest request() {
     return request;
   }
 

@@ -24,7 +24,7 @@ public final class Execution {
    *
    * @param transaction the transaction that ran the request, or null in autocommit mode
    */
-  Execution(Request request, Executed answer, Transaction transaction, Link link) {
+  Execution(ExecutionRequest request, Executed answer, Transaction transaction, Link link) {
     this.results = answer.results();
     this.warning = answer.warning();
     for (int i = 0; i < results.size(); i++) {
@@ -55,7 +55,7 @@ public final class Execution {
   }
 
   /** Returns an update count of 0, for a statement that the driver handled itself. */
-  public static Execution ofNothing(Request request) {
+  public static Execution ofNothing(ExecutionRequest request) {
     return new Execution(request, new Executed(0, false, List.of(NOTHING)), null, null);
   }
 

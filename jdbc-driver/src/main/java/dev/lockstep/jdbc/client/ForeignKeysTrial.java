@@ -25,14 +25,15 @@ final class ForeignKeysTrial {
    */
   private static final Pattern DROP_TABLE = Pattern.compile("(?i)\\bDROP\\s*+(?:TABLE\\b|/\\*|--)");
 
-  private static final Request CHANGES = query("SELECT total_changes()");
+  private static final ExecutionRequest CHANGES = query("SELECT total_changes()");
 
   /**
    * A query that counts rows which violate a foreign key. It reveals whether a DROP TABLE relied on
    * an action such as ON DELETE CASCADE: without enforcement, orphaned rows remain. {@code
    * total_changes()} cannot reveal that, because it ignores the changes made by DROP TABLE.
    */
-  private static final Request ORPHANS = query("SELECT count(*) FROM pragma_foreign_key_check");
+  private static final ExecutionRequest ORPHANS =
+      query("SELECT count(*) FROM pragma_foreign_key_check");
 
   private ForeignKeysTrial() {}
 
@@ -73,8 +74,8 @@ final class ForeignKeysTrial {
         "PRAGMA foreign_keys = OFF comes too late, because " + reason + ": commit first");
   }
 
-  private static Request query(String sql) {
-    return new Request(
+  private static ExecutionRequest query(String sql) {
+    return new ExecutionRequest(
         false, Expectation.ANY, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall(sql)));
   }
 }

@@ -71,7 +71,7 @@ final class ReplicaReads {
    * Tries to run an autocommit request on the local replica. Returns null if the request must be
    * sent to a node instead.
    */
-  Execution execute(Request request) {
+  Execution execute(ExecutionRequest request) {
     if (!request.onlyReads()) {
       return null;
     }
@@ -88,7 +88,8 @@ final class ReplicaReads {
    * @param first whether the request begins the transaction
    * @throws SQLException 40001 if a replayed query returns different rows on the node
    */
-  Execution executeStep(Request request, boolean first, boolean follower) throws SQLException {
+  Execution executeStep(ExecutionRequest request, boolean first, boolean follower)
+      throws SQLException {
     if (first && request.readOnly() && !shared.shouldBeginAtNode(request.text())) {
       local = new ReplicaTransaction(replica.snapshot());
     }
@@ -141,7 +142,7 @@ final class ReplicaReads {
     return description;
   }
 
-  private Execution query(Snapshot snapshot, Request request, long floor) {
+  private Execution query(Snapshot snapshot, ExecutionRequest request, long floor) {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return remote(RemoteReason.LINEARIZABLE);
     }

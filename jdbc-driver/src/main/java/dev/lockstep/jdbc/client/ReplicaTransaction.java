@@ -23,7 +23,7 @@ final class ReplicaTransaction {
    */
   private static final int BYTES_MAX = 16 << 20;
 
-  private record Step(Request request, RowSet rows) {}
+  private record Step(ExecutionRequest request, RowSet rows) {}
 
   private final Snapshot snapshot;
   private final List<Step> steps = new ArrayList<>();
@@ -49,7 +49,7 @@ final class ReplicaTransaction {
     return steps.get(0).request().text();
   }
 
-  void record(Request request, Execution execution) {
+  void record(ExecutionRequest request, Execution execution) {
     RowSet rows = execution.results().get(0).rows();
     steps.add(new Step(request, rows));
     bytes +=

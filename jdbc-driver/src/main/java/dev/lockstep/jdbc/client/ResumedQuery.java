@@ -8,7 +8,7 @@ import dev.lockstep.protocol.RowsSeen;
  */
 final class ResumedQuery extends Operation {
   private final ClientState state;
-  private final Request request;
+  private final ExecutionRequest request;
   private final ClientOptions options;
   private final RowsSeen seen;
 
@@ -18,7 +18,7 @@ final class ResumedQuery extends Operation {
    */
   private final long sequence;
 
-  ResumedQuery(ClientState state, Request request, ClientOptions options, RowsSeen seen) {
+  ResumedQuery(ClientState state, ExecutionRequest request, ClientOptions options, RowsSeen seen) {
     this.state = state;
     this.request = request;
     this.options = options;

@@ -24,7 +24,7 @@ final class StreamedReads {
    * @param results the results, with null for each result that has no rows
    * @param failure the error, or null if the request succeeded
    */
-  record Read(Request request, List<Shown> results, SQLException failure) {}
+  record Read(ExecutionRequest request, List<Shown> results, SQLException failure) {}
 
   /**
    * The rows of a result that the application has received.
@@ -92,7 +92,7 @@ final class StreamedReads {
     return kept;
   }
 
-  void add(Request request, Execution execution) {
+  void add(ExecutionRequest request, Execution execution) {
     List<Shown> results = new ArrayList<>(execution.results().size());
     for (StatementResult result : execution.results()) {
       RowSet rows = result.rows();
@@ -110,7 +110,7 @@ final class StreamedReads {
     return new Shown(rows.columns(), null, digest.seen());
   }
 
-  void add(Request request, SQLException failure, boolean isStep) {
+  void add(ExecutionRequest request, SQLException failure, boolean isStep) {
     if (isStep || isOfTheDatabase(failure)) {
       add(isStep ? steps : refusals, new Read(request, List.of(), failure));
     }

@@ -63,7 +63,7 @@ final class Transaction {
   private long seed;
 
   /** Creates a transaction that begins with the given request. */
-  Transaction(ClientState state, ClientOptions options, Request first) {
+  Transaction(ClientState state, ClientOptions options, ExecutionRequest first) {
     this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
     readOnly = first.readOnly();
     // Do not stream if the application has set a lower limit on result size.
@@ -121,7 +121,7 @@ final class Transaction {
     leave();
   }
 
-  private boolean canStream(Request request) {
+  private boolean canStream(ExecutionRequest request) {
     return mayStream && script.isKept() && request.isPlainQuery();
   }
 
@@ -129,7 +129,7 @@ final class Transaction {
    * Returns whether a large result of this request should be streamed. If so, the node rejects the
    * result instead of spooling it to a file, and the driver repeats the query read-only.
    */
-  boolean prefersStreaming(Request request) {
+  boolean prefersStreaming(ExecutionRequest request) {
     return canStream(request) && !state.expectsWriteAfter(request);
   }
 
@@ -141,7 +141,7 @@ final class Transaction {
    *     for replay
    * @return false if the switch is impossible; the transaction is then unchanged
    */
-  boolean becomeReadOnly(Request large) {
+  boolean becomeReadOnly(ExecutionRequest large) {
     if (!canStream(large)) {
       return false;
     }
@@ -188,7 +188,7 @@ final class Transaction {
   }
 
   /** Returns whether this request instance is the last request that the transaction executed. */
-  boolean endsWith(Request request) {
+  boolean endsWith(ExecutionRequest request) {
     return script.endsWith(request);
   }
 
@@ -277,7 +277,7 @@ final class Transaction {
    * Records an executed request and the node's response, so that the request can be replayed after
    * a failover.
    */
-  void took(Request request, Stepped step, List<Cursor> cursors) {
+  void took(ExecutionRequest request, Stepped step, List<Cursor> cursors) {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();

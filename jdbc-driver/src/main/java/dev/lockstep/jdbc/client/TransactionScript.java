@@ -23,7 +23,7 @@ final class TransactionScript {
    * An executed request, the node's receipt that lets a replay verify the results, and the cursors
    * of those results.
    */
-  private record Kept(Request request, Receipt receipt, List<Cursor> cursors) {
+  private record Kept(ExecutionRequest request, Receipt receipt, List<Cursor> cursors) {
     ScriptStep step() {
       return new ScriptStep(
           request.keys(),
@@ -41,7 +41,7 @@ final class TransactionScript {
     this.bytesMax = bytesMax;
   }
 
-  void add(Request request, Receipt receipt, List<Cursor> cursors) {
+  void add(ExecutionRequest request, Receipt receipt, List<Cursor> cursors) {
     if (!kept) {
       return;
     }
@@ -74,12 +74,12 @@ final class TransactionScript {
    * transaction may contain equal requests.
    */
   @SuppressWarnings("ReferenceEquality")
-  boolean endsWith(Request request) {
+  boolean endsWith(ExecutionRequest request) {
     return !steps.isEmpty() && steps.get(steps.size() - 1).request() == request;
   }
 
   /** Removes the last recorded request if it is the given instance. */
-  void forget(Request request) {
+  void forget(ExecutionRequest request) {
     if (endsWith(request)) {
       steps.remove(steps.size() - 1);
     }

@@ -14,7 +14,7 @@ import java.util.List;
 final class TransactionStep extends Operation {
   private final ClientState state;
   private final Transaction transaction;
-  private final Request request;
+  private final ExecutionRequest request;
   private final ClientOptions options;
 
   /**
@@ -27,7 +27,7 @@ final class TransactionStep extends Operation {
   TransactionStep(
       ClientState state,
       Transaction transaction,
-      Request request,
+      ExecutionRequest request,
       ClientOptions options,
       RowsSeen seen) {
     this.state = state;

@@ -23,7 +23,7 @@ final class Upgrade {
   private final ClientState state;
   private final Transaction reading;
   private final Transaction writing;
-  private final Request write;
+  private final ExecutionRequest write;
   private final long beganNanos = System.nanoTime();
 
   /**
@@ -34,7 +34,7 @@ final class Upgrade {
 
   private volatile boolean cancelled;
 
-  Upgrade(ClusterClient client, ClientState state, Transaction reading, Request write) {
+  Upgrade(ClusterClient client, ClientState state, Transaction reading, ExecutionRequest write) {
     this.client = client;
     this.state = state;
     this.reading = reading;
@@ -108,7 +108,7 @@ final class Upgrade {
   }
 
   private boolean showsSame(Read read) throws SQLException {
-    Request request = again(read);
+    ExecutionRequest request = again(read);
     Execution execution;
     try {
       execution = client.step(writing, request, false);
@@ -131,8 +131,8 @@ final class Upgrade {
    * Builds the request that repeats a query. If the application closed the result early, asks only
    * for as many rows as were received, because the full result may be infinite.
    */
-  private Request again(Read read) throws SQLException {
-    Request request = read.request();
+  private ExecutionRequest again(Read read) throws SQLException {
+    ExecutionRequest request = read.request();
     Shown only = read.results().size() == 1 ? read.results().get(0) : null;
     long received = only == null ? 0 : only.rows().count();
     long maxRows = only != null && only.isAbandoned() ? received : request.maxRows();

@@ -36,8 +36,8 @@ final class RetryTest {
 
   @Test
   void queryThatWaitedAtANodeHasTheWholeTimeForItsNextFailover() {
-    Request request =
-        new Request(
+    ExecutionRequest request =
+        new ExecutionRequest(
             false,
             Expectation.ROWS,
             GeneratedKeys.NONE,

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param maxRows the maximum number of rows of a result, or 0 for no limit
  * @param timeoutMillis the timeout of the whole request, or 0 for none
  */
-public record Request(
+public record ExecutionRequest(
     boolean readOnly,
     Expectation expectation,
     GeneratedKeys keys,
@@ -171,8 +171,8 @@ public record Request(
   }
 
   /** Returns a copy with different SQL and no parameters. */
-  public Request with(String sql) {
-    return new Request(
+  public ExecutionRequest with(String sql) {
+    return new ExecutionRequest(
         readOnly,
         expectation,
         keys,
@@ -183,8 +183,8 @@ public record Request(
   }
 
   /** Returns a read-only copy. */
-  Request forReading() {
-    return new Request(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
+  ExecutionRequest forReading() {
+    return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
   }
 
   /** Returns whether a read-only transaction can certainly run this request. */
@@ -210,12 +210,12 @@ public record Request(
   }
 
   /** Returns a copy with a different fetch size, row limit and timeout. */
-  Request limited(int firstRows, long rows, int millis) {
-    return new Request(readOnly, expectation, keys, firstRows, rows, millis, calls);
+  ExecutionRequest limited(int firstRows, long rows, int millis) {
+    return new ExecutionRequest(readOnly, expectation, keys, firstRows, rows, millis, calls);
   }
 
   /** Returns a copy with a different fetch size and no timeout. */
-  Request again(int rows) {
-    return new Request(readOnly, expectation, keys, rows, maxRows, 0, calls);
+  ExecutionRequest again(int rows) {
+    return new ExecutionRequest(readOnly, expectation, keys, rows, maxRows, 0, calls);
   }
 }
