@@ -41,7 +41,9 @@ import java.util.function.Predicate;
  * and the replay of those requests when a commit is applied.
  */
 public final class ScriptRunner {
-  /** An empty placeholder, used outside a run. */
+  /**
+   * An empty set of reserved sequence values, used until statements with their own reservation run.
+   */
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
 
   private final StateConnection connection;
@@ -50,13 +52,19 @@ public final class ScriptRunner {
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
 
-  /** The sequence values of the current or last run. */
+  /** The sequence values reserved for the statements that are running or ran last. */
   private StepNumbers numbers = NO_NUMBERS;
 
-  /** The sequences whose tables the next run may update directly; null for all. */
+  /**
+   * Selects the sequences that the transaction's next request may advance itself when its reserved
+   * values run out; null allows all sequences.
+   */
   private Predicate<String> nextMayTake;
 
-  /** The fed tables before the definition in progress; null if no feed is concerned. */
+  /**
+   * Remembers the tables covered by change feeds as they were before the running DDL statement, so
+   * that the feeds can be adapted afterwards. Null if no feed is affected.
+   */
   private FeedReconciliation reconciliation;
 
   public ScriptRunner(StateConnection connection, DiskSpace room) {
@@ -87,19 +95,27 @@ public final class ScriptRunner {
         list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
             || list.get(0).rows() != Rows.NONE
-            // DDL may be refused after it has run.
+            // DDL needs a savepoint, because later checks may reject it after SQLite has run it.
             || list.get(0).kind() == Kind.DEFINITION;
     return run(list, script, savepoint, resultBytesMax, null);
   }
 
-  /** Runs the statements of one step of a transaction; otherwise like {@link #runCommand}. */
+  /**
+   * Runs the statements of one client request within a transaction; otherwise like {@link
+   * #runCommand}.
+   */
   public CommandResult runStep(List<StatementCommand> list, ScriptContext script)
       throws TransactionAbortedException, Interrupted {
     return runStep(list, script, TransactionLimits.RESULT_BYTES_MAX);
   }
 
   /**
-   * Runs a step with a lower limit on its result size. A step that exceeds it must not be recorded.
+   * Runs the statements of one client request within a transaction, and fails if the returned rows
+   * exceed {@code resultBytesMax}.
+   *
+   * <p>If a request fails on a limit below the default, the caller must leave it out of the
+   * transaction's log entry. Replicas replay requests with the default limit, so they could get a
+   * different result and reject the commit.
    */
   public CommandResult runStep(
       List<StatementCommand> list, ScriptContext script, int resultBytesMax)
@@ -130,37 +146,46 @@ public final class ScriptRunner {
   }
 
   /**
-   * Makes the next step fail if it {@linkplain #lackingNumbers runs out of reserved values} of any
-   * sequence but these. Such a step must not be recorded.
+   * Makes the transaction's next request fail if it needs more values of a sequence than were
+   * reserved for it, unless the predicate accepts that sequence. The caller must leave a request
+   * that fails this way out of the transaction's log entry, because replicas would not reproduce
+   * the failure.
    */
   public void limitNextStep(Predicate<String> sequences) {
     nextMayTake = sequences;
   }
 
-  /** Returns how many values beyond its reservation the last step requested, by sequence. */
+  /**
+   * Returns, for each sequence, how many more values the transaction's last request needed than
+   * were reserved for it.
+   */
   public Map<String, Long> lackingNumbers() {
     return numbers.lacking();
   }
 
-  /** Sets the sink for the rows of unlimited results. */
+  /**
+   * Sets the destination for the rows of results that are streamed, because they may be too large
+   * for memory.
+   */
   public void sendRowsTo(RowSink sink) {
     statements.sendRowsTo(sink);
   }
 
   /**
-   * Returns the number of SQLite bytecode operations that the last step executed, whether or not it
-   * succeeded.
+   * Returns the number of SQLite bytecode operations that the transaction's last request executed,
+   * whether or not it succeeded.
    */
   public long stepOperations() {
     return stepOperations;
   }
 
   /**
-   * Replays steps until a result differs from its recorded digest.
+   * Re-executes a transaction's requests in order, until a result differs from the one that the
+   * client originally saw.
    *
-   * @return the number of that step, or -1 if all match
-   * @throws TransactionAbortedException with {@link #changed} if a step aborts the SQLite
-   *     transaction, which its first run cannot have done
+   * @return the index of the request whose result differs, or -1 if all results match
+   * @throws TransactionAbortedException with a serialization failure if a request aborts the SQLite
+   *     transaction, which its original execution cannot have done
    */
   public int firstDifference(List<Step> steps, ScriptContext script)
       throws TransactionAbortedException, Interrupted {
@@ -180,7 +205,10 @@ public final class ScriptRunner {
     return -1;
   }
 
-  /** Returns the serialization failure for a step whose result has changed. */
+  /**
+   * Returns the serialization failure for a transaction whose request at the given index produced a
+   * different result when re-executed.
+   */
   public static Failed changed(int step) {
     return new Failed(
         Cause.TRANSACTION_LOST,
@@ -349,7 +377,10 @@ public final class ScriptRunner {
     }
   }
 
-  /** Runs a write so that feeds also get the rows that it deletes by REPLACE. */
+  /**
+   * Runs a write, and ensures that change feeds also record the rows that REPLACE conflict
+   * resolution deletes.
+   */
   private StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidDoubt {
     boolean replaces = connection.feeds().beginReplace(statement.call().sql());
@@ -362,7 +393,7 @@ public final class ScriptRunner {
     }
   }
 
-  /** Runs a definition, and brings the feeds up to date with the new schema. */
+  /** Runs a DDL statement, and adapts the change feeds to the new schema. */
   private StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidDoubt {
     if (!connection.hasAgreedOn(Feed.FORMAT)) {
@@ -467,7 +498,9 @@ public final class ScriptRunner {
   }
 
   /**
-   * Maps sequence exhaustion to 2200H, except in format 1, whose replicas do not know this error.
+   * Returns the error with SQLSTATE 2200H if it reports an exhausted sequence. In log format 1 the
+   * error stays unchanged, because older replicas lack this mapping and all replicas must produce
+   * the same result.
    */
   private SqlError withStateOfSequences(SqlError error) {
     return error.message().equals(SequenceUpdate.AT_ITS_END)
@@ -523,7 +556,8 @@ public final class ScriptRunner {
       statements.schemaMayHaveChanged();
       return undone;
     }
-    // A statement that failed by OR FAIL, or RAISE(FAIL), has kept what it had done until then.
+    // Without a savepoint, check that the failed statement left no changes. With OR FAIL or
+    // RAISE(FAIL), SQLite keeps the changes made before the error.
     return connection.writer().totalChanges() == run.totalChangesBefore()
         && connection.inTransaction();
   }

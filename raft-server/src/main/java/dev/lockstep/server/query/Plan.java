@@ -53,7 +53,10 @@ public record Plan(
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
-  /** The maximum number of potentially large values that {@link #isPlainlyShort} accepts. */
+  /**
+   * The maximum number of potentially large text or blob values that a plan may handle and still be
+   * assumed to run quickly.
+   */
   private static final int SHORT_VALUES_MAX = 100;
 
   /**
@@ -63,7 +66,7 @@ public record Plan(
    */
   public record Statement(StatementCall call, AnalyzedStatement analyzed) {}
 
-  /** What the plan is for. */
+  /** Whether the planned statements run in autocommit mode or within a transaction. */
   public enum Purpose {
     AUTOCOMMIT,
     TRANSACTION
@@ -123,7 +126,10 @@ public record Plan(
         statements, writes, usesSession, schemaVersion(analyses), schemaDigest(analyses));
   }
 
-  /** Returns the first nonzero schema digest, which belongs to the oldest schema used, or 0. */
+  /**
+   * Returns the hash of the schema for which the statements were rewritten, or 0 if no analysis has
+   * such a hash. If the schema changed between analyses, returns the hash of the oldest schema.
+   */
   private static int schemaDigest(List<Analysis> analyses) throws RefusedException {
     int digest = 0;
     for (int i = 0; i < analyses.size(); i++) {
@@ -132,8 +138,9 @@ public record Plan(
       if (digest != 0
           && i + 1 < analyses.size()
           && analysis.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
-        // The later statements were rewritten for the schema before this DDL statement. The driver
-        // splits such batches.
+        // Reject DDL in the middle of a batch: the statements after it were translated for the old
+        // schema and could be wrong for the new one. The driver avoids this error by splitting such
+        // batches.
         throw refused(
             SqlState.NOT_SUPPORTED.code(),
             "in the standard SQL mode a definition must end its batch",
@@ -153,7 +160,10 @@ public record Plan(
     return version;
   }
 
-  /** Strips an enclosing BEGIN and COMMIT, since the text runs as one atomic command anyway. */
+  /**
+   * Returns a script's statements without an enclosing BEGIN and COMMIT. The pair is redundant,
+   * because the script runs atomically anyway.
+   */
   private static List<AnalyzedStatement> withoutFrame(List<AnalyzedStatement> text) {
     int last = text.size() - 1;
     return last > 0 && isControl(text.get(0), "BEGIN") && isControl(text.get(last), "COMMIT", "END")
@@ -226,8 +236,8 @@ public record Plan(
   }
 
   /**
-   * Whether the bytecode proves the plan fast for any table content. Its time may still grow with
-   * the size of the request.
+   * Returns whether SQLite's bytecode shows that the statements run quickly, whatever the tables
+   * contain. The run time may still grow with the size of the request.
    */
   public boolean isPlainlyShort() {
     long values = 0;
@@ -256,16 +266,18 @@ public record Plan(
   }
 
   /**
-   * Returns which kind of node-local values the plan's only statement reads. In a transaction, a
-   * query of such values must be the only statement of its request.
+   * Returns how the plan's statement depends on values that differ between nodes, such as system
+   * tables. Returns {@code NONE} unless the plan has exactly one statement; in a transaction, a
+   * query of such values must be sent alone.
    */
   public NodeValues nodeValues() {
     return statements.size() == 1 ? statements.get(0).analyzed().nodeValues() : NodeValues.NONE;
   }
 
   /**
-   * Returns whether the plan reads only node-local values. Such a query is not recorded as part of
-   * a transaction.
+   * Returns whether the plan reads only values that differ between nodes, such as this node's
+   * settings. Replicas could not reproduce the result, so such a query is left out of a
+   * transaction's log entry.
    */
   public boolean isOfTheNode() {
     return nodeValues() == NodeValues.ALONE || nodeValues() == NodeValues.FUNCTION;
@@ -277,8 +289,8 @@ public record Plan(
   }
 
   /**
-   * Returns the only statement if it is an INSERT or REPLACE small enough for key allocation, or
-   * null.
+   * Returns the plan's statement if the plan is a single INSERT or REPLACE with few enough rows for
+   * the leader to allocate their primary keys in advance. Otherwise returns null.
    */
   public Statement soleInsert() {
     Statement only = statements.size() == 1 ? statements.get(0) : null;
@@ -355,7 +367,8 @@ public record Plan(
 
   private static StatementCall single(StatementCall call, AnalyzedStatement statement) {
     if (statement.access() != null && statement.access().password() != null) {
-      // Replace the password with its verifier, so that it never reaches the log.
+      // Replace the plaintext password with its SCRAM verifier (a salted hash), so that the
+      // plaintext never reaches the Raft log.
       return new StatementCall(
           statement.sql(), List.<Object[]>of(new Object[] {verifier(statement.access())}));
     }
