@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc;
 
+import java.util.concurrent.FutureTask;
+import dev.lockstep.protocol.ClientMessage.Ping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -337,6 +339,24 @@ final class FailoverIT {
       assertThat(write(connection, "INSERT 2")).isEqualTo(1);
     }
     assertThat(cluster.applied()).containsExactly("INSERT 1", "INSERT 2");
+  }
+
+  @Test
+  void waitingQueryLeavesANodeThatFallsSilentAfterAPing() throws SQLException {
+    String sql = "SELECT * FROM job WAIT 1 HOUR";
+    cluster.lay(sql, List.<Object[]>of(new Object[] {1L, "new"}));
+    try (Connection connection = connect("?loginTimeout=5m&failoverTimeout=5m");
+        Statement statement = connection.createStatement()) {
+      cluster.next(Execute.class, Reaction.hang());
+      FutureTask<Boolean> hasRow = new FutureTask<>(() -> statement.executeQuery(sql).next());
+      new Thread(hasRow, "waiter").start();
+      await().atMost(PATIENCE).until(() -> !cluster.received(Ping.class).isEmpty());
+
+      cluster.node(0).mute();
+      cluster.elect(1);
+
+      assertThat(hasRow).succeedsWithin(PATIENCE).isEqualTo(true);
+    }
   }
 
   @Test

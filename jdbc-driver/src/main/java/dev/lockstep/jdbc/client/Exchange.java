@@ -148,7 +148,7 @@ final class Exchange {
     ClientMessage message =
         preparation != null ? preparation : operation.message(link, retry.timeoutMillisLeft());
     try {
-      return links.call(link, message, retry.answerDeadline());
+      return links.call(link, message, retry.answerDeadline(), operation::waits);
     } catch (ProtocolException e) {
       operation.giveUp(
           SqlState.TOO_LARGE.exception(

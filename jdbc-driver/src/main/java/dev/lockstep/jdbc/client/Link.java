@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import java.util.function.BooleanSupplier;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Login;
@@ -29,6 +30,12 @@ import java.util.function.Consumer;
 final class Link implements Closeable {
   /** How long a node may be silent before it is pinged. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * The interval between the later pings of a query with a WAIT clause. A node may have thousands
+   * of such queries, and pings are all that they cost it.
+   */
+  private static final long WAITING_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /** How long a node has to answer a ping. */
   private static final long SIGN_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -177,12 +184,19 @@ final class Link implements Closeable {
    */
   ServerMessage call(ClientMessage message, int silenceMillisMax, long deadline)
       throws IOException {
+    return call(message, silenceMillisMax, deadline, () -> false);
+  }
+
+  /** Like {@link #call(ClientMessage, int, long)}, but pings less often if the request waits. */
+  ServerMessage call(ClientMessage message, int silenceMillisMax, long deadline, BooleanSupplier waits)
+      throws IOException {
     int id = send(message);
+    long silenceNanos = SILENCE_NANOS;
     long sent = System.nanoTime();
     long heard = sent;
     long asked = 0;
     while (true) {
-      Frame frame = socket.receive(waitMillis(sent, heard, asked, silenceMillisMax, deadline));
+      Frame frame = socket.receive(waitMillis(sent, heard + silenceNanos, asked, silenceMillisMax, deadline));
       long now = System.nanoTime();
       if (frame != null) {
         heard = now;
@@ -196,9 +210,10 @@ final class Link implements Closeable {
       } else if (silenceMillisMax > 0
           && now - sent >= TimeUnit.MILLISECONDS.toNanos(silenceMillisMax)) {
         throw new SilenceException(address + " did not answer in " + silenceMillisMax + " ms");
-      } else if (asked == 0 && now - heard >= SILENCE_NANOS && welcome != null) {
+      } else if (asked == 0 && now - heard >= silenceNanos && welcome != null) {
         send(new ClientMessage.Ping());
         asked = now;
+        silenceNanos = waits.getAsBoolean() ? WAITING_SILENCE_NANOS : SILENCE_NANOS;
       } else if (asked != 0 && now - asked >= SIGN_NANOS) {
         throw new IOException(address + " does not respond");
       }
@@ -228,8 +243,8 @@ final class Link implements Closeable {
   }
 
   private static int waitMillis(
-      long sent, long heard, long asked, int silenceMillisMax, long deadline) {
-    long until = asked == 0 ? heard + SILENCE_NANOS : asked + SIGN_NANOS;
+      long sent, long nextPing, long asked, int silenceMillisMax, long deadline) {
+    long until = asked == 0 ? nextPing : asked + SIGN_NANOS;
     if (silenceMillisMax > 0) {
       until = earlier(until, sent + TimeUnit.MILLISECONDS.toNanos(silenceMillisMax));
     }

@@ -132,9 +132,13 @@ final class Links {
 
   /** Sends a request and waits for its answer; see {@link Link#call}. */
   ServerMessage call(Link link, ClientMessage message, long deadline) throws IOException {
+    return call(link, message, deadline, () -> false);
+  }
+
+  ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits) throws IOException {
     busy = link;
     try {
-      return link.call(message, socketTimeoutMillis, deadline);
+      return link.call(message, socketTimeoutMillis, deadline, waits);
     } finally {
       busy = null;
       ServerMessage.FeedMoved moved = link.takeFeedMoved();
