@@ -3,11 +3,14 @@ package dev.lockstep.kafka;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.Locale;
+import java.util.UUID;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -60,10 +63,31 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
               SchemaBuilder.string().name("io.debezium.time.ZonedTimestamp"),
               Instant.class,
               Instant::toString);
-      case Types.BLOB, Types.BINARY, Types.VARBINARY ->
-          optional(SchemaBuilder.bytes(), byte[].class, value -> value);
+      case Types.BLOB, Types.BINARY, Types.VARBINARY -> bytes();
+      default -> byName(type.name());
+    };
+  }
+
+  /** Maps the types that the driver reports as text, some of which may hold bytes. */
+  private static FieldType<?> byName(String name) {
+    return switch (name.toUpperCase(Locale.ROOT)) {
+      case "BYTEA", "LONGVARBINARY" -> bytes();
+      case "UUID" -> optional(SchemaBuilder.string(), Object.class, FieldType::uuid);
       default -> optional(SchemaBuilder.string(), Object.class, FieldType::text);
     };
+  }
+
+  private static FieldType<byte[]> bytes() {
+    return optional(SchemaBuilder.bytes(), byte[].class, value -> value);
+  }
+
+  /** In SQLite's mode, Hibernate stores a UUID as 16 bytes. */
+  private static String uuid(Object value) {
+    if (value instanceof byte[] bytes && bytes.length == 2 * Long.BYTES) {
+      ByteBuffer halves = ByteBuffer.wrap(bytes);
+      return new UUID(halves.getLong(), halves.getLong()).toString();
+    }
+    return text(value);
   }
 
   /**
