@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * One change from a {@link ChangeFeed}.
  *
- * @param position the place in the feed, the same on every node. Positions grow, with gaps
+ * @param position the place in the feed, the same on every node. Positions are consecutive
  * @param transaction identifies the transaction, whose changes are adjacent in the feed
  * @param time when the transaction began, so a later change may have an earlier time
  * @param table the name of the changed table

@@ -24,7 +24,7 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>The connection is busy while {@link #poll} waits. Not thread-safe, except for {@link #close}.
+ * <p>The connection is busy while {@link #poll} waits, and an interrupt may take 30 seconds to end the wait. Not thread-safe, except for {@link #close}.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PAGE_SIZE_DEFAULT = 1_000;
@@ -65,14 +65,22 @@ public final class ChangeFeed implements AutoCloseable {
 
   private static long firstPosition(Connection connection, String feed, String order)
       throws SQLException {
-    String sql = "SELECT position FROM " + quoted(feed) + " ORDER BY position " + order;
+    // The other columns distinguish a feed from a table that has a column named position.
+    String sql = "SELECT position, tx, table_name, op FROM " + quoted(feed) + " ORDER BY position " + order;
     try (PreparedStatement statement = connection.prepareStatement(sql + " LIMIT 1");
         ResultSet row = statement.executeQuery()) {
       if (!row.next()) {
-        throw SqlState.INVALID_ARGUMENT.exception(feed + " is not a feed");
+        throw notAFeed(feed, null);
       }
       return row.getLong(1);
+    } catch (SQLException e) {
+      throw SqlState.UNKNOWN_COLUMN.code().equals(e.getSQLState()) ? notAFeed(feed, e) : e;
     }
+  }
+
+  private static SQLException notAFeed(String name, SQLException cause) {
+    return SqlState.WRONG_OBJECT_TYPE.exception(
+        name + " is not a feed: name one from lockstep.feeds, or use CREATE FEED", cause);
   }
 
   private static String quoted(String feed) throws SQLException {

@@ -79,12 +79,14 @@ final class LongPoll {
     }
   }
 
-  /**
-   * Returns how long one query may wait on the node. The result is at most half the network
-   * timeout, because reaching that timeout would close the connection.
-   */
+  /** Limits a WAIT to half of the network timeout, and of a query timeout that a pool has set. */
   private long waitMillisMax() throws SQLException {
-    int timeoutMillis = connection.getNetworkTimeout();
+    return Math.min(
+        waitMillisBelow(connection.getNetworkTimeout()),
+        waitMillisBelow(TimeUnit.SECONDS.toMillis(statement.getQueryTimeout())));
+  }
+
+  private static long waitMillisBelow(long timeoutMillis) {
     return timeoutMillis == 0 ? WAIT_MILLIS_MAX : Math.min(WAIT_MILLIS_MAX, timeoutMillis / 2);
   }
 

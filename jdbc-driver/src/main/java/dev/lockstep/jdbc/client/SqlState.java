@@ -61,6 +61,8 @@ public enum SqlState {
   /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),
   UNKNOWN_COLUMN("42703"),
+  /** A table or view was named instead of a feed. */
+  WRONG_OBJECT_TYPE("42809"),
   /** A JDBC function escape names a function that JDBC does not define. */
   UNKNOWN_FUNCTION("42883"),
   /** The statement or batch is larger than a message may be. */

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.jdbc;
 
+import org.apache.commons.dbcp2.BasicDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -147,6 +148,35 @@ final class ChangeFeedIT {
     assertMissed(() -> ChangeFeed.open(connection, FEED, start + 1));
     assertThatThrownBy(() -> ChangeFeed.open(connection, "none", 0))
         .hasFieldOrPropertyWithValue("SQLState", "42P01");
+  }
+
+  @Test
+  void tableIsNoFeedEvenWithAColumnNamedPosition() throws SQLException {
+    session.run(
+        "ALTER TABLE item ADD COLUMN position INT", "INSERT INTO item (id, position) VALUES (1, 7)");
+
+    assertThatThrownBy(() -> ChangeFeed.open(connection, "item", 7))
+        .hasMessageContaining("item is not a feed")
+        .hasFieldOrPropertyWithValue("SQLState", "42809");
+  }
+
+  @Test
+  void pollOutlastsTheQueryTimeoutOfAPool() throws SQLException {
+    try (BasicDataSource pool = new BasicDataSource()) {
+      pool.setUrl(cluster.jdbcUrl() + PROPERTIES);
+      pool.setDefaultQueryTimeout(Duration.ofSeconds(2));
+      // On a busy machine a single query can exceed the timeout too.
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .until(
+              () -> {
+                try (Connection pooled = pool.getConnection();
+                    ChangeFeed feed = ChangeFeed.open(pooled, FEED, start)) {
+                  return feed.poll(Duration.ofSeconds(3)).isEmpty();
+                }
+              });
+    }
   }
 
   @Test
