@@ -24,7 +24,8 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>The connection is busy while {@link #poll} waits, and an interrupt may take 30 seconds to end the wait. Not thread-safe, except for {@link #close}.
+ * <p>The connection is busy while {@link #poll} waits, and an interrupt may take 30 seconds to end
+ * the wait. Not thread-safe, except for {@link #close}.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PAGE_SIZE_DEFAULT = 1_000;
@@ -66,7 +67,8 @@ public final class ChangeFeed implements AutoCloseable {
   private static long firstPosition(Connection connection, String feed, String order)
       throws SQLException {
     // The other columns distinguish a feed from a table that has a column named position.
-    String sql = "SELECT position, tx, table_name, op FROM " + quoted(feed) + " ORDER BY position " + order;
+    String sql =
+        "SELECT position, tx, table_name, op FROM " + quoted(feed) + " ORDER BY position " + order;
     try (PreparedStatement statement = connection.prepareStatement(sql + " LIMIT 1");
         ResultSet row = statement.executeQuery()) {
       if (!row.next()) {

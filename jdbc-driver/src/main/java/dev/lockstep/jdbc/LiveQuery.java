@@ -12,14 +12,16 @@ import java.time.Duration;
 
 /**
  * A query that delivers its whole result, of up to 1 MiB, whenever the result has changed. A live
- * query may skip intermediate results; a {@link ChangeFeed} skips nothing. A query that selects {@code now()} or {@code random()} never waits, because each result differs.
+ * query may skip intermediate results; a {@link ChangeFeed} skips nothing. A query that selects
+ * {@code now()} or {@code random()} never waits, because each result differs.
  *
  * <pre>{@code
  * LiveQuery open = LiveQuery.open(connection, "SELECT count(*) FROM job WHERE state = ?", "new");
  * ResultSet rows = open.next(Duration.ofSeconds(30)); // null if unchanged
  * }</pre>
  *
- * <p>The connection is busy while {@link #next} waits, and an interrupt may take 30 seconds to end the wait. Not thread-safe, except for {@link #close}.
+ * <p>The connection is busy while {@link #next} waits, and an interrupt may take 30 seconds to end
+ * the wait. Not thread-safe, except for {@link #close}.
  */
 public final class LiveQuery implements AutoCloseable {
   private final LongPoll poll;

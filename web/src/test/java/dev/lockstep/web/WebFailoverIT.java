@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Transfers through {@code lockstep web} while leaders, and then the web port, are killed. */
+/**
+ * Transfers and events through {@code lockstep web} while leaders, and then the web port, are
+ * killed.
+ */
 final class WebFailoverIT {
   private static final int ACCOUNTS = 8;
 
@@ -63,6 +66,38 @@ final class WebFailoverIT {
         assertBooksAreRight(new WebClient(port.uri()));
       }
       assertLoginNeedsNoLeader(cluster);
+    }
+  }
+
+  @Test
+  void eventStreamsContinueAfterTheLeaderIsKilled(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = TestPorts.startCluster(directory, 3);
+        WebPort port = TestPorts.open(cluster)) {
+      WebClient client = new WebClient(port.uri());
+      client.run("CREATE TABLE t (n)");
+      // Feeds need the newest format, on which a slow node may not have agreed yet.
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                client.attempt("CREATE FEED f ON t KEEP 1 DAY");
+                return client.run("SELECT count(*) FROM lockstep.feeds").equals("1");
+              });
+      try (EventClient changes = new EventClient(client, "events/feeds/f", "");
+          EventClient counts =
+              new EventClient(client, "events/query", "{\"sql\": \"SELECT count(*) FROM t\"}")) {
+        long start = Long.parseLong(changes.next().id());
+        counts.next();
+        for (int n = 1; n <= 3; n++) {
+          client.run("INSERT INTO t VALUES (1)");
+          if (n == 2) {
+            cluster.kill(cluster.awaitLeader(PATIENCE));
+            cluster.awaitLeader(PATIENCE);
+          }
+          assertThat(changes.next().id()).isEqualTo(String.valueOf(start + n));
+          assertThat(counts.next().data().at("/rows/0/0/value").asInt()).isEqualTo(n);
+        }
+      }
     }
   }
 

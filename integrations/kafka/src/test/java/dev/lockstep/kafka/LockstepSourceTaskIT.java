@@ -136,7 +136,7 @@ final class LockstepSourceTaskIT {
     String insert =
         "INSERT INTO T VALUES (9223372036854775807, 1, 19.9, 0.125, 0.1, '1970-01-03',"
             + " '00:00:01.5', '9999-12-31 23:59:59.123456', x'00ff', '7', NULL, 0.3 - 0.1,"
- + " x'01', x'123e4567e89b12d3a456426614174000')";
+            + " x'01', x'123e4567e89b12d3a456426614174000')";
     execute(insert);
     SourceRecord copied = startAndRead(null, 2).get(0);
     execute(insert);
@@ -157,7 +157,9 @@ final class LockstepSourceTaskIT {
               new byte[] {0, -1},
               "7",
               null,
-              new BigDecimal("0.20"), new byte[] {1}, "123e4567-e89b-12d3-a456-426614174000");
+              new BigDecimal("0.20"),
+              new byte[] {1},
+              "123e4567-e89b-12d3-a456-426614174000");
     }
   }
 

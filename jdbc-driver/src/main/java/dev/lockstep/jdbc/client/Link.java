@@ -1,6 +1,5 @@
 package dev.lockstep.jdbc.client;
 
-import java.util.function.BooleanSupplier;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Login;
@@ -20,6 +19,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -188,7 +188,8 @@ final class Link implements Closeable {
   }
 
   /** Like {@link #call(ClientMessage, int, long)}, but pings less often if the request waits. */
-  ServerMessage call(ClientMessage message, int silenceMillisMax, long deadline, BooleanSupplier waits)
+  ServerMessage call(
+      ClientMessage message, int silenceMillisMax, long deadline, BooleanSupplier waits)
       throws IOException {
     int id = send(message);
     long silenceNanos = SILENCE_NANOS;
@@ -196,7 +197,8 @@ final class Link implements Closeable {
     long heard = sent;
     long asked = 0;
     while (true) {
-      Frame frame = socket.receive(waitMillis(sent, heard + silenceNanos, asked, silenceMillisMax, deadline));
+      Frame frame =
+          socket.receive(waitMillis(sent, heard + silenceNanos, asked, silenceMillisMax, deadline));
       long now = System.nanoTime();
       if (frame != null) {
         heard = now;

@@ -135,7 +135,8 @@ final class Links {
     return call(link, message, deadline, () -> false);
   }
 
-  ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits) throws IOException {
+  ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits)
+      throws IOException {
     busy = link;
     try {
       return link.call(message, socketTimeoutMillis, deadline, waits);

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Creates a shipment for each message in the outbox. The shipments and the feed's position are
- * committed together, so the consumer can stop at any moment and continue without a duplicate.
- * Only one consumer may run at a time, because each would handle every message.
+ * committed together, so the consumer can stop at any moment and continue without a duplicate. Only
+ * one consumer may run at a time, because each would handle every message.
  */
 final class Shipping {
   private Shipping() {}

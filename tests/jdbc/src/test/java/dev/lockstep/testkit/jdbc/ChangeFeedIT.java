@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.jdbc;
 
-import org.apache.commons.dbcp2.BasicDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.dbcp2.BasicDataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -153,7 +153,8 @@ final class ChangeFeedIT {
   @Test
   void tableIsNoFeedEvenWithAColumnNamedPosition() throws SQLException {
     session.run(
-        "ALTER TABLE item ADD COLUMN position INT", "INSERT INTO item (id, position) VALUES (1, 7)");
+        "ALTER TABLE item ADD COLUMN position INT",
+        "INSERT INTO item (id, position) VALUES (1, 7)");
 
     assertThatThrownBy(() -> ChangeFeed.open(connection, "item", 7))
         .hasMessageContaining("item is not a feed")

@@ -212,18 +212,36 @@ final class WaitIT {
     assertThat(result(audit)).isEqualTo("1");
   }
 
-  /** The query counts for a while after taking its snapshot, and is parked only then. */
+  /** Makes the query slower until a write has provably arrived during its first run. */
   @Test
   void writeBetweenRunAndParkingWakesTheQuery() throws Exception {
-    String slow =
-        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000)"
-            + " SELECT 1 FROM n WHERE i = (SELECT 20000 FROM job WHERE id = ?) WAIT 1 HOUR";
-    for (int id = 1; id <= 30; id++) {
-      int wanted = id;
-      Future<String> found = threads.submit(() -> reader.query(slow, wanted));
-      writer.query("INSERT INTO job (id) VALUES (?) RETURNING id", id);
-      assertThat(result(found)).isEqualTo("1");
+    long steps = 500_000;
+    while (!writeArrivesDuringFirstRun(steps)) {
+      steps += 500_000;
     }
+  }
+
+  private boolean writeArrivesDuringFirstRun(long steps) throws Exception {
+    String slowWithoutJob =
+        """
+        WITH RECURSIVE n(i) AS (SELECT count(*) FROM job WHERE id = ?1
+                                UNION ALL SELECT i - 1 FROM n WHERE i > -?1)
+        SELECT i FROM n WHERE i = 1 LIMIT 1 WAIT 1 HOUR
+        """;
+    long reruns = status(cluster, "waits.reruns");
+    Future<String> found = threads.submit(() -> reader.query(slowWithoutJob, steps));
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> status(cluster, "readers.inUse") + status(cluster, "waits.parked") > 0);
+
+    // The node triggers the watches of the first write before it acknowledges the second.
+    writer.run("INSERT INTO job (id) VALUES (" + steps + ")", "INSERT INTO other VALUES (1)");
+    boolean beforeParking = status(cluster, "waits.reruns") == reruns;
+
+    assertThat(result(found)).isEqualTo("1");
+    boolean afterSnapshot = status(cluster, "waits.reruns") > reruns;
+    return afterSnapshot && beforeParking;
   }
 
   @Test
