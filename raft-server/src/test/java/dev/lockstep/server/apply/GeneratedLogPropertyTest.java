@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
+  private static final long CASES = Long.getLong("lockstep.generator.cases", 2_000);
 
   /** The reference replica takes five times as long as another, so not every log gets one. */
   private final int referenceEvery =
@@ -34,18 +35,19 @@ final class GeneratedLogPropertyTest {
 
   @Test
   void replicasAreAlikeWhateverHappensToThem() throws Exception {
-    runCases(2_000, false);
+    runCases(CASES, false);
   }
 
   @Test
   void feedsGiveTheTablesAndAreAlikeOnAllReplicas() throws Exception {
-    runCases(100, true);
+    // A log with feeds takes several times as long as one without.
+    runCases(Math.max(100, CASES / 20), true);
   }
 
-  private void runCases(long defaultCases, boolean withFeeds) throws Exception {
+  private void runCases(long count, boolean withFeeds) throws Exception {
     Long only = Long.getLong("lockstep.generator.seed");
     long first = only != null ? only : Long.getLong("lockstep.generator.first", 0);
-    long cases = only != null ? 1 : Long.getLong("lockstep.generator.cases", defaultCases);
+    long cases = only != null ? 1 : count;
     int failuresMax = Integer.getInteger("lockstep.generator.failures", 1);
     Path memory = Path.of("/dev/shm");
     Path place =
