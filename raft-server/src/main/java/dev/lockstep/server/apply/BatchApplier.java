@@ -36,9 +36,13 @@ import java.util.function.LongConsumer;
  * No other class advances the applied index.
  *
  * <p>Nodes may batch differently, so results and stored data must not depend on where a batch ends.
- * A command therefore gets its own transaction if committing affects its result (deferred
- * constraints, DDL, VACUUM, foreign keys off) or how its data is stored (full-text tables). So does
- * a command after which replicas take a snapshot to compare their data.
+ * A command therefore gets its own transaction in these cases:
+ *
+ * <ul>
+ *   <li>Committing affects its result (deferred constraints, DDL, VACUUM, foreign keys off).
+ *   <li>Committing affects how its data is stored (full-text tables).
+ *   <li>Replicas take a snapshot right after it, to compare their data.
+ * </ul>
  */
 final class BatchApplier {
   /**
@@ -345,9 +349,9 @@ final class BatchApplier {
   }
 
   /**
-   * Publishes which change feeds this batch has changed. Call before the SQLite commit; otherwise a
-   * query could see a change that is not yet published. Only the first command is checked for DDL,
-   * because DDL always runs in a batch of its own.
+   * Publishes which change feeds were modified by this batch of commands. Call before the SQLite
+   * commit; otherwise a query could see a change that is not yet published. Only the first command
+   * is checked for DDL, because DDL always runs in a batch of its own.
    */
   private void publishFeedProgress(PendingCommand first, long index) throws SQLException {
     if (first.containsDefinition()) {

@@ -58,8 +58,8 @@ public final class FeedProgress {
   }
 
   /**
-   * Returns a message that reports only the last schema change, for a client that lacks the
-   * privilege to read its feed.
+   * Returns a feed notification that reveals only the log index of the last schema change. It is
+   * meant for a client that is not allowed to read the feed.
    */
   public FeedMoved ofDefinitions() {
     long defined = definitionIndex;

@@ -109,8 +109,9 @@ final class PendingCommand {
   }
 
   /**
-   * Returns the run that the leader made of this entry before proposing it, if those changes are
-   * still in the open SQLite transaction and only need committing. Otherwise returns null.
+   * Returns the leader's earlier execution of this entry, or null if there is none to reuse. The
+   * changes of that execution are still in the open SQLite transaction, and only need to be
+   * committed.
    */
   ExecutedEntry inPlace() {
     return inPlace;

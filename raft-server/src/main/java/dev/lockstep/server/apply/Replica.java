@@ -316,7 +316,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     listeners.add(listener);
   }
 
-  /** Returns the unapplied indexes that an operator has marked to be skipped. */
+  /**
+   * Returns the indexes of the log entries that an operator has marked to be skipped and that this
+   * replica has not reached yet.
+   */
   public Set<Long> skipsAhead() {
     long index = appliedIndex();
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
@@ -566,8 +569,9 @@ public final class Replica implements StateMachine, AutoCloseable {
       throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
     }
     if (state.index() > givenIndex) {
-      // The database already contains entries that the Raft log has not yet redelivered. Refuse,
-      // because the log would label the snapshot with too low an index.
+      // Refuse the snapshot. The database is ahead of the last entry that the Raft log has
+      // delivered, as happens after a restart. The log would label the snapshot with too low an
+      // index.
       throw new StateException(
           "no snapshot is taken before the log has come to index "
               + state.index()

@@ -85,9 +85,9 @@ final class ReplicaHealth {
   }
 
   private boolean withdraw(String reason, boolean suspend) {
-    // Abort open transactions first. Once its data is marked as wrong, the replica discards new log
-    // entries but the log counts them as applied. A transaction waiting for those entries would
-    // then continue on stale data.
+    // Abort open transactions before marking the replica's data as wrong. After the marking, the
+    // replica discards new log entries, but the log counts them as applied. A transaction waiting
+    // for those entries would then continue on stale data.
     endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {

@@ -237,8 +237,9 @@ final class StateWriter {
   }
 
   /**
-   * Rolls back the leader's uncommitted work on the write connection, unless that work is exactly
-   * the next entry and can be committed as it is.
+   * Prepares the write connection for applying the next log entry. The leader may have left
+   * uncommitted work on the connection. That work is kept if it is exactly this entry and can be
+   * committed as it is. Otherwise it is rolled back.
    */
   private void takeOverWriter(PendingCommand next) throws SQLException {
     boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares the single write connection between the apply thread and the transactions and writes that
- * the leader runs before proposing them. Each of these may leave its SQLite transaction open;
- * whoever uses the connection next rolls it back. All state is guarded by {@link #lock}, except
- * where noted.
+ * Shares the single SQLite write connection. The apply thread uses it for committed log entries.
+ * The leader also uses it to run transactions and writes before proposing them. A user may leave
+ * its SQLite transaction open, and the next user then rolls it back. All state is guarded by {@link
+ * #lock}, except where noted.
  */
 public final class WriterAccess {
   private static final Logger LOG = LoggerFactory.getLogger(WriterAccess.class);

@@ -68,8 +68,8 @@ final class Calls {
   private static final ServerMessage ANSWERED_ELSEWHERE = null;
 
   /**
-   * The most statement calls in a request that the event loop plans itself. Larger requests go to a
-   * worker, to keep the event loop responsive.
+   * The maximum number of SQL strings that a request may contain and still be planned on the event
+   * loop. Larger requests go to a worker, to keep the event loop responsive.
    */
   private static final int CALLS_ON_EVENT_LOOP_MAX = 16;
 
@@ -168,7 +168,10 @@ final class Calls {
     BLOCKING
   }
 
-  /** The plan of statements in autocommit mode, if it is known without blocking; else null. */
+  /**
+   * Returns the plan of an autocommit request if it can be built without blocking. Returns null
+   * otherwise, and also for a write that may be slow.
+   */
   Plan knownPlan(ClientMessage message) {
     Plan known =
         message instanceof Execute execute
@@ -327,8 +330,9 @@ final class Calls {
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
     }
-    // Honor the WAIT clause only if the client has no rows yet. Otherwise the client is
-    // re-executing the query to replace a lost cursor, and the first execution has already waited.
+    // Let a query with a WAIT clause wait only if the client has received no rows yet. A client
+    // that has rows is rerunning the query to continue an interrupted result, and has already
+    // waited once.
     if (plan.waitClause() != null && execute.seen().count() == 0) {
       return shared
           .waiting()

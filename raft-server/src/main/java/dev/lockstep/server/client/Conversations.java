@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
 final class Conversations implements OpenConnections {
   private static final Logger LOG = LoggerFactory.getLogger(Conversations.class);
 
-  /** The size limit for one page of connections, which the last entry may exceed. */
+  /**
+   * The size limit, in characters, for one response that lists client connections. The last
+   * connection listed may exceed the limit.
+   */
   private static final int CONNECTIONS_CHARACTERS = 1 << 20;
 
   /** The estimated size of a listed connection's address and numeric fields, in characters. */
@@ -59,7 +62,10 @@ final class Conversations implements OpenConnections {
         .toList();
   }
 
-  /** Returns one page of the connections after the given number. */
+  /**
+   * Lists the client connections whose number is greater than the given one, as many as fit in one
+   * response.
+   */
   List<OpenConnection> after(long number) {
     List<OpenConnection> part = new ArrayList<>();
     long characters = 0;

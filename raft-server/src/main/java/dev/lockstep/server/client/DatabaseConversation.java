@@ -338,8 +338,8 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // If no request is running, fall back to the latest one, which may be a write proposed to the
-    // Raft log. Aborting such a write still matters if it is not executed at once, for example
+    // If no request is running, use the latest one. It may be a write that has been proposed to the
+    // Raft log. Such a write can still be aborted if the log returns it unexecuted, for example
     // because it is too costly.
     return present == null ? latest : present;
   }

@@ -6,9 +6,9 @@ import dev.lockstep.server.command.CommandResult;
  * Signals that a command has reached or approached its limit on SQLite bytecode operations. The
  * SQLite transaction must be restarted.
  *
- * <p>The count is exact only if the command ran alone on freshly compiled statements, and only then
- * is the failure final. Otherwise the command must be rerun in that way, or replicas could disagree
- * on whether it failed.
+ * <p>Operations are normally counted only approximately, so replicas could disagree on whether the
+ * limit was exceeded. The command must therefore be rerun alone, on freshly compiled statements,
+ * which gives an exact count. Only a failure of that rerun is final.
  */
 public final class BudgetExceeded extends Exception {
   private static final long serialVersionUID = 1L;

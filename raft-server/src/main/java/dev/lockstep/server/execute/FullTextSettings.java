@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes SQLite's full-text module FTS5 load its tables' settings before a write. The FTS5 commands
- * {@code rebuild} and {@code delete-all} write the version number of the loaded settings to the
- * database, and that number is 0 until the connection's first search. Without this class, a
- * restarted node would therefore store different bytes than the other nodes.
+ * Makes SQLite's full-text module FTS5 load its tables' settings before a write, so that all nodes
+ * store the same bytes.
+ *
+ * <p>The FTS5 commands {@code rebuild} and {@code delete-all} write the version number of the
+ * loaded settings to the database. That number is 0 until the connection's first search. A freshly
+ * restarted node would thus store a different number than the other nodes.
  */
 final class FullTextSettings {
   private final SqliteWriter writer;

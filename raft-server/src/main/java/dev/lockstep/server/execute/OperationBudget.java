@@ -62,8 +62,8 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns the minimum number of SQLite operations to allow a write that the leader has run as a
-   * trial. The count measured in the trial is not enough on its own, because the trial may have
+   * Returns a lower bound for a write's limit on SQLite operations. The limit is normally derived
+   * from the leader's trial run of the write. The lower bound is needed because that run may have
    * been incomplete.
    */
   public static long untried(ExecuteCommand command) {

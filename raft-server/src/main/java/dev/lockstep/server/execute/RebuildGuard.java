@@ -11,11 +11,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Rejects a table rebuild (DROP TABLE, then renaming a new table into its place) that has lost
- * child rows. Migration scripts often defer foreign keys instead of turning them off, but DROP
- * TABLE still runs ON DELETE actions. The DROP alone is allowed, because tools empty a schema that
- * way; only the rename is rejected. Each command or transaction has its own instance, which decides
- * identically on all replicas.
+ * Prevents a table rebuild from silently losing rows in the tables that reference it. A rebuild
+ * drops a table and then renames a new table into its place.
+ *
+ * <p>Migration scripts often defer foreign keys for this, instead of turning them off. But DROP
+ * TABLE then still runs actions such as ON DELETE CASCADE. If those actions changed rows, this
+ * class rejects the rename. The DROP alone is allowed, because tools empty a schema that way.
+ *
+ * <p>Each command or transaction has its own instance, which decides identically on all replicas.
  */
 final class RebuildGuard {
   /**
@@ -35,8 +38,8 @@ final class RebuildGuard {
   private int deferredAt = NEVER;
 
   /**
-   * The dropped tables whose ON DELETE actions changed rows in other tables, each with the number
-   * of its DROP statement.
+   * The tables whose DROP TABLE changed rows in other tables through ON DELETE actions. Maps each
+   * table name to the position of its DROP statement.
    */
   private final Map<String, Integer> cascaded = new TreeMap<>();
 
@@ -93,7 +96,10 @@ final class RebuildGuard {
     }
   }
 
-  /** Tables that do not exist, and that a foreign key with an ON DELETE action refers to. */
+  /**
+   * Returns the names of missing tables that foreign keys still refer to. Only foreign keys with an
+   * action such as ON DELETE CASCADE are considered.
+   */
   private static Set<String> missingParents(StateConnection connection) throws SQLException {
     Set<String> tables = new TreeSet<>();
     try (Statement statement = connection.writer().connection().createStatement();

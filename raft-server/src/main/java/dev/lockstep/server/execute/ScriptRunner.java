@@ -56,14 +56,14 @@ public final class ScriptRunner {
   private StepNumbers numbers = NO_NUMBERS;
 
   /**
-   * Selects the sequences that the transaction's next request may advance itself when its reserved
-   * values run out; null allows all sequences.
+   * Tests, by name, whether the transaction's next request may advance a sequence directly once the
+   * reserved values are used up. Null allows this for all sequences.
    */
   private Predicate<String> nextMayTake;
 
   /**
-   * Remembers the tables covered by change feeds as they were before the running DDL statement, so
-   * that the feeds can be adapted afterwards. Null if no feed is affected.
+   * Adapts the change feeds after the running DDL statement. For that purpose it remembers how
+   * their tables looked before the statement. Null if no feed is affected.
    */
   private FeedReconciliation reconciliation;
 
@@ -146,10 +146,11 @@ public final class ScriptRunner {
   }
 
   /**
-   * Makes the transaction's next request fail if it needs more values of a sequence than were
-   * reserved for it, unless the predicate accepts that sequence. The caller must leave a request
-   * that fails this way out of the transaction's log entry, because replicas would not reproduce
-   * the failure.
+   * Restricts the transaction's next request to the sequence values that were reserved for it. The
+   * request fails if it needs more. The caller must then leave it out of the transaction's log
+   * entry, because replicas would not reproduce the failure.
+   *
+   * @param sequences accepts the names of the sequences that are exempt from the restriction
    */
   public void limitNextStep(Predicate<String> sequences) {
     nextMayTake = sequences;
@@ -415,7 +416,8 @@ public final class ScriptRunner {
       try {
         connection.feeds().checkSequenceTriggers();
       } catch (StatementException e) {
-        // The caller would count the statement a second time.
+        // Convert the exception here. The caller's handler for StatementException would advance the
+        // statement index a second time, and blame the wrong statement.
         throw new StatementRefused(e.error());
       }
     }
@@ -510,9 +512,9 @@ public final class ScriptRunner {
   }
 
   /**
-   * Returns the error as the cluster's log format requires it. Replicas of older formats do not
-   * decode the SQLSTATE embedded in a function's error message, so for those formats the message
-   * stays encoded.
+   * Returns the error in the form that all replicas of the cluster produce. An SQL function can
+   * embed an SQLSTATE in its error message. Older versions do not extract that SQLSTATE, so it
+   * stays in the message while the cluster uses an older log format.
    */
   private SqlError inAgreedFormat(SqlError error, SQLException cause) {
     if (connection.hasAgreedOn(ValueFunctions.FORMAT)) {

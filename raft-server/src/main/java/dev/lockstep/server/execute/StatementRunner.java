@@ -37,9 +37,9 @@ public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
   /**
-   * Restoring a session's {@code changes()} value requires changing that many rows. Values up to
-   * this limit are restored unconditionally, which is as cheap as checking whether the schema calls
-   * {@code changes()} at all.
+   * The largest {@code changes()} value that is cheap to restore on the SQLite connection.
+   * Restoring a value of n requires changing n rows. Up to this limit, that costs no more than
+   * checking whether the schema calls {@code changes()} at all.
    */
   private static final int FEW_CHANGES = 200;
 

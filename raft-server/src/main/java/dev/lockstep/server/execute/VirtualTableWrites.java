@@ -35,8 +35,8 @@ public final class VirtualTableWrites {
   /** Whether a statement or its triggers may write a virtual table. Does not run the statement. */
   public boolean mayBe(String sql) throws SQLException {
     if (!writer.enforcesForeignKeys()) {
-      // With foreign keys off, the statement's bytecode omits cascades and the triggers that they
-      // fire, so it cannot rule out a write.
+      // Assume that the statement writes a virtual table. With foreign keys off, its bytecode omits
+      // cascades and the triggers that they fire, so inspecting the bytecode could miss a write.
       return true;
     }
     Boolean writes = known.get(sql);

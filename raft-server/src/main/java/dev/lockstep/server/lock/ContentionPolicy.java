@@ -25,9 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ContentionPolicy {
   /**
-   * After a transaction writes, this many later transactions that begin with the same SQL take read
-   * locks. Likewise, after a query's rows are changed, the query takes update locks in this many
-   * transactions.
+   * The number of transactions for which an observed write influences locking. After a transaction
+   * writes, this many similar transactions take read locks. After a transaction changes rows that
+   * it has queried, that query takes update locks in this many transactions.
    */
   static final int MEMORY = 256;
 
@@ -38,8 +38,8 @@ public final class ContentionPolicy {
   static final int PROBATION = 16;
 
   /**
-   * After deadlocks have limited the concurrency of a group of transactions, the limit doubles each
-   * time that this many of them finish without a deadlock abort.
+   * The number of transactions that must finish without a deadlock abort before their concurrency
+   * limit is doubled.
    */
   static final int CLEAN_COMMITS = 1_000;
 

@@ -7,10 +7,12 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Estimates how many transactions of one kind can be open at once before deadlocks abort one in a
- * thousand. Two transactions deadlock if both read and then change the same two rows, in opposite
- * orders. If two transactions share s rows on average, the probability is about s²/4. This class
- * measures s on finished transactions, so it can set a limit before any deadlock occurs.
+ * Estimates how many similar transactions can safely run at once. The goal is that deadlocks abort
+ * at most one transaction in a thousand.
+ *
+ * <p>Two transactions deadlock if both read and then change the same two rows, in opposite orders.
+ * If two transactions share s rows on average, the probability is about s²/4. This class measures s
+ * on finished transactions, so it can set a limit before any deadlock occurs.
  *
  * <p>A table counts only if a transaction changes several of its rows, because applications visit
  * different tables in a fixed order. Not thread-safe.

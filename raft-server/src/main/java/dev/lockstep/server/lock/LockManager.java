@@ -34,9 +34,9 @@ public final class LockManager {
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Bounds the wait for a lock holder that never pauses long enough to reach its idle timeout.
-   * After waiting this many times the longer idle timeout, a request may revoke the holder's range
-   * locks during any pause.
+   * Limits the wait for a lock whose holder makes only short pauses, and so never reaches the idle
+   * timeout. The limit is this factor times {@code longIdleNanos}. After that, the holder's range
+   * locks may be revoked during any pause.
    */
   private static final int ROW_WAIT_FACTOR = 4;
 
@@ -92,8 +92,8 @@ public final class LockManager {
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request) == null) {
-      // The owner is retrying a statement that waited for a row lock, and needs other locks first.
-      // Grant them without giving up its queue position for the row.
+      // Grant these locks, but keep the owner's earlier request in the queue. The owner is retrying
+      // a statement that waited for a row lock, and must not lose its place for that row.
       missing.forEach(lock -> table.add(owner, lock));
       return null;
     }
@@ -300,9 +300,9 @@ public final class LockManager {
   }
 
   /**
-   * Resolves a deadlock by removing the least harmful wait from the cycle; on a tie, the wait for
-   * the youngest owner. If all waits are for irrevocable locks, fails the request that closed the
-   * cycle.
+   * Resolves a deadlock by letting one request in the cycle pass its blocker. Chooses the request
+   * for which this does the least harm. On a tie, the youngest blocker loses. If no lock in the
+   * cycle can be revoked, the request that closed the cycle fails instead.
    *
    * @return whether the cycle's first request must be examined again
    */

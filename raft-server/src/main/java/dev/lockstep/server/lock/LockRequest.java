@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A request for locks that has to wait. It gets all of them or none. */
+/** A waiting request for one or more locks. The locks are granted all together or not at all. */
 public final class LockRequest {
   /** How a wait has ended. */
   public enum Outcome {

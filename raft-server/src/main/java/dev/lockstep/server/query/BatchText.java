@@ -26,10 +26,12 @@ public final class BatchText {
   }
 
   /**
-   * Returns whether the batch must be analyzed as one script. That is the case if an SQL string
-   * after the first is DDL whose analysis yields several statements. Those statements were
-   * generated for the current schema, and could be wrong once an earlier part of the batch has
-   * changed the schema.
+   * Returns whether a batch of SQL strings must be analyzed as one script instead of string by
+   * string.
+   *
+   * <p>The analyzer expands some DDL into several statements, based on the current schema. If such
+   * DDL is not first in the batch, an earlier string may change the schema and make the expansion
+   * wrong.
    */
   public static boolean isNeededFor(List<Analysis> separate) {
     for (int i = 1; i < separate.size(); i++) {

@@ -51,8 +51,9 @@ public final class ClientMode {
   }
 
   /**
-   * Returns a failure that makes the driver reconnect and thereby learn that the database has
-   * switched to the standard SQL mode, or null if no reconnect is needed.
+   * Checks whether the database has switched to the standard SQL mode since this client connected.
+   * If so, returns a failure that makes the driver reconnect and learn the new mode. Returns null
+   * if no reconnect is needed.
    */
   Failure reconnection(ClientMessage message) {
     boolean hasSql =

@@ -136,9 +136,9 @@ public final class Cursors {
   }
 
   /**
-   * Unregisters and returns the cursors that supplied rows to a response that cannot be sent. If
-   * they stayed open, the client's next fetch would silently skip the lost rows. The caller must
-   * close the returned cursors.
+   * Unregisters the result cursors of a response that cannot be sent, and returns them for the
+   * caller to close. The rows in that response are lost. If the cursors stayed open, the client's
+   * next fetch would silently skip those rows.
    */
   public List<OpenRows> removeUnanswered(ClientMessage request, ServerMessage answer) {
     List<Long> ids = new ArrayList<>();

@@ -125,8 +125,8 @@ final class Explanations {
   }
 
   /**
-   * Returns a comma-separated list of those of {@code last_insert_rowid()} and {@code changes()}
-   * that the statement calls.
+   * Returns the session functions that the statement calls, separated by commas. The candidates are
+   * {@code last_insert_rowid()} and {@code changes()}.
    */
   private static String session(AnalyzedStatement statement) {
     List<String> used = new ArrayList<>(2);

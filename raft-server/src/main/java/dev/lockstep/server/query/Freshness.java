@@ -29,8 +29,8 @@ public final class Freshness {
   private static final long SESSION_WAIT_MILLIS = 2_000;
 
   /**
-   * How long a waiting read must see no log entry applied before the replica counts as stalled. The
-   * read then checks whether it depends on the outstanding writes at all.
+   * The replica counts as stalled if it applies no log entry for this long. A waiting read then
+   * checks whether it depends on the unapplied writes at all.
    */
   private static final long STALL_MILLIS = 4;
 

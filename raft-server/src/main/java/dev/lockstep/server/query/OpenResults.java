@@ -132,8 +132,8 @@ public final class OpenResults implements AutoCloseable {
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
     }
-    // Fail rather than shorten the first batch when memory is low: within a transaction, the rows
-    // returned must not depend on this node's free memory.
+    // Read a full first batch of rows, and fail if memory is too low for that. Within a
+    // transaction, the rows returned must not depend on this node's free memory.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
     return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));
@@ -173,8 +173,8 @@ public final class OpenResults implements AutoCloseable {
   }
 
   /**
-   * Transfers the cursors that have more rows to the connection, and returns the answer with their
-   * cursor ids filled in.
+   * Registers each unfinished result with the client connection, so that the client can fetch the
+   * remaining rows. Returns the answer with the cursor ids of those results filled in.
    */
   ServerMessage.Executed keep(ServerMessage.Executed executed, Cursors open)
       throws RefusedException {

@@ -22,7 +22,10 @@ import dev.lockstep.sql.text.StatementKind;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Checks one client's permissions against this node's applied users and rights. Thread-safe. */
+/**
+ * Checks one client's permissions, using the users and rights in this node's copy of the database.
+ * Thread-safe.
+ */
 public final class Permissions {
 
   private final ServedDatabase database;

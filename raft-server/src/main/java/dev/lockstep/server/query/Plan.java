@@ -200,7 +200,10 @@ public record Plan(
     return writes && statements.stream().anyMatch(statement -> mayGrow(statement.analyzed()));
   }
 
-  /** ALTER FEED without ON is exempt, because a shorter retention is a way to free space. */
+  /**
+   * Returns whether the statement may enlarge the database. An ALTER FEED that changes only the
+   * retention period does not count, because a shorter retention is a way to free space.
+   */
   private static boolean mayGrow(AnalyzedStatement statement) {
     return GROWING.contains(verb(statement)) && !FeedStatement.altersOnlyRetention(statement.sql());
   }
@@ -226,7 +229,10 @@ public record Plan(
     return worst;
   }
 
-  /** Returns the greatest number of large values that any one statement may hold. */
+  /**
+   * Returns how many large text or blob values a single statement of the plan may hold in memory at
+   * once.
+   */
   public int largeValues() {
     int most = 0;
     for (Statement statement : statements) {
@@ -289,8 +295,9 @@ public record Plan(
   }
 
   /**
-   * Returns the plan's statement if the plan is a single INSERT or REPLACE with few enough rows for
-   * the leader to allocate their primary keys in advance. Otherwise returns null.
+   * Returns the plan's INSERT or REPLACE, so that the leader can generate its primary keys in
+   * advance. Returns null if the plan is anything other than one such statement, or has too many
+   * rows of parameters.
    */
   public Statement soleInsert() {
     Statement only = statements.size() == 1 ? statements.get(0) : null;

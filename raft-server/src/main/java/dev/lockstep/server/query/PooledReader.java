@@ -71,8 +71,8 @@ final class PooledReader {
   }
 
   /**
-   * Ends a snapshot that an earlier query left open, unless the snapshot is at the given log index
-   * and the SQLite connection was not interrupted.
+   * Ends the snapshot that an earlier query left open, unless it can be reused. It can be reused if
+   * it is at the given log index and the SQLite connection was not interrupted.
    */
   void keepOnly(long index) throws SQLException {
     if (pinned && (found.index() != index || reader.wasInterrupted())) {

@@ -36,8 +36,8 @@ public final class QueryCursor implements OpenRows {
   static final int BATCH_BYTES = 256 << 10;
 
   /**
-   * The minimum size of a batch of rows for the next batch to be prefetched. Smaller batches take
-   * less time to read than to send, so prefetching would gain little.
+   * The next batch of rows is prefetched only if the previous batch had at least this many bytes.
+   * Smaller batches take less time to read than to send, so prefetching would gain little.
    */
   private static final int AHEAD_BYTES_MIN = 8 << 10;
 
@@ -48,8 +48,9 @@ public final class QueryCursor implements OpenRows {
   private static final int BATCH_BYTES_MAX = Limits.FRAME_BYTES_MAX - (256 << 10);
 
   /**
-   * The maximum number of rows copied out of SQLite concurrently. A row's size is known only after
-   * the copy, and a small heap could not hold a maximal row for every worker.
+   * The maximum number of rows that all threads together may be copying from SQLite to the heap at
+   * one time. A row's size is known only after the copy. A small heap could not hold a row of the
+   * maximum size for every thread.
    */
   private static final int COPIES_MAX =
       (int) Math.max(1, Runtime.getRuntime().maxMemory() / 4 / Limits.ROW_BYTES_MAX);
@@ -222,8 +223,8 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Reserves the cursor's SQLite connection for prefetching the rows that follow the given batch,
-   * if prefetching is worthwhile.
+   * Prepares to prefetch the rows after the given batch. If prefetching is worthwhile, reserves
+   * this query's SQLite connection for it.
    *
    * @return whether the connection was reserved; if so, the caller must call {@link #readAhead}
    */
@@ -310,7 +311,8 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Reserves the memory needed to stay open after the first batch.
+   * Reserves the memory that SQLite keeps using for this query while the client has more rows to
+   * fetch. Call after reading the first batch.
    *
    * @throws RowsMemory.ShortException if other open results have used up the budget
    */
@@ -361,8 +363,8 @@ public final class QueryCursor implements OpenRows {
     } catch (RowsMemory.ShortException | OutOfMemoryError e) {
       return false;
     } catch (SQLException e) {
-      // If the caller needs a complete batch, rethrow SQLite's out-of-memory error instead of
-      // returning false, which would hide the error from an enclosing read-only transaction.
+      // Treat SQLite's out-of-memory error as retryable only if the caller accepts a partial batch.
+      // Otherwise rethrow it, because an enclosing read-only transaction must learn of the error.
       if (!whole && SqlErrors.isNoMemory(e)) {
         return false;
       }

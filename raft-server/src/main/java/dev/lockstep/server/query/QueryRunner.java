@@ -37,9 +37,9 @@ public final class QueryRunner {
   /** Supplies the clock and random seed for the statements of a read-only transaction. */
   public interface StatementClock {
     /**
-     * Advances to the transaction's next statement. Returns an action that sets that statement's
-     * time and random seed on the SQLite connection, to be run before each attempt to execute the
-     * statement.
+     * Advances to the transaction's next statement, and returns an action that prepares the SQLite
+     * connection for it. The action sets the time and the random seed. Run the action before each
+     * attempt to execute the statement.
      */
     Runnable next(SqliteReader reader);
   }

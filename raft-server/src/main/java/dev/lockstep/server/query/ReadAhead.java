@@ -22,8 +22,8 @@ final class ReadAhead {
   private static final int BATCHES_MIN = 2;
 
   /**
-   * The number of row batches to prefetch for a long result if memory is plentiful. A result counts
-   * as long once the client has fetched the same number of batches.
+   * The number of row batches to prefetch for a long result if memory is plentiful. This constant
+   * also defines "long": the client has already fetched at least this many batches.
    */
   static final int BATCHES_MAX = 8;
 

@@ -56,8 +56,8 @@ public final class Reads {
   }
 
   /**
-   * Decides which response, if any, a query's result produces. Called while the result's cursors
-   * are still open.
+   * A callback that turns a query's result into the response for the client, or discards the
+   * result. Further rows of the result can still be read during the call.
    */
   public interface ResultFilter {
     /** Returns the answer, or null to discard the result. */

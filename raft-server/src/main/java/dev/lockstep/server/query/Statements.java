@@ -63,8 +63,9 @@ public final class Statements {
   }
 
   /**
-   * Returns the plan's only INSERT if its generated keys may have to avoid keys reserved by open
-   * transactions; otherwise null.
+   * Returns the plan's only INSERT if the leader may have to generate its primary keys; otherwise
+   * null. That can be necessary while open transactions have reserved keys, which the INSERT must
+   * not reuse.
    */
   private Plan.Statement drawingInsert(Plan plan) {
     return database.transactions().keys().isEmpty() ? null : plan.soleInsert();
@@ -107,9 +108,9 @@ public final class Statements {
   }
 
   /**
-   * Throws if the plan has an EXPLAIN LOCKSTEP whose explained statement is invalid. The cause may
-   * be a stale schema on this node, and throwing makes the caller analyze the statement again after
-   * catching up with the log.
+   * Throws if the plan applies EXPLAIN LOCKSTEP to an invalid statement. The statement may only
+   * seem invalid because this node's schema is stale. The exception makes the caller catch up with
+   * the log and analyze the statement again.
    */
   private static void checkExplained(Plan plan) throws RefusedException {
     for (Plan.Statement statement : plan.statements()) {
@@ -143,7 +144,10 @@ public final class Statements {
     }
   }
 
-  /** Returns a token that cancels the analysis when the request is over. */
+  /**
+   * Returns a {@code Cancellation} that stops SQL analysis once the request has been aborted or
+   * answered.
+   */
   private static Cancellation patienceOf(Request request) {
     return () -> request.isOver() ? 0 : Long.MAX_VALUE;
   }

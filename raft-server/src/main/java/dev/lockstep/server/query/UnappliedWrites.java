@@ -42,14 +42,16 @@ final class UnappliedWrites {
   private volatile long examinedIndex;
 
   /**
-   * Whether the tables written by the log entry after {@link #examinedIndex} cannot be determined,
-   * so that all reads must wait until that entry is applied. Guarded by the lock.
+   * Whether the scan of unapplied log entries is stuck at the entry after {@link #examinedIndex}.
+   * It is unknown which tables that entry writes, so all reads must wait until it is applied.
+   * Guarded by {@code examining}.
    */
   private boolean atBarrier;
 
   /**
-   * Whether one of the unapplied log entries adds a unique key. Later writes may then affect other
-   * tables than their analysis under the current schema shows. Guarded by the lock.
+   * Whether one of the unapplied log entries adds a unique key. The key may change which tables
+   * later writes affect, so analyzing them under the current schema is unreliable. Guarded by
+   * {@code examining}.
    */
   private boolean hasNewUniqueKey;
 

@@ -25,9 +25,9 @@ public final class DatabaseClock {
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
-   * The size of a forward jump of the system clock that a single-node cluster distrusts for several
-   * minutes. Timestamps of writes never decrease, so accepting a wrong jump would freeze them for
-   * months. Smaller jumps are normal after a suspend or without a hardware clock.
+   * If the system clock jumps forward by more than this, a single-node cluster ignores the jump for
+   * several minutes. Timestamps of writes never decrease, so accepting a wrong jump would freeze
+   * them for months. Smaller jumps are normal after a suspend or without a hardware clock.
    */
   private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
 
@@ -92,9 +92,9 @@ public final class DatabaseClock {
   }
 
   /**
-   * Returns the current time in epoch milliseconds. Uses the system clock, unless it differs too
-   * much from the time extrapolated from the last comparison with the other nodes' clocks; then
-   * returns the extrapolated time.
+   * Returns the current time in epoch milliseconds, normally from the system clock. If that clock
+   * seems wrong, returns an estimate instead. The estimate is the time accepted at the last
+   * comparison with the other nodes' clocks, plus the time elapsed since.
    */
   public long now() {
     return now(System.currentTimeMillis(), System.nanoTime());
@@ -160,7 +160,9 @@ public final class DatabaseClock {
             .sorted(Comparator.reverseOrder())
             .toList();
     if (behind.size() >= majority || ahead.size() >= majority) {
-      // Correct the time by the largest offset that a majority of the clocks reach or exceed.
+      // A majority of the clocks disagree with this node's clock. Correct the time by the largest
+      // offset that a majority supports. For example, if the other two of three nodes are 60 s and
+      // 90 s ahead, add 60 s.
       long right = (behind.size() >= majority ? behind : ahead).get(majority - 1);
       compared = new Compared(nanoTime, ownMillis + right, ownMillis);
       return -right;

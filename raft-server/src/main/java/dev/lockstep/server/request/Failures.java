@@ -101,9 +101,9 @@ public final class Failures {
   }
 
   /**
-   * Returns the failure for a write that is too large for one log entry. Its vendor code
-   * distinguishes it from other failures with SQLSTATE 54000, which the client cannot avoid by
-   * splitting the write.
+   * Returns the failure for a write that is too large for one log entry. Its vendor code tells the
+   * client that splitting the write can help. Splitting does not help with other failures that have
+   * the same SQLSTATE, 54000.
    */
   public static Failure entryTooLarge(String why) {
     return new Failure(

@@ -16,7 +16,10 @@ public interface Membership {
   /** Returns the full member list, with the cluster's identity and leader. */
   ServerMessage.Members describe();
 
-  /** Whether this node recovers from quorum loss, and has yet to restart the feeds. */
+  /**
+   * Whether this node has yet to restart the change feeds after a recovery from quorum loss. Until
+   * then, the node does not serve the database.
+   */
   boolean awaitsFeedRestart();
 
   /**

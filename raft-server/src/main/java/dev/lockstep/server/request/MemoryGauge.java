@@ -29,8 +29,8 @@ final class MemoryGauge {
   private long residentBytes;
 
   /**
-   * The process's baseline resident size: the last measurement that no query contributed to, or any
-   * lower measurement since.
+   * The process's resident memory size without queries. Set whenever the size is measured while no
+   * query is using memory, and lowered if a later measurement is smaller.
    */
   private long quietBytes;
 

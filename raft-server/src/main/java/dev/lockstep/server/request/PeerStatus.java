@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The status that another node reports. A text that the node does not report is empty.
+ * The status that another node reports. A string field is empty if the node did not report it.
  *
  * @param incarnation the random id of the node's data directory
  * @param start an id that changes whenever the node starts

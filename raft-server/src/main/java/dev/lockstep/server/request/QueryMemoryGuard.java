@@ -86,7 +86,10 @@ public final class QueryMemoryGuard {
   // concurrently.
   private final MemoryGauge gauge;
 
-  /** When the periodic check last saw a query during which the process had grown significantly. */
+  /**
+   * The last time that the periodic check found a memory-intensive query. A query counts as such if
+   * the process has grown significantly since the query began.
+   */
   private long hungryNanos;
 
   /** The last time at which several concurrent queries exhausted the memory. */
@@ -174,9 +177,9 @@ public final class QueryMemoryGuard {
       end();
       try {
         if (!awaitPermit(wanted)) {
-          // The wait for a permit timed out, so abort the request. Call check() first, which
-          // unregisters the interrupt action: this query is not running, and interrupting SQLite
-          // would only break the transaction's other cursors.
+          // The wait for permission to handle large values timed out, so abort the request. Call
+          // check() first, so that the abort does not interrupt SQLite. This query is not running,
+          // and an interrupt would only break the transaction's other open results.
           request.check();
           request.outcome().end(GIVES_WAY);
           return false;
@@ -216,7 +219,8 @@ public final class QueryMemoryGuard {
     }
 
     /**
-     * Transfers the last statement's sort memory reservation to the statement's cursor.
+     * Hands the memory reserved for the last statement's sort over to the caller. The caller keeps
+     * it reserved while the client fetches the sorted rows.
      *
      * @return an action that releases the reservation, to be run once on any thread; null if
      *     nothing is reserved
@@ -307,9 +311,9 @@ public final class QueryMemoryGuard {
   }
 
   /**
-   * Returns the maximum size of one text or blob for a statement on the write connection, chosen so
-   * that all of the statement's values fit in memory together. Monitoring memory use instead would
-   * react too late, because SQLite cannot be interrupted while it computes a row.
+   * Returns the maximum size of one text or blob for a statement on the write connection. The size
+   * is chosen so that all of the statement's values fit in memory together. Monitoring memory use
+   * instead would react too late, because SQLite cannot be interrupted while it computes a row.
    *
    * @param largeValues how many large values the statement may hold at once, besides the row it
    *     writes

@@ -38,11 +38,11 @@ public final class RefusedException extends Exception {
   }
 
   /**
-   * If the client's statement was rejected because of the schema, for example because a table is
-   * missing, returns the SQL of a query that fails for the same reason. Otherwise returns null.
+   * Returns the SQL of a query that reproduces this error, or null if the schema is not the cause.
+   * A missing table is an example of such an error.
    *
-   * <p>A transaction records this query as one of its reads, so that its commit can verify that the
-   * error which the client saw still holds.
+   * <p>A transaction records this query as one of its reads. Its commit can then verify that the
+   * error still occurs.
    */
   public String probe() {
     return probe;

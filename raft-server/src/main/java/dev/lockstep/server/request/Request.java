@@ -66,8 +66,9 @@ public abstract class Request implements RequestOutcome.Recipient {
   }
 
   /**
-   * Answers the request. Returns false if it is already answered, or if the exclusive right to
-   * answer has been claimed, as for a write proposed to the Raft log.
+   * Answers the request, and returns whether that succeeded. It fails if the request is already
+   * answered, or if other code has claimed the exclusive right to answer. That right is claimed,
+   * for example, before a write is proposed to the Raft log.
    */
   public final boolean answer(ServerMessage answer) {
     return outcome.answer(answer);

@@ -215,7 +215,7 @@ public final class RequestOutcome {
   }
 
   /**
-   * Makes the request abortable again, after its write has passed through the Raft log without
+   * Makes the request abortable again. Call when its write has passed through the Raft log without
    * being executed, for example because a named lock was busy.
    *
    * @return null on success. If the request was aborted in the meantime, returns the reason, and

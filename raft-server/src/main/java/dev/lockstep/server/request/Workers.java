@@ -197,8 +197,8 @@ public final class Workers {
   }
 
   /**
-   * Wakes another worker if queued tasks are stuck behind slow ones. Under load this check
-   * reschedules itself, which saves the threads that submit tasks from waking the timer thread.
+   * Wakes another worker if queued tasks are waiting for slow tasks to finish. Under load, this
+   * check reschedules itself. Threads that submit tasks then do not have to wake the timer thread.
    */
   private void look() {
     synchronized (this) {

@@ -34,8 +34,8 @@ final class LargeResults {
   private final Supplier<RowSpool> spools;
 
   /**
-   * The temporary files that hold newly written large results, keyed by the position in the
-   * transaction of the request that produced each.
+   * The temporary files that hold newly written large results. The key is the request's position in
+   * the transaction.
    */
   private final Map<Integer, RowSpool> written = new HashMap<>(2);
 
@@ -54,8 +54,8 @@ final class LargeResults {
   private final List<Long> cursors = new CopyOnWriteArrayList<>();
 
   /**
-   * The cursors recreated after a failover that the client has not yet asked for, each with the
-   * fingerprint of its result.
+   * The large results that were recomputed after a failover and that the client has not resumed
+   * reading. Maps each result's cursor id to the hash of the result.
    */
   private final Map<Long, Fingerprint> unclaimed = new ConcurrentHashMap<>(2);
 
@@ -106,8 +106,9 @@ final class LargeResults {
       try {
         rows = results.first(cursor, execute.fetchSize());
       } catch (RefusedException | RuntimeException e) {
-        // The statement is already part of the transaction, so the client must still get the
-        // receipt that it needs for a replay after a failover.
+        // Return the error together with the statement's receipt (its clock, seed and result hash).
+        // The statement is already part of the transaction, and the client needs the receipt to
+        // replay it after a failover.
         return new Stepped(
             step.receipt(),
             null,

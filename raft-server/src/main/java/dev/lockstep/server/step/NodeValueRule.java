@@ -11,18 +11,19 @@ import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
 /**
- * Forbids writes in a transaction that has queried table rows together with values that differ
- * between nodes. Replicas could not validate that query, and a write based on an unvalidated read
- * may cause a lost update. A ranked search is exempt, because the leader can rerun it at commit.
+ * Forbids a transaction to write after a query that mixes table rows with node-specific values,
+ * such as a join with a system table. Replicas cannot validate such a query. A write based on its
+ * result could therefore cause a lost update. A ranked search is exempt, because the leader can
+ * rerun it at commit.
  *
  * <p>The query is recorded in the transaction, so the driver replays it after a failover and the
  * new leader enforces the rule too.
  */
 final class NodeValueRule {
   /**
-   * A no-op that is recorded in the transaction in place of a query that joins user tables with
-   * system tables. Such a query is not replayed after a failover, because its rows change
-   * constantly and it may terminate other connections.
+   * A no-op statement that stands in for a join of user tables with system tables. The transaction
+   * records the no-op, so that the join is not replayed after a failover. The join's rows change
+   * constantly, and running it may terminate other connections.
    */
   static final List<StatementCommand> PLACEHOLDER =
       List.of(new StatementCommand(new StatementCall("SELECT 1"), StatementCommand.Kind.QUERY));
@@ -34,9 +35,9 @@ final class NodeValueRule {
   private NodeValueRule() {}
 
   /**
-   * Checks that a transaction does not both write and run a query that combines table rows with
-   * values that differ between nodes. If this request is such a query, restricts the transaction to
-   * queries on its snapshot.
+   * Enforces the rule for queries that mix table rows with node-specific values, such as a join
+   * with a system table. Such a query is rejected if the transaction has written. After such a
+   * query, the transaction may only read its snapshot.
    *
    * @throws RefusedException with SQLSTATE 0AL01 if the request breaks this rule; the transaction
    *     stays open

@@ -78,7 +78,8 @@ final class OpenTransaction {
   }
 
   /**
-   * Extracts the leader-allocated key from a receipt's fingerprint, or returns 0 if it holds none.
+   * Returns an INSERT's first generated key, which the leader embedded in the result hash that it
+   * sent to the client. Returns 0 if the hash contains no key.
    */
   static long firstKeyOf(Fingerprint seen) {
     long key = seen.low() ^ (HAS_KEY << RowidAllocator.KEY_BITS);

@@ -316,9 +316,12 @@ public final class ReadOnlyTransactions {
   }
 
   /**
-   * Whether the result hash that the client sent for a replay matches the entire replayed result. A
-   * read-only transaction normally hashes only the first batch of rows. The hash covers all rows if
-   * the transaction began as read-write and was turned read-only to stream large results.
+   * Whether the hash of all rows of a replayed query equals the hash that the client received
+   * originally.
+   *
+   * <p>A read-only transaction normally hashes only the first batch of rows. But a transaction may
+   * have begun as read-write, where all rows are hashed, and then become read-only in order to
+   * stream large results.
    */
   private static boolean hasShownWhole(
       ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {

@@ -22,8 +22,8 @@ import java.util.Map;
  */
 final class SequenceSteps {
   /**
-   * The maximum name length of a sequence whose values are reserved. A longer name may not fit in
-   * the receipt that is sent to the client.
+   * The maximum length of a sequence name for which values are reserved in advance. The name is
+   * sent to the client with the reserved values, and a longer name may not fit in that message.
    */
   private static final int NAME_CHARACTERS_MAX = 1_000;
 
@@ -70,8 +70,10 @@ final class SequenceSteps {
   }
 
   /**
-   * Reserves values of each sequence in {@code counts}: its count multiplied by {@code times}.
-   * Blocks.
+   * Reserves values of several sequences. Blocks.
+   *
+   * @param counts the number of values needed, by sequence name
+   * @param times the factor by which each count is multiplied
    */
   void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
     for (Map.Entry<String, Long> count : counts.entrySet()) {

@@ -214,9 +214,9 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Whether a query that saw the log up to {@code appliedIndex} ran on the same snapshot as the
-   * transaction's first query. The first call records the index. False means that the snapshot was
-   * lost and the transaction must be aborted.
+   * Checks that a query ran on the same snapshot as the transaction's first query. A snapshot is
+   * identified by its last applied log index, which the first call records. False means that the
+   * snapshot was lost and the transaction must be aborted.
    */
   boolean isAt(long appliedIndex) {
     if (pinnedIndex < 0) {

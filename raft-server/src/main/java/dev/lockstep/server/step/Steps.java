@@ -136,8 +136,8 @@ public final class Steps {
     }
     Plan.Statement only = plan.statements().get(0);
     SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
-    // In a long transaction, use the analysis of the statement's row access only if it is already
-    // cached.
+    // Find out which sequences the statement uses. A long transaction consults only the analyzer's
+    // cache, and starts no new analysis.
     StatementAnalyzer analyzer = database.analyzer();
     RowAccess access =
         isLong ? analyzer.rowAccessIfKnown(only.analyzed()) : analyzer.rowAccess(only.analyzed());
@@ -240,8 +240,9 @@ public final class Steps {
   }
 
   /**
-   * Whether the leader should allocate the keys of this INSERT, because it returns its key or
-   * because other inserts have allocated keys in the same table.
+   * Whether the leader, rather than SQLite, should generate the primary keys for this INSERT. That
+   * is needed if the INSERT returns its key, or if the leader is already generating keys for the
+   * same table.
    */
   private boolean drawsKeys(Plan plan) throws SQLException {
     Plan.Statement only = plan.soleInsert();
@@ -254,7 +255,7 @@ public final class Steps {
   }
 
   /**
-   * Returns the INSERT in a form whose keys the leader allocates, or null if the statement or
+   * Wraps an INSERT so that the leader generates its primary keys. Returns null if the statement or
    * schema does not allow that.
    *
    * @param given the first key if a previous leader already allocated the keys, otherwise 0
@@ -420,7 +421,8 @@ public final class Steps {
   }
 
   /**
-   * Whether the plan is a query of node-local values that must run outside the write connection.
+   * Whether the query must run on a separate SQLite connection instead of the write connection.
+   * This applies to certain queries of node-specific values, such as queries of system tables.
    */
   private static boolean runsBeside(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
@@ -451,8 +453,8 @@ public final class Steps {
   }
 
   /**
-   * Records an error that depends on the schema, such as a missing table, as a read of the
-   * transaction, because the error reveals database state to the client.
+   * Records a schema-dependent error, such as a missing table, in the transaction. The error tells
+   * the client something about the database, so it must be validated at commit like a query result.
    *
    * @return null if the error does not depend on the schema, or no longer occurs
    */
@@ -538,8 +540,8 @@ public final class Steps {
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
     } catch (RefusedException e) {
-      // The replayed request was rejected. It matches the original only if that failed for the same
-      // reason.
+      // The replayed request was rejected. The replay is still valid if the original request failed
+      // with the same error.
       result = refusal(e, provisional);
     }
     if (result != null && result.result() == ActiveTransaction.NO_ROOM) {
@@ -580,7 +582,10 @@ public final class Steps {
     return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
   }
 
-  /** Reconstructs a step's original request, as far as it affects the result. */
+  /**
+   * Rebuilds the client's original request so that it can be replayed after a failover. Only the
+   * fields that affect the result are restored.
+   */
   static Execute executeOf(Resume resume, ScriptStep step) {
     return new Execute(
         resume.session(),

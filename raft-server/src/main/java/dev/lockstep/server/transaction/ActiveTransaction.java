@@ -204,8 +204,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Waits until this node has applied all earlier commits, if {@code step} is the transaction's
-   * first request and contains only queries. Call before running each request.
+   * Makes sure that the transaction's first query sees all earlier commits, by waiting until this
+   * node has applied them. Call before each request. Does nothing after the first request, or if
+   * the request contains anything but queries.
    */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
@@ -241,9 +242,10 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Lets a single-statement request return more rows than fit in one response. The rows then go to
-   * a sink, and the request's result holds only the columns. Has no effect if the transaction has a
-   * result size limit below the maximum. Call before the first request.
+   * Enables results that are too large for one response, for requests with a single statement. The
+   * rows of such a result are written to a {@code RowSink}, and only the column descriptions are
+   * returned. Has no effect if the transaction's result size limit is below the maximum. Call
+   * before the first request.
    *
    * @param sinkOfStep given a request's position in the transaction, returns the sink for its rows;
    *     called once per oversized result. If it returns null, the request fails as too large
@@ -278,8 +280,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Runs a query, and records it for validation at commit only if it fails. Used to record an
-   * error, such as a missing table, that the client has seen.
+   * Runs a query that is expected to fail, for example because a table is missing. A failure is
+   * recorded in the transaction, so that the commit can check that the error still occurs. A
+   * successful query is not recorded.
    */
   public StepResult stepIfFailing(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
@@ -392,9 +395,10 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Updates the transaction's classification, and returns whether it is short. A short transaction
-   * replays only the earlier requests that a new request depends on; a long one replays all of
-   * them.
+   * Returns whether the transaction still counts as short, after reclassifying it if necessary. The
+   * class decides how much is rerun when another thread has rolled back the shared write
+   * connection. A short transaction reruns only the earlier requests that its new request depends
+   * on. A long one reruns all of them.
    */
   private boolean isShort() {
     session.becomeLongIfCostly();
@@ -491,9 +495,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction is classified as long. If others have used the shared write connection
-   * between two requests, a long transaction reruns all its earlier statements, and a short one
-   * only those that the new request depends on.
+   * Whether the transaction is classified as long. This matters when another thread has rolled back
+   * the shared write connection. A long transaction then reruns all its earlier statements. A short
+   * one reruns only the statements that its next request depends on.
    */
   public boolean isLong() {
     return session.isLong();
@@ -537,9 +541,12 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction has written nothing, and its reads saw all commits made before it
-   * began. If false for a transaction without writes, this node must catch up with the log before
-   * {@link #commit}.
+   * Whether the transaction has only read, and is known to have read up-to-date data. Data is up to
+   * date if it includes every commit made before the transaction began.
+   *
+   * <p>If a transaction has only read but this method returns false, its data may have been stale.
+   * The caller must then wait for this node to catch up with the log before calling {@link
+   * #commit}.
    */
   public boolean hasReadOneState() {
     return !hasWritten() && (fresh || steps.count() == 0);

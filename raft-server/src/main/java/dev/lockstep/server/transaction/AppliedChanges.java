@@ -27,10 +27,11 @@ final class AppliedChanges {
   private static final List<KeyRange> EVERYTHING = List.of(KeyRange.EVERYTHING);
 
   /**
-   * The read and write sets that the leader recorded for a transaction whose commit it proposes.
+   * The key ranges that a transaction read and changed on the leader before its commit was
+   * proposed.
    *
-   * @param changes the write set, which is exact unless a log entry after {@code validAt} changes
-   *     the read set
+   * @param changes the changed ranges. The actual commit may change other rows if a log entry after
+   *     index {@code validAt} modifies {@code reads}
    */
   record Captured(List<KeyRange> reads, List<KeyRange> changes, long validAt) {}
 
@@ -125,8 +126,8 @@ final class AppliedChanges {
       List<KeyRange> known = entry.changes;
       if (known == null) {
         known = isExact(entry, source) ? entry.captured.changes() : coarseChanges(entry, source);
-        // Do not cache the range "everything": it may only mean that the SQL has not been analyzed
-        // yet.
+        // Do not cache a result that says the whole database changed. That may only mean that the
+        // SQL has not been analyzed yet.
         entry.changes = known.contains(KeyRange.EVERYTHING) ? null : known;
       }
       changes.addAll(known);
@@ -158,8 +159,8 @@ final class AppliedChanges {
   }
 
   /**
-   * Whether it is certain that no log entry changed the transaction's read set between its last
-   * validation and its commit entry.
+   * Whether the rows that a transaction read stayed unchanged from its last validation until its
+   * commit entry. Returns false if that is not known.
    */
   boolean wasUndisturbed(Captured commit, StepRanges.Source source) {
     List<Entry> later = entriesBetween(commit.validAt(), Long.MAX_VALUE);

@@ -33,9 +33,9 @@ final class Committer {
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
   /**
-   * The transaction size, in SQLite bytecode operations, from which the leader applies a commit
-   * entry by committing the SQLite transaction that is still open. For a smaller transaction,
-   * rolling back and rerunning the statements is cheaper.
+   * The number of SQLite bytecode operations at which a transaction is worth keeping open on the
+   * leader. The leader then applies the commit's log entry by simply committing the open SQLite
+   * transaction. A smaller transaction is cheaper to roll back and rerun.
    */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
@@ -69,14 +69,15 @@ final class Committer {
   private LogHold validatedUnder;
 
   /**
-   * Whether no other write may come between the leader's validation run and the commit entry. Set
-   * for recursive statements, which might never finish on different data.
+   * Whether the commit must be applied to exactly the data on which the leader tested it. True if
+   * the transaction has a recursive statement, which might never finish on different data.
    */
   private boolean needsExactState;
 
   /**
-   * Whether a statement of the transaction ran under a lower size limit for strings and blobs than
-   * replicas use. If so, the leader must rerun the statements when it applies the commit.
+   * Whether the leader ran one of the transaction's statements with a reduced size limit for
+   * strings and blobs. Replicas use the normal limit. The leader must therefore rerun the
+   * statements when it applies the commit, instead of keeping the first run.
    */
   private boolean limitedValues;
 
@@ -207,9 +208,9 @@ final class Committer {
   }
 
   /**
-   * Prepares the leader's trial run of an autocommit write by remembering the current {@link
-   * LogHold}, which blocks other writes. A recursive write may be proposed only while that hold
-   * lasts, because on changed data it might never finish.
+   * Prepares for the leader's trial run of an autocommit write. Remembers which {@link LogHold} is
+   * currently keeping other writes out of the log. If that hold ends early, a recursive write must
+   * not be proposed: the data may have changed, and the write might then never finish.
    */
   void beginTrial() {
     needsHold = needsExactState && context.holds != null;
@@ -292,8 +293,8 @@ final class Committer {
     WriterAccess access = context.writer;
     access.lock().lock();
     try {
-      // Do not reuse the open SQLite transaction if the connection has seen DDL that is not part of
-      // the commit.
+      // Keep the SQLite transaction open, so that applying the log entry only has to commit it.
+      // Skip this if the connection has run DDL that is not part of the commit.
       if (session.holdsAllSteps()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();
@@ -306,8 +307,8 @@ final class Committer {
 
   /**
    * Updates the contention statistics after the commit was rejected with a serialization failure.
-   * If no earlier log entry changed the transaction's read set, records that the key range analysis
-   * missed a dependency. Thread-safe.
+   * Such a failure is unexpected if nobody changed the key ranges that the transaction read. In
+   * that case, also records that those ranges were incomplete. Thread-safe.
    */
   void refused() {
     locks.learnIfDeadlockVictim();

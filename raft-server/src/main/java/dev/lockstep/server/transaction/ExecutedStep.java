@@ -40,8 +40,8 @@ final class ExecutedStep {
   List<KeyRange> changes = List.of();
 
   /**
-   * For each table in which SQLite assigned rowids to this request's new rows, the key range from
-   * those rowids upward. Covers only tables that declare the rowid as a column.
+   * The ranges of rowids that SQLite assigned to this request's new rows. Each range starts at the
+   * new rows and has no upper bound. Only tables that declare the rowid as a column are included.
    */
   List<KeyRange> tableEnds = List.of();
 
@@ -95,9 +95,10 @@ final class ExecutedStep {
   }
 
   /**
-   * Whether reads of the given ranges may see this request's changes. A row whose rowid SQLite
-   * assigned is assumed to match every rowid, because the rowid is not final: it decreases if the
-   * table's last rows are deleted before the commit.
+   * Whether a later statement that reads the given ranges may see this request's changes.
+   *
+   * <p>A rowid that SQLite assigned to a new row is not final. It decreases if the table's last
+   * rows are deleted before the commit. Such a row is therefore assumed to match every rowid.
    */
   boolean isSeenBy(List<KeyRange> laterReads) {
     for (KeyRange change : changes) {

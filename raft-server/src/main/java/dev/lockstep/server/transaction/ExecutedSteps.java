@@ -134,9 +134,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the positions of the transaction's earlier requests that must be replayed before {@code
-   * reads} can be read. These are the writes that overlap {@code reads}, and the requests on which
-   * those writes depend.
+   * Finds the transaction's earlier requests on which a new statement depends, and returns their
+   * positions. The statement depends on each write to the key ranges in {@code reads}, and on
+   * everything that those writes depend on.
    *
    * @param before only requests before this position are considered
    * @param wholeTables tables in which every earlier write counts as a dependency
@@ -185,8 +185,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the ranges of rowids that SQLite assigned to this transaction's new rows and that
-   * {@code reads} may see.
+   * Returns the rowid ranges of this transaction's new rows, if SQLite assigned the rowids. A
+   * request's ranges are included only if they overlap {@code reads}.
    *
    * @param needs the positions of the requests to consider, or null for all
    */
@@ -209,9 +209,10 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the key ranges in which another transaction's change could alter this request's result.
-   * These are the ranges that the request read, plus each table in which it may have seen a newly
-   * assigned rowid, since that rowid depends on the table's last row.
+   * Returns the key ranges on which a request's result depends. These are mainly the ranges that it
+   * read. If the request may have seen a rowid that SQLite assigned to a new row, all rowids of
+   * that table are included too. Another transaction's insert, for example, would change the
+   * assigned rowid.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
     if (appendedTables.isEmpty()) {
@@ -335,9 +336,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the greatest key that the leader has allocated in the table for this transaction.
-   * Returns 0 if the transaction has not written to the table, and -1 if it has written to it
-   * without allocated keys.
+   * Returns the greatest primary key that the leader has generated for this transaction's inserts
+   * into the table. Returns 0 if the transaction has not written to the table. Returns -1 if it has
+   * written to the table in any other way.
    */
   long greatestDrawnKey(String table) {
     long greatest = 0;

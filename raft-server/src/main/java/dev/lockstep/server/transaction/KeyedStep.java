@@ -10,8 +10,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * An INSERT in a transaction whose generated keys the leader allocates instead of SQLite, so that
- * concurrent transactions get different keys. Confined to the thread that runs the transaction.
+ * An INSERT statement that runs inside a transaction and needs generated primary keys. The leader
+ * chooses the keys, because SQLite would give concurrent transactions the same ones. Confined to
+ * the thread that runs the transaction.
  */
 public final class KeyedStep {
   private final StatementCommand command;
@@ -54,11 +55,11 @@ public final class KeyedStep {
   }
 
   /**
-   * Allocates keys and returns the INSERT with those keys filled in. A retry reuses the keys if
-   * they are still free. The caller must hold the write connection's lock.
+   * Allocates primary keys for the new rows, and returns the INSERT with the keys filled in. A
+   * retry reuses the keys if they are still free. The caller must hold the write connection's lock.
    *
-   * @param own if positive, the greatest key of this transaction's earlier inserts that have not
-   *     been replayed on the connection
+   * @param own the greatest key that this transaction has already inserted; that row may not be
+   *     visible on the connection at the moment. Ignored unless positive
    */
   List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {

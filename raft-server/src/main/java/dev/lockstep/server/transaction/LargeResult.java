@@ -47,8 +47,9 @@ final class LargeResult {
   }
 
   /**
-   * Returns whether the statement failed because its rows did not fit in one response and can be
-   * retried without that limit. If so, obtains the sink for the retry's rows.
+   * Decides whether to rerun a statement without the result size limit. Returns true if its rows
+   * did not fit in one response, and a destination for oversized results is available. The rerun
+   * writes its rows to that destination.
    */
   boolean turnsOutLarge(List<StatementCommand> tried, CommandResult result) {
     boolean large =

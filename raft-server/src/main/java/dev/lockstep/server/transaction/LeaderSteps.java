@@ -13,11 +13,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Tracks the queries of a transaction that only the leader validates because replicas may get
- * different results, such as a ranked search. The commit's log entry has placeholders for these
- * queries, so replicas cannot detect that a result has changed. The {@link Committer} therefore
- * keeps other writes out of the log from validation until the commit is proposed. Confined to the
- * thread that runs the transaction.
+ * Tracks which of a transaction's queries are validated only by the leader. These queries, such as
+ * ranked searches, may give different results on different nodes.
+ *
+ * <p>The commit's log entry has placeholders for them, so replicas cannot detect that a result has
+ * changed. The {@link Committer} therefore keeps other writes out of the log from validation until
+ * the commit is proposed. Confined to the thread that runs the transaction.
  */
 final class LeaderSteps {
   private static final Digest NO_RESULT =

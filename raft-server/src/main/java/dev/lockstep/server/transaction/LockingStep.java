@@ -39,8 +39,8 @@ final class LockingStep {
   private static final int ROWS_MAX = LockedRows.KEYS_MAX;
 
   /**
-   * If a FOR UPDATE query returns more rows than this, it takes range locks on the key ranges that
-   * it searched, instead of one range lock per row.
+   * The maximum number of rows for which a FOR UPDATE query takes one range lock per row. With more
+   * rows, the query locks the key ranges that it searched instead.
    */
   private static final int ROW_RANGES_MAX = 128;
 
@@ -117,8 +117,8 @@ final class LockingStep {
             .runStep(withText(step, keyQuery).statements(), session.script().aside());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
-      // The query for the row keys exceeded the size limit. Fail now: the client's query, which
-      // lacks the key columns, might succeed without locking any row.
+      // The internal query that finds the rows to lock has exceeded the size limit. Fail now. The
+      // client's query returns fewer columns, so it might succeed without any row being locked.
       return new End(new StepResult(keys, null), null);
     }
     // If the query for the row keys failed for another reason, lock no rows. The client's query
@@ -264,8 +264,8 @@ final class LockingStep {
   }
 
   /**
-   * Returns the keys of the rows by table, or null if the rows cannot all be selected by SQL
-   * literals.
+   * Returns the keys of the locked rows, grouped by table, for use as literals in a query. Returns
+   * null if a key cannot be written as a literal or may change before the commit.
    */
   private Map<String, List<Object>> keysOf(List<Lock> rows) {
     if (hasOwnRows || !rows.stream().allMatch(row -> hasLiteral(row.rowKey()))) {

@@ -38,9 +38,9 @@ public interface LogHold extends AutoCloseable {
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /**
-   * Announces the statements that the transaction will run next. If they might access a sequence
-   * from which values were reserved for other clients, the unused values are first given back.
-   * Blocks like {@link #setNumbersAside}.
+   * Announces the statements that the transaction will run next. They may access a sequence whose
+   * values were reserved for other clients. In that case, this method first returns the unused
+   * values to their sequences. Blocks like {@link #setNumbersAside}.
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 

@@ -29,8 +29,8 @@ import java.util.function.BooleanSupplier;
  */
 final class LongWork implements WriterLock.Interruptible {
   /**
-   * How long other writes may stay blocked while the client's next request is awaited, as a
-   * multiple of the client's previous pause between requests.
+   * Limits how long an idle transaction keeps blocking other writes. The limit is this factor times
+   * the client's previous pause between two requests.
    */
   private static final int PAUSE_MARGIN = 4;
 
@@ -122,9 +122,11 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Records the end of a request, and sets how long other writes may stay blocked while the next
-   * request is awaited. The limit is at most {@code replayNanos}, the cost of rerunning the
-   * transaction, and is zero if the client's last pause was longer than that.
+   * Records the end of a request, and decides how long the now idle transaction may keep blocking
+   * other writes.
+   *
+   * @param replayNanos the time needed to rerun the transaction. Other writes are blocked for at
+   *     most this long, and not at all if the client's last pause was longer
    */
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
@@ -251,9 +253,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Deducts the time that other writes have waited from this transaction's budget; called
-   * periodically. If the budget is used up, a running transaction is aborted, and an idle one stops
-   * blocking the log. The transaction also stops blocking the log if its client pauses too long.
+   * Enforces the limit on how long this transaction may block other writes. Called periodically. At
+   * the limit, a running transaction is aborted, and an idle one lets the other writes proceed.
+   * They may also proceed if the transaction's client pauses too long.
    */
   void look() {
     boolean works;
@@ -265,8 +267,9 @@ final class LongWork implements WriterLock.Interruptible {
       }
       long now = context.nanoTime.getAsLong();
       boolean waitedFor = locksAreWaitedFor || (hold != null && hold.isWaitedFor());
-      // Avoid double counting: threads that wait for the write connection's lock charge the budget
-      // themselves.
+      // Count the elapsed time toward this transaction's limit for blocking others. Threads that
+      // wait for the write connection's lock report their own waiting time, so do not count that
+      // twice.
       if (waitedFor && (hold != null || !context.writer.lock().isWaitedFor())) {
         budget.spend(now - lookedNanos);
       }
@@ -309,8 +312,8 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Like {@link #propose}, but proposes nothing and returns empty if the hold {@code required} has
-   * ended.
+   * Like {@link #propose}, but only if {@code required} is still keeping other writes out of the
+   * log. Otherwise proposes nothing and returns empty.
    */
   Optional<Boolean> proposeUnder(LogHold required, BooleanSupplier proposal) {
     boolean[] inForce = {false};

@@ -104,8 +104,9 @@ final class ReadView {
    */
   private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
-    // Also take read locks when snapshots are scarce: the transaction may then lose its snapshot
-    // between requests, and only locks keep its reads consistent.
+    // Decide whether this query takes read locks. One reason to take them is that the node needs to
+    // close snapshots. The transaction may then lose its snapshot between requests, and only locks
+    // keep its reads consistent.
     boolean locking =
         !steps.onlyPlainReads()
             || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
@@ -140,8 +141,9 @@ final class ReadView {
   }
 
   /**
-   * Switches to a snapshot of the latest commit. If an earlier query gives a different result
-   * there, the transaction stays on its old snapshot for good, or aborts if it cannot.
+   * Tries to move the transaction to a snapshot of the latest commit. The move fails if an earlier
+   * query gives a different result there. The transaction then stays on its old snapshot
+   * permanently. If that is impossible, for example after a write, the transaction aborts.
    *
    * @return false if the earlier requests can only be checked on the write connection, because they
    *     involve the transaction's own writes
@@ -293,8 +295,9 @@ final class ReadView {
   }
 
   /**
-   * Whether the snapshot should be kept even when snapshots are scarce. A transaction that has read
-   * without locks would probably get a conflict on a later snapshot.
+   * Whether this transaction should keep its SQLite snapshot even when the node is trying to close
+   * snapshots. A transaction that has read without locks would probably get a conflict on a newer
+   * snapshot.
    */
   private boolean needsSnapshot() {
     return steps.onlyPlainReads() && steps.count() > 1 && haveRunTogether();

@@ -12,14 +12,16 @@ import java.util.function.LongSupplier;
  */
 public final class RowidAllocator {
   /**
-   * The maximum number of bits in an allocated key. A wider key would not fit in the receipt with
-   * which the client replays the INSERT after a failover, so SQLite is left to assign such keys.
+   * The maximum number of bits in a primary key that this class generates. The key must fit in a
+   * fixed-size field of the INSERT's response, which the client sends back after a failover. Larger
+   * keys are left to SQLite.
    */
   public static final int KEY_BITS = 40;
 
   /**
-   * Autocommit inserts must get their keys from this allocator while an open transaction has keys
-   * in the same table. This is how long they keep doing so after the last such overlap.
+   * How long autocommit inserts keep getting a table's keys from this allocator instead of from
+   * SQLite. The time is counted from the last such insert that ran while an open transaction held
+   * keys of the table.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -31,7 +33,7 @@ public final class RowidAllocator {
     long proposed;
 
     /**
-     * The last time that an autocommit insert ran while an open transaction held keys of this
+     * The time of the latest autocommit insert that ran while an open transaction held keys of this
      * table.
      */
     long metNanos;

@@ -49,8 +49,8 @@ public final class SequenceReservations {
   private final Map<String, Stock> stocks = new HashMap<>(0);
 
   /**
-   * The sequences whose tables the transaction updates itself, instead of using values reserved in
-   * a separate log entry.
+   * The names of the sequences that this transaction advances directly, by updating the sequence's
+   * table. For other sequences it uses values reserved by a separate log entry.
    */
   private final Set<String> asRows = new HashSet<>(0);
 
@@ -126,11 +126,14 @@ public final class SequenceReservations {
   }
 
   /**
-   * Prepares to reserve sequence values, by releasing the {@link LogHold} that would keep the
-   * reservation out of the log. Every reservation forces the transaction to replay its statements,
-   * so an expensive transaction should reserve extra values, at most as many as it has used so far.
+   * Prepares to reserve sequence values through a separate log entry. Releases the transaction's
+   * {@link LogHold}, which would block that entry.
    *
-   * @return the number of values to reserve in addition to {@code count}
+   * <p>Each reservation forces the transaction to rerun its statements. If that is expensive, the
+   * caller should reserve extra values now.
+   *
+   * @return how many values to reserve in addition to {@code count}; at most as many as the
+   *     transaction has used so far
    */
   public long beforeDraw(String sequence, long count) {
     longWork.release();
@@ -162,9 +165,9 @@ public final class SequenceReservations {
   }
 
   /**
-   * Tells the runner which sequences the next request may update directly, instead of using
-   * reserved values. After DDL in the transaction that is all of them, because values cannot be
-   * reserved from a sequence whose creation is uncommitted.
+   * Tells the runner which sequences the next request may advance directly, instead of using
+   * reserved values. Once the transaction has run DDL, it may advance all sequences directly. The
+   * DDL may have created a sequence, and values cannot be reserved from an uncommitted sequence.
    */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
     strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);

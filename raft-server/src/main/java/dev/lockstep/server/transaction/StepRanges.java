@@ -80,8 +80,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   /**
-   * Whether the statement list is a single write whose changed rows SQLite's update hook can
-   * report.
+   * Whether SQLite's update hook can be used to find out which rows these statements change. That
+   * requires a single write statement with known key ranges.
    */
   boolean canCapture() {
     return ranges.size() == 1

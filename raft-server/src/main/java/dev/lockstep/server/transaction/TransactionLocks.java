@@ -29,8 +29,8 @@ final class TransactionLocks {
   private static final int RANGES_MAX = 1_024;
 
   /**
-   * The maximum number of changed rows per transaction that other transactions' FOR UPDATE queries
-   * treat as locked.
+   * The maximum number of changed rows that one transaction marks as locked. The marks block other
+   * transactions' FOR UPDATE queries.
    */
   private static final int CHANGED_ROWS_MAX = 10_000;
 
@@ -58,9 +58,9 @@ final class TransactionLocks {
   private boolean resuming;
 
   /**
-   * Whether the current request has already waited for its turn on the write connection. The lock
-   * manager does not remember such a turn, so without this flag the retried request would queue
-   * again, after the next long transaction.
+   * Whether the current request has already queued for the write connection. A request restarts
+   * after such a wait, and the lock manager keeps no record of the wait. Without this flag, the
+   * request would queue again and wait for the next long transaction too.
    */
   private boolean awaitsWriter;
 
@@ -159,8 +159,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Whether a write or FOR UPDATE query should lock a range that it read. For an unbounded range,
-   * it locks only the rows found.
+   * Whether a write or FOR UPDATE query should lock the whole range that it read. False for an
+   * unbounded range, in which only the rows found are locked.
    */
   private static boolean isLockable(KeyRange read) {
     return !read.isOpen() && read.table() != null;
@@ -189,9 +189,9 @@ final class TransactionLocks {
    * Whether the transaction is changing rows that it read earlier. If so, future transactions
    * should take an update lock for that read.
    *
-   * <p>A read of the whole database, such as a full-text search, overlaps every change, and locking
-   * it would block all writers. Such a read counts only if the write locks the whole database
-   * anyway and this or a similar transaction has been aborted.
+   * <p>Some reads, such as full-text searches, count as reading the whole database. Locking them
+   * would block all writers, so they qualify only under two conditions. The write must lock the
+   * whole database anyway, and this or a similar transaction must have been aborted.
    */
   private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {
@@ -382,8 +382,8 @@ final class TransactionLocks {
   }
 
   /**
-   * If this aborted transaction had locks revoked to resolve a deadlock, lowers the number of
-   * similar transactions that may run at once. Thread-safe.
+   * Checks whether this aborted transaction lost its locks in a deadlock. If so, lowers the number
+   * of similar transactions that may run at once. Thread-safe.
    */
   void learnIfDeadlockVictim() {
     LockOwner winner = owner.yieldedTo();

@@ -17,8 +17,9 @@ import java.util.function.BiPredicate;
  */
 public final class WriteTrial implements AutoCloseable {
   /**
-   * The transaction limits for a trial run. They set no timeouts, because the request and the
-   * blocking budget already limit the time. The size limit is that of a log entry.
+   * The transaction limits for the leader's trial run of a write. There are no timeouts here,
+   * because the request's timeout and the limit on blocking other writes already apply. The
+   * statements may be as large as a log entry.
    */
   private static final TransactionLimits LIMITS =
       new TransactionLimits(

@@ -249,8 +249,8 @@ final class WriterSession {
     } finally {
       access.lock().unlock();
       if (state.isOver()) {
-        // If another thread ended the transaction while this thread held the write connection, it
-        // could not roll back the SQLite transaction. Do that here.
+        // Roll back the SQLite transaction here. Another thread may have ended the transaction, but
+        // could not roll it back while this thread held the write connection.
         access.abandon(this);
       }
     }
@@ -355,9 +355,10 @@ final class WriterSession {
   }
 
   /**
-   * Revalidates the transaction after other commits changed the given ranges. Reruns all of its
-   * writes, and each query that overlaps {@code changes} or depends on one of those writes. Also
-   * recomputes key ranges and dependencies, because a write may now affect different rows.
+   * Revalidates the transaction after other commits changed the given ranges. All of the
+   * transaction's writes are rerun. A query is rerun if it read a changed range or depends on one
+   * of those writes. Key ranges and dependencies are recomputed, because a write may now affect
+   * different rows.
    */
   private void renew(List<KeyRange> changes)
       throws SQLException, Interrupted, TransactionLostException {
@@ -461,9 +462,9 @@ final class WriterSession {
   }
 
   /**
-   * Records a miss of the key range analysis: a result changed although no range that the statement
-   * was thought to read did. From now on, transactions that begin with the same SQL replay all
-   * their statements instead of relying on that analysis.
+   * Records that the key ranges computed for a statement were incomplete: its result changed
+   * although nothing in those ranges did. Transactions that begin with the same SQL will no longer
+   * rely on the ranges, and will replay all their statements.
    */
   void missedDependency() {
     context.counters.count(Event.MISSED_DEPENDENCY);

@@ -43,9 +43,9 @@ final class DiskFullGuard {
   private final Set<PendingWrite> writes = ConcurrentHashMap.newKeySet();
 
   /**
-   * Whether an attempt to transfer leadership has finished during the current shortage of disk
-   * space or memory. If this node is the leader nevertheless, clients are told that the disk is
-   * full instead of being asked to retry.
+   * Whether this node has already tried to hand over leadership during its current shortage of disk
+   * space or memory. If so, clients are told that the disk is full, instead of being asked to
+   * retry.
    */
   private volatile boolean offerFailed;
 

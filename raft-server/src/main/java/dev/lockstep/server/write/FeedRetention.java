@@ -41,15 +41,15 @@ public final class FeedRetention {
   private volatile long nextRoundNanos = System.nanoTime();
 
   /**
-   * The last time at which deleting expired changes from the feeds was allowed, rather than
-   * postponed because of open transactions.
+   * The last time that this class was free to delete expired changes from the feeds. Used to limit
+   * how long open transactions can postpone the deletion.
    */
   private volatile long proceededNanos = System.nanoTime();
 
   /**
-   * The log index used to detect whether clients are writing: a change at a higher index did not
-   * come from this class. Updated whenever deleting expired changes is allowed, and after a
-   * deletion that directly follows.
+   * The last log index that this class has accounted for. A change at a higher index suggests that
+   * clients are writing. Advanced each time expired changes may be deleted, and again if that
+   * deletion is the very next log entry.
    */
   private volatile long knownChangeIndex;
 

@@ -93,9 +93,9 @@ final class LongWrites {
   }
 
   /**
-   * Returns the completion callbacks for a write that is expected to be fast and is proposed
-   * immediately. If applying it exceeds the limit on SQLite operations after all, the callbacks
-   * queue it for a trial run on the leader.
+   * Returns the completion callbacks for a write that is proposed at once because it is expected to
+   * be fast. The write may still exceed its limit of SQLite operations when it is applied. The
+   * callbacks then queue it for a trial run on the leader.
    *
    * @param refusals answers the request if the write is not applied
    */
@@ -105,9 +105,8 @@ final class LongWrites {
   }
 
   /**
-   * Returns whether a write must be treated as long without first measuring it in a brief test run.
-   * That holds if it may never finish, may ignore interrupts, or builds an index in a large
-   * database.
+   * Whether a write is classified as long right away, without a timed test run. True if the write
+   * may never finish, may ignore interrupts, or builds an index in a large database.
    */
   boolean comesFirst(Plan plan, ExecuteCommand command) {
     return plan.loops() == Loops.RECURSIVE
@@ -326,8 +325,9 @@ final class LongWrites {
   }
 
   /**
-   * Starts a periodic check that sends the client its error if the request was aborted but SQLite
-   * does not react to the interrupt. Returns a future for cancelling the check.
+   * Starts a periodic check for a statement that keeps running despite an interrupt. If the check
+   * finds one and the request was aborted, the client gets its error without waiting for SQLite.
+   * Returns a future for cancelling the check.
    */
   private Future<?> watchForHang(Request request) {
     return RepeatedTask.schedule(

@@ -57,8 +57,8 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Returns whether the request could be a retry of a write. A request that asks to skip rows
-   * already received is always a resumed query, even though drivers send it with the sequence
+   * Returns whether the request could be a retry of a write. A request that skips already received
+   * rows cannot be: it resumes a query. Drivers nevertheless send such a request with the sequence
    * number of their last write.
    */
   private static boolean mayWrite(Execute execute) {
@@ -144,9 +144,11 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Answers a request that was not executed. If the request is a write and the failure is an SQL
-   * error, first catches up with the log and waits for any earlier attempt of the same write. If
-   * such an attempt was applied, the client gets its result instead of the error.
+   * Answers a request that was not executed.
+   *
+   * <p>The request may be a retry of a write. Before reporting an SQL error for a write, this
+   * method therefore catches up with the log and waits for earlier attempts. If an earlier attempt
+   * was applied, the client gets that result instead of the error.
    */
   @Override
   public void notDone(Request request, Failure why) {
@@ -224,9 +226,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Answers a client's query for the outcome of a write. Blocks until everything committed by
-   * earlier leaders is applied on this node, unless the client asks for the outcome to be settled
-   * by a new log entry.
+   * Tells a client whether its write was applied. Normally blocks until this node has applied
+   * everything that earlier leaders committed. The client may instead ask for a new log entry that
+   * settles the outcome; the method then does not wait.
    */
   public void find(Request request, Outcome outcome) throws RefusedException {
     if (outcome.session().isNone()) {

@@ -43,9 +43,9 @@ import java.util.function.Consumer;
  */
 public final class SequenceAllocator {
   /**
-   * A write normally carries a hash of the schema's triggers, by which replicas detect that the
-   * triggers have changed. This value disables that check. It is used to update sequences that have
-   * no triggers while other writes are blocked.
+   * A trigger hash that matches any schema. Normally a write carries a hash of the schema's
+   * triggers, so that replicas can detect changed triggers. This value is used only for sequences
+   * without triggers, and only while other writes are blocked.
    */
   private static final int ANY_TRIGGERS = 0;
 
@@ -207,9 +207,9 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Proposes three log entries, which open a temporary session, run the updates and close the
-   * session. The returned future waits for both of the last two, because the closing entry may be
-   * rejected while the updates are still pending.
+   * Runs the updates in a temporary session, by proposing three log entries: open, update and
+   * close. The returned future waits for both the update and the close, because the close may be
+   * rejected while the update is still pending.
    */
   private CompletableFuture<?> write(
       long term,

@@ -23,7 +23,8 @@ final class SequenceCache {
 
   /**
    * How many values to reserve from a recently used sequence before a long transaction blocks other
-   * writes. This allows 10,000 values per second for as long as the blocking may last by default.
+   * writes. By default the blocking lasts at most 10 seconds, so this allows 10,000 values per
+   * second.
    */
   static final long BUSY_COUNT = 100_000;
 

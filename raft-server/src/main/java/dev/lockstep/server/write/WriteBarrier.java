@@ -49,9 +49,8 @@ final class WriteBarrier implements LogHold.Source {
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
   /**
-   * If a long write has blocked other writes for more than this time on the leader, applying its
-   * log entry is expected to be slow too. Other writes then stay queued until that entry is
-   * applied.
+   * The run time on the leader above which a write is expected to be slow to apply too. Other
+   * writes stay queued until such a write has been applied.
    */
   private static final long SLOW_APPLY_MILLIS = 50;
 
@@ -304,10 +303,9 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Proposes a no-op entry after the long write's own log entry, if the long write is expected to
-     * apply slowly. The caller keeps other writes queued until the no-op is applied. They could not
-     * be applied earlier anyway, and committing them earlier would make reads of their tables wait
-     * too.
+     * Lets the caller wait until a slow write has been applied, by proposing a no-op entry after
+     * it. The caller keeps other writes queued until then. Releasing them sooner would not get them
+     * applied sooner, and would make reads of their tables wait too.
      *
      * @return the no-op entry's future, or null if other writes may proceed at once
      */
