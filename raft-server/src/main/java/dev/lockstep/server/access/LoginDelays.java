@@ -124,8 +124,9 @@ public final class LoginDelays {
   }
 
   /**
-   * Evicts the entries with the fewest failures, so that an attacker cannot cheaply flush out the
-   * entry of a targeted user.
+   * Shrinks the map of failed logins, evicting the entries with the fewest failures first. An
+   * attacker who is guessing one user's password therefore cannot cheaply get that user's entry
+   * evicted.
    */
   private void makeRoom(long nanoTime) {
     known.values().removeIf(each -> each.areForgiven(nanoTime));
@@ -139,7 +140,10 @@ public final class LoginDelays {
     return known.size();
   }
 
-  /** Takes back one failure that was counted in advance, for a password that was never checked. */
+  /**
+   * Subtracts one from the count of failed logins. Used when an attempt was counted as failed in
+   * advance, but its password was never checked.
+   */
   public synchronized void withdrawFailure(String address, String user) {
     known.computeIfPresent(
         key(address, user),

@@ -165,8 +165,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Archives the pending entries up to this index, with their result digests. An entry has no
-     * digest if the replica did not apply it, or applied it before the node was started.
+     * Archives the pending log entries up to this index, each with the hash (digest) of the results
+     * so far. The digest is zero if the replica has not applied the entry since the node started.
      */
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {

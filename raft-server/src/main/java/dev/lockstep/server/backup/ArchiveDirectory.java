@@ -194,7 +194,10 @@ final class ArchiveDirectory {
     return false;
   }
 
-  /** Whether the entry has a session id. Other entries can be identical in unrelated logs. */
+  /**
+   * Whether the log entry contains a client's session id. Session ids are random, so such an entry
+   * identifies its log. Entries without a session id can be identical in unrelated logs.
+   */
   private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
       case CHECKPOINT,

@@ -82,8 +82,9 @@ final class ArchiveSegmentReader implements AutoCloseable {
   }
 
   /**
-   * Maps each entry's log index to the file offset at which the entry ends. The first key is the
-   * index preceding the segment, and maps to the end of the header.
+   * Returns a map from each entry's log index to the file offset at which the entry ends. The map
+   * has one extra key: the last log index before this segment, which maps to the end of the file
+   * header.
    */
   static NavigableMap<Long, Long> ends(Path file) throws IOException {
     NavigableMap<Long, Long> ends = new TreeMap<>();

@@ -59,8 +59,8 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public static void checkIntegrity(Path file) throws IOException {
     List<String> problems = problems(file, Functions.OF_SQLITE);
-    // Earlier versions wrote plain backups whose indexes were computed with Lockstep's SQL
-    // functions, so also accept a file that passes the check with those functions.
+    // Repeat a failed check with Lockstep's SQL functions instead of SQLite's. Earlier versions of
+    // Lockstep used these functions to compute the indexes in plain backups.
     if (!problems.isEmpty() && !problems(file, Functions.OF_A_NODE).isEmpty()) {
       check(file, problems);
     }

@@ -56,8 +56,8 @@ final class BaseBackups implements AutoCloseable {
   private final long startIndex;
 
   /**
-   * The indexes of log entries that an operator marked to be skipped, and for which no {@link
-   * GapMarkers} file has been written yet. Confined to the backup thread.
+   * The indexes of log entries that an operator has told this node to skip. Emptied once a {@link
+   * GapMarkers} file has been written for each index. Confined to the backup thread.
    */
   private Set<Long> skipped;
 
@@ -164,14 +164,15 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * If this node's database is known to be incorrect, requests a new base backup for when the
-   * database has been replaced, since the newest backup may be incorrect too. The request is stored
-   * as a {@link GapMarkers} file, which survives a crash.
+   * Requests a new base backup if this node's database is known to be incorrect, since the newest
+   * backup may be incorrect too. The backup is made after the database has been replaced. The
+   * request is stored as a {@link GapMarkers} file, which survives a crash.
    */
   private void distrust() throws IOException {
     if (!replica.isTrusted()) {
       BackupManifest base = newest();
-      // Fall back to the applied index, since no backup is known until the store has responded.
+      // If no base backup is known, use the replica's applied index. The store may have backups
+      // that have not been listed yet.
       GapMarkers.put(directory, (base == null ? replica.appliedIndex() : base.state().index()) + 1);
     }
   }
@@ -367,7 +368,10 @@ final class BaseBackups implements AutoCloseable {
     return count;
   }
 
-  /** Returns the age of the first time that is not in the future, or 0. */
+  /**
+   * Returns the milliseconds elapsed since the first timestamp in the list, skipping timestamps in
+   * the future. Returns 0 if all timestamps are in the future.
+   */
   private static long ageMillis(List<Instant> times, Instant now) {
     return times.stream()
         .filter(time -> !time.isAfter(now))

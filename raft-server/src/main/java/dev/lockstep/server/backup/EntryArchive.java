@@ -59,7 +59,7 @@ final class EntryArchive implements AutoCloseable {
 
   private long givenNanos = System.nanoTime();
 
-  /** The index at which the last reported gap ends. */
+  /** The last log index that has been reported as missing from the archive. */
   private long missed;
 
   /** Whether the queue has overflowed. New entries are then dropped until the queue is empty. */

@@ -32,8 +32,8 @@ public final class PointInTime {
   private static final long BYTES_TOGETHER_MAX = 4L << 20;
 
   /**
-   * If consecutive entries' timestamps differ by more than this, the leader's clock may have been
-   * wrong.
+   * The time between two consecutive log entries above which a restore suspects that the leader's
+   * clock jumped ahead.
    */
   private static final long LEAP_MILLIS = 240_000;
 
@@ -121,8 +121,8 @@ public final class PointInTime {
     if (found.isEmpty()) {
       throw damages.isEmpty() ? tooEarly(all) : damages.get(0);
     }
-    // Sort by time, since indexes of different logs are not comparable. A cluster of the same name
-    // may have existed earlier or later.
+    // Sort the backups by time instead of log index. They may come from different clusters that had
+    // the same name, and log indexes are comparable only within one cluster.
     found.sort(
         Comparator.comparing((BackupFile base) -> wasThere(all.get(base.file().getParent())))
             .thenComparing(base -> base.manifest().time())
@@ -282,7 +282,8 @@ public final class PointInTime {
         requireBegun(base.file().getParent(), state);
         result = replica.currentFile();
       }
-      // Open and close a writer, to remove a WAL that a last reader may have left.
+      // Open and close the database for writing, so that SQLite removes any leftover write-ahead
+      // log (WAL) file.
       SqliteWriter.open(result).close();
       if (Files.exists(result.resolveSibling(result.getFileName() + "-wal"))) {
         throw new IOException("the state cannot be made: " + result + " is still in use");
@@ -325,11 +326,11 @@ public final class PointInTime {
   }
 
   /**
-   * Handles a leader's clock that jumped ahead at index {@code leap} and was later reset. If the
-   * time set by the reset is not after the restore's target time, all entries up to the reset
-   * really precede the target, despite their timestamps.
+   * Looks for a clock reset after the log index {@code leap}, where the leader's clock jumped
+   * ahead. The entries between the jump and the reset have timestamps that are too late. They
+   * belong in the restore if the reset itself is not after the restore's target.
    *
-   * @return the log index of such a reset, or 0 if there is none
+   * @return the log index of the reset; 0 if there is no reset or it is after the target
    */
   private long correctionAfter(Path directory, long leap) {
     try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {
@@ -354,7 +355,8 @@ public final class PointInTime {
       throws IOException {
     long clock = replica.lastClockMillis();
     long leap = 0;
-    // List the base backups before reading entries, because a running node may still add both.
+    // List the base backups before reading the log entries, because a running node may still be
+    // adding backups and entries to this archive.
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
         ArchivedEntries.after(directory, replica.appliedIndex(), fetcher)) {
@@ -392,7 +394,10 @@ public final class PointInTime {
     return entries.last() < target.index() ? entries.next() : null;
   }
 
-  /** Checks that a replay that ended before its target really reached the end of the archive. */
+  /**
+   * Throws if log entries that the restore needs are missing. Called when the archived entries run
+   * out before the restore's target is reached.
+   */
   private void requireEnd(Path directory, List<BackupFile> bases, long last) throws IOException {
     for (BackupFile base : bases) {
       long index = base.manifest().state().index();

@@ -27,7 +27,10 @@ final class ReplayCheck {
   /** The log index up to which the replayed results are known to match the archived results. */
   private long verifiedIndex;
 
-  /** Whether a difference was found and ignored. All later digests differ as well. */
+  /**
+   * Whether a replayed entry has given a different result than the archive records, and the restore
+   * has ignored that. Later entries are not compared, because their cumulative digests differ too.
+   */
   private boolean differs;
 
   /**

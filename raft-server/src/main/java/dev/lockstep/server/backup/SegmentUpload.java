@@ -49,7 +49,10 @@ final class SegmentUpload implements AutoCloseable {
   /** The length of each file at its last upload. */
   private final Map<Path, Long> carried = new HashMap<>();
 
-  /** The segments in the store, except those covered by others; null until listed. */
+  /**
+   * The names of the segment files in the object store; null until the store has been listed. A
+   * segment is omitted if another segment contains all its entries.
+   */
   private List<String> stored;
 
   // The following fields are guarded by this object's lock.

@@ -58,9 +58,9 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * Creates placeholders for the wanted objects.
+   * Creates an empty local file for each object in the store whose name matches {@code wanted}.
    *
-   * @param whole selects the files to download at once
+   * @param whole selects the files whose content is downloaded immediately
    */
   public void outline(Predicate<String> wanted, Predicate<String> whole) throws IOException {
     for (String name : store.list("")) {
@@ -126,7 +126,10 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     }
   }
 
-  /** Returns another segment that covers the named one, or an empty string. */
+  /**
+   * Returns the name of another stored segment that contains all log entries of the named segment,
+   * or an empty string if there is none.
+   */
   private String joined(String name) throws IOException {
     String file = fileOf(name);
     String directory = name.substring(0, name.length() - file.length());

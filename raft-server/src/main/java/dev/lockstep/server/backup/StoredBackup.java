@@ -92,7 +92,10 @@ public final class StoredBackup {
     }
   }
 
-  /** Filters object names to this backup's database files that have a manifest. */
+  /**
+   * Returns the names in the list that are database files of this backup and were uploaded
+   * completely. An upload is complete if its manifest is also in the list.
+   */
   private List<String> complete(List<String> names) {
     return names.stream()
         .filter(

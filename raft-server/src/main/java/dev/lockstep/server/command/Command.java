@@ -52,9 +52,10 @@ public sealed interface Command
   }
 
   /**
-   * Returns a hash of the triggers and views that existed when the leader checked this command's
-   * cost, or 0. Replicas do not run the command if their hash differs, because a new trigger or
-   * view could run SQL whose cost was never checked.
+   * Returns a hash of the database's triggers and views, taken when the leader checked how
+   * expensive this command is; 0 if there is no hash. Replicas do not run the command if the
+   * triggers or views have changed since then, because they could run SQL whose cost was never
+   * checked.
    */
   default int triggerDigest() {
     return 0;
@@ -63,8 +64,8 @@ public sealed interface Command
   CommandType type();
 
   /**
-   * Returns the oldest format that can represent this command, so that older versions can read
-   * entries without new features.
+   * Returns the log format version in which this command is encoded. The oldest sufficient format
+   * is chosen, so that older nodes can read every command that uses no new feature.
    */
   default int entryFormat() {
     return 1;

@@ -145,9 +145,12 @@ public sealed interface CommandResult {
     SESSION_UNKNOWN(1, FailureKind.SESSION_UNKNOWN),
     /** The session has already sent a write with a higher sequence number. */
     SEQUENCE_TOO_OLD(2, FailureKind.PROTOCOL),
-    /** What the transaction read has changed. */
+    /** Data that the transaction read was changed before the transaction could commit. */
     TRANSACTION_LOST(3, FailureKind.TRANSACTION_LOST),
-    /** The answer to a retry: the command took effect, but its result was too large to store. */
+    /**
+     * The client retried a command that had already taken effect. The original result cannot be
+     * sent again, because it was too large to store.
+     */
     RESULT_NOT_KEPT(4, FailureKind.STATEMENT);
 
     private static final Cause[] VALUES = values();

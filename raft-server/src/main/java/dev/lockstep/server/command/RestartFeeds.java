@@ -5,9 +5,9 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.feed.Feed;
 
 /**
- * A log command that empties all change feeds and advances their positions to a value derived from
- * the current time. A node proposes this command when it recovers from quorum loss, because feed
- * consumers may have seen commits that the node never received.
+ * A log command that empties all change feeds, and advances their positions to a value derived from
+ * the current time. A node proposes this command when it continues alone after a majority of the
+ * nodes was lost. The feeds' readers may have seen commits that only the lost nodes had.
  */
 public record RestartFeeds(String database, long clockMillis) implements Command {
   @Override

@@ -21,7 +21,10 @@ public record CheckpointReport(
     return results + "/" + content;
   }
 
-  /** Whether another replica's {@link #value} has the same digest of results. */
+  /**
+   * Whether another replica got the same command results as this replica. The argument is the
+   * {@link #value} of the other replica's report.
+   */
   public boolean hasResultsOf(String value) {
     return value.startsWith(results + "/");
   }

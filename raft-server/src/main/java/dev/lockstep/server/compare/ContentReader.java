@@ -273,8 +273,8 @@ final class ContentReader implements AutoCloseable {
     }
     String from = "FROM " + quoted(found) + " NOT INDEXED";
     if (key.isEmpty()) {
-      // Columns shadow every alias of the rowid, so rely on a plain scan returning rows in rowid
-      // order.
+      // The rowid cannot be selected, because the table has columns named rowid, oid and _rowid_.
+      // Use a plain table scan, which returns the rows in rowid order.
       String scan = "SELECT * " + from;
       return new Table(found, scan, numbered(scan), 0);
     }

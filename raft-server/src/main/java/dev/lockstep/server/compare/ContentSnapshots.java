@@ -136,8 +136,8 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Returns how many times the periodic comparison of replicas, which hashes one range of rows at a
-   * time, has reached the end of the database.
+   * Returns how many complete passes over the database the periodic replica comparison has made.
+   * Each comparison hashes only one range of rows.
    */
   public synchronized long passes() {
     return passes;

@@ -14,8 +14,8 @@ import java.util.TreeMap;
  */
 public final class ResultHistory {
   /**
-   * The number of commands that the history holds, which takes 1 MiB. At default settings this
-   * covers three of the intervals at which replicas compare their results.
+   * The number of commands that the history holds, which takes 1 MiB. At default settings, replicas
+   * compare their results about three times within this many commands.
    */
   static final int COMMANDS_MAX = 1 << 15;
 

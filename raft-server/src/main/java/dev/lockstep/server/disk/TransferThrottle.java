@@ -23,8 +23,8 @@ public final class TransferThrottle {
 
   /**
    * Blocks as needed to keep the transfer within the rate limit. A call waits only for the bytes of
-   * earlier calls, and its own bytes delay the next call, so that sender and receiver do not both
-   * wait for the same bytes. Preserves the interrupt status.
+   * earlier calls; its own bytes delay the next call. This keeps sender and receiver from both
+   * waiting for the same bytes. Preserves the interrupt status.
    *
    * @throws IOException if {@link #end} has been called
    */

@@ -15,8 +15,8 @@ public record CommitDelay(int siblings, long nanos) {
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
   /**
-   * The number of proposals from which a batch counts as large, because the cost of replicating the
-   * batch is then small per proposal.
+   * The minimum number of proposals in a large batch. At this size, the cost of replication per
+   * proposal is small.
    */
   private static final int LARGE_GROUP = 8;
 

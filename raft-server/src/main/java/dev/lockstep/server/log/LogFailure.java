@@ -8,7 +8,10 @@ package dev.lockstep.server.log;
 public record LogFailure(Kind kind, String message) {
   /** The kind of failure, which tells the caller whether the command may have entered the log. */
   public enum Kind {
-    /** This member does not lead the term any more: nothing entered the log. */
+    /**
+     * This member is no longer the leader of the requested Raft term. Nothing was appended to the
+     * log.
+     */
     NOT_LEADER(false),
     /** Too many requests are pending: nothing entered the log. */
     BUSY(false),

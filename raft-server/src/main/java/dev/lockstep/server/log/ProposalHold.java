@@ -39,8 +39,9 @@ final class ProposalHold implements ReplicatedLog.Hold {
   }
 
   /**
-   * Offers a proposal to this barrier. Returns true if the proposal was queued or failed here, and
-   * false if the caller must submit it to the log.
+   * Queues a proposal until this barrier is closed, unless the proposal may bypass the barrier.
+   * Returns true if this method has queued or rejected the proposal. Returns false if the caller
+   * must submit the proposal to the log.
    */
   boolean keeps(long term, Proposal proposal) {
     if (Thread.currentThread() == passes) {

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
  */
 public final class ReadLease {
   /**
-   * The first cluster format version that allows read leases, because all members that support this
-   * version delay the counting of votes.
+   * The first cluster format version that allows read leases. A lease is safe only if candidates
+   * wait before counting their votes, which all members do from this version on.
    */
   public static final int FORMAT = 2;
 

@@ -28,7 +28,10 @@ public final class RecoveringLog implements ReplicatedLog {
   private static final long LOOK_MILLIS = 100;
   private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
-  /** How many times to poll for a full disk before SOFAJRaft's failure is considered permanent. */
+  /**
+   * How many times to check for a full disk after SOFAJRaft has stopped. If no check finds the disk
+   * full, the log is not reopened.
+   */
   private static final int LOOKS_FOR_REASON = 10;
 
   /** The maximum number of attempts to reopen the log, since a failure may be transient. */
@@ -137,8 +140,8 @@ public final class RecoveringLog implements ReplicatedLog {
       throw new IllegalStateException("proposals are kept back already");
     }
     hold = new ProposalHold((term, proposal) -> current.propose(term, proposal), reason);
-    // Wait for threads that began proposing before the hold existed. Their proposals must reach the
-    // log before the proposals of the thread that owns the hold.
+    // Wait for threads that began proposing before this barrier (the hold) existed. Their proposals
+    // must reach the log before the current thread's proposals.
     while (proposing.get() > 0) {
       LockSupport.parkNanos(PROPOSERS_WAIT_NANOS);
     }

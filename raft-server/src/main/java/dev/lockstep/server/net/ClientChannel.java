@@ -122,7 +122,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     this.assembler = new FrameAssembler(memory);
   }
 
-  // ---- from any thread
+  // ---- Methods that any thread may call
 
   @Override
   public String peer() {
@@ -235,7 +235,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         });
   }
 
-  // ---- on the event loop
+  // ---- Methods that run on the event loop
 
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
@@ -385,9 +385,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       greet(frame);
       return;
     }
-    // Reject a transaction's statements while unsent results fill the memory budget, because their
-    // rows would be added to it unchecked. Autocommit queries need no check here, since they
-    // reserve memory as they read rows.
+    // Reject statements within transactions while the memory for unsent results is full. These
+    // statements do not check the limit when they produce rows. Autocommit queries need no check
+    // here, because they reserve memory as they read rows.
     if (frame.message() instanceof ClientMessage.Execute execute
         && execute.transaction() > 0
         && results.isFull()) {
@@ -510,9 +510,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   /**
-   * Writes a request's answer, or an error if the answer is too large. Call before the next request
-   * starts: an oversized answer may roll back the transaction, and the next request would otherwise
-   * already be running in it.
+   * Writes a request's answer, or an error if the answer is too large. That error may roll back the
+   * client's transaction, so call this method before the client's next request starts.
    */
   private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
     try {

@@ -21,8 +21,8 @@ public record CheckOptions(int commands, int millis, int millisMin, int rows, in
   public static final CheckOptions DEFAULT = of(DEFAULT_COMMANDS, DEFAULT_MILLIS);
 
   /**
-   * Returns options with these intervals. Checkpoints are at least a second or {@code millis}
-   * apart, whichever is shorter.
+   * Returns options that compare the replicas after the given number of commands or milliseconds.
+   * The minimum time between comparisons is one second, or {@code millis} if that is shorter.
    */
   public static CheckOptions of(int commands, int millis) {
     return new CheckOptions(

@@ -146,8 +146,8 @@ public final class LockstepNode implements AutoCloseable {
           e);
     }
     try {
-      // Hold the lock, so that a rebuild that finishes its download early waits until the
-      // components are open.
+      // Opening the node may start a rebuild, which downloads another node's database in the
+      // background. Hold the lock so that the download is not installed before the node is open.
       synchronized (node) {
         node.parts = node.open();
       }
@@ -309,9 +309,9 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Waits until this member's log reaches the index of the new snapshot. Otherwise SOFAJRaft
-   * (1.4.1) would drop the log, the leader would backtrack to entries before the snapshot, and this
-   * member would reject them as conflicts.
+   * Waits until this node's log reaches the index of the snapshot that is about to be installed.
+   * SOFAJRaft 1.4.1 discards a log that ends before the snapshot. The leader would then resend
+   * entries from before the snapshot, and this node would reject them as conflicts.
    */
   private void awaitLog(long index) {
     while (!stopping

@@ -22,7 +22,10 @@ public record WorkLimits(
     long databaseBytesMax,
     int slowStatementMillis,
     boolean slowStatementParameters) {
-  /** The default result memory, rounded down to whole MiB. */
+  /**
+   * The default memory limit for query results that clients have not read yet, rounded down to
+   * whole MiB.
+   */
   private static final long DEFAULT_RESULT_BYTES = Math.max(1, defaultResultBytesMax() >> 20) << 20;
 
   public static final WorkLimits DEFAULT =

@@ -35,7 +35,10 @@ public final class LockCalls implements NamedLocks {
   private boolean waits;
   private int sessionMax;
 
-  /** The number of free locks that this command has acquired, including any it released again. */
+  /**
+   * How many named locks the current command has acquired that no session held before. Releasing a
+   * lock does not reduce this count.
+   */
   private int added;
 
   /** The number of locks that the session holds; negative until first needed. */

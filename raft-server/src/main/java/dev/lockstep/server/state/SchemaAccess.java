@@ -11,7 +11,8 @@ public interface SchemaAccess {
   boolean schemaUsesSession() throws SQLException;
 
   /**
-   * Returns a table with a foreign key to a virtual table's shadow table, or null. Such a key would
+   * Returns the name of a table whose foreign key refers to a shadow table, or null if there is
+   * none. Shadow tables store the data of virtual tables such as FTS5. Such a foreign key would
    * break the virtual table's writes.
    */
   String referringToShadowTable() throws SQLException;

@@ -115,9 +115,9 @@ public final class SessionTable {
   }
 
   /**
-   * Renews the leases of all sessions that hold named locks.
+   * Resets the idle time of all sessions that hold named locks, so that their locks do not expire.
    *
-   * @param before the clock at the previous entry; leases that had expired by then stay expired
+   * @param before the clock at the previous log entry; locks that had expired by then stay expired
    */
   public void renewLockHolders(long before, long clockMillis) {
     if (locks.count() == 0) {
@@ -156,8 +156,9 @@ public final class SessionTable {
   }
 
   /**
-   * Lowers each session's last-use time to at most {@code clockMillis} after the clock was set
-   * back, so that its named locks can still expire.
+   * Adjusts the sessions after the database's clock was set back to {@code clockMillis}. Last-use
+   * times that now lie in the future are set to the new time, so that the sessions' named locks can
+   * still expire.
    */
   public void clockWentBack(long clockMillis) {
     all().stream()

@@ -258,7 +258,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return schemaDigest;
   }
 
-  /** Invalidates what is cached about the schema if DDL may be undone. Call on every rollback. */
+  /**
+   * Clears the cached schema information if the open transaction may have changed the schema. Call
+   * on every rollback, since a rollback may undo that change.
+   */
   public void undoing() {
     if (schemaTouched) {
       schemaDigest = 0;
@@ -279,8 +282,8 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private void forgetSchema() throws SQLException {
     if (schemaTouched) {
       writer.forgetSchema();
-      // Reload the key for generating random numbers, because the finished transaction may have
-      // stored one or rolled one back.
+      // Reload the stored key from which SQL functions generate random numbers. The finished
+      // transaction may have written that key, and then committed or rolled back.
       writer.readRandomKey();
       schemaTouched = false;
     }

@@ -76,9 +76,12 @@ public final class StoredSchema {
   }
 
   /**
-   * Returns a table with a foreign key to a shadow table, or null. Such a key breaks the virtual
-   * table during a write or commit. FTS5 then reports corruption or overflows the stack: its own
-   * statements need a savepoint, and each savepoint makes it write again.
+   * Returns the name of a table whose foreign key refers to a shadow table, or null if there is
+   * none. Shadow tables store the data of virtual tables such as FTS5.
+   *
+   * <p>Such a foreign key makes FTS5 report corruption or overflow the stack during a write or
+   * commit. With the key, FTS5's own statements need a savepoint, and each savepoint makes FTS5
+   * write again.
    */
   String referringToShadowTable() throws SQLException {
     if (!schemaHas("type = 'table' AND rootpage = 0") || !schemaHas("sql LIKE '%references%'")) {

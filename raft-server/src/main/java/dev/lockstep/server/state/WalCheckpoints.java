@@ -35,12 +35,15 @@ public final class WalCheckpoints implements AutoCloseable {
   /** The size above which the WAL should be reset: 64 MiB. */
   private static final int LONG_PAGES = 16_384;
 
-  /** The most pages that the thread applying log entries checkpoints itself: 16 MiB. */
+  /**
+   * The maximum number of WAL pages (16 MiB) that are checkpointed on the thread that applies log
+   * entries. Larger checkpoints run in the background.
+   */
   private static final int LAST_PAGES = 4_096;
 
   /**
-   * The backlog, in pages, above which the thread applying log entries waits for the background
-   * checkpoint.
+   * If more WAL pages than this await a checkpoint, the thread that applies log entries briefly
+   * waits for the background checkpoint.
    */
   private static final int BEHIND_PAGES = 65_536;
 
@@ -169,8 +172,9 @@ public final class WalCheckpoints implements AutoCloseable {
   }
 
   /**
-   * Ignores a full disk or lack of memory, which leave the commits safe in the WAL. Rethrows other
-   * errors: after a failed write or fsync, a retry could succeed without storing the data.
+   * Handles a failed WAL checkpoint. A full disk or lack of memory is only logged, because the
+   * commits are still safe in the WAL. Other errors are rethrown: after a failed write or fsync, a
+   * retry could succeed without storing the data.
    */
   private static void tolerate(SQLException e, Path file) throws SQLException {
     if (SqlErrors.classify(e).kind() != SqlFailure.Kind.DISK_FULL && !SqlErrors.isNoMemory(e)) {

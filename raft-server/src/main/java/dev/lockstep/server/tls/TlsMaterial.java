@@ -166,7 +166,8 @@ record TlsMaterial(
       throws GeneralSecurityException {
     Signature signature = Signature.getInstance(algorithm);
     if (algorithm.equals("RSASSA-PSS")) {
-      // RSASSA-PSS has no default parameters, and only restricted keys carry their own.
+      // The RSASSA-PSS signature algorithm needs explicit parameters. Use the key's parameters if
+      // it has any, and otherwise SHA-256.
       AlgorithmParameterSpec own = ((RSAKey) key).getParams();
       signature.setParameter(
           own != null

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class RerunScheduler {
   /**
-   * Limits the CPU time of reruns after which the query keeps waiting: 4 means a quarter of one
-   * processor.
+   * Limits the CPU time spent on rerunning queries with a WAIT clause that then have to keep
+   * waiting. The value 4 means a quarter of one processor.
    */
   private static final int PROCESSOR_PARTS = 4;
 
@@ -36,17 +36,21 @@ final class RerunScheduler {
   }
 
   /**
-   * Returns the backoff after a rerun that found nothing. Each woken query gets an equal share of
-   * the processor time, so an expensive query does not delay a cheap one.
+   * Returns how long a query with a WAIT clause must pause before it runs again. The pause is
+   * proportional to the query's cost, so that all queries get an equal share of CPU time and an
+   * expensive query does not delay a cheap query.
    *
-   * @param costNanos the processor time of the rerun
-   * @param woken the number of queries that wait for a rerun, including this one
+   * @param costNanos the CPU time of the query's last rerun
+   * @param woken the number of queries that wait for a rerun, including this query
    */
   static long backoffNanos(long costNanos, int woken) {
     return costNanos * ((long) PROCESSOR_PARTS * woken - 1);
   }
 
-  /** Schedules a rerun without blocking. Returns its timer task, or null if it is due at once. */
+  /**
+   * Schedules another run of a query with a WAIT clause, without blocking. Returns the timer task,
+   * or null if there is no delay.
+   */
   Future<?> schedule(Runnable rerun, long delayNanos) {
     if (delayNanos > 0) {
       return timer.schedule(() -> enqueue(rerun), delayNanos, TimeUnit.NANOSECONDS);

@@ -40,17 +40,18 @@ final class WaitingQuery {
   private final long arrivedNanos;
   private final long deadlineNanos;
 
-  /** Confined to the thread that runs the query. */
+  /** The query's execution plan. Confined to the thread that runs the query. */
   private Plan plan;
 
-  // The remaining fields are guarded by this.
+  // The query's current state. This field and the following fields are guarded by this object's
+  // lock.
   private State state = State.RUNNING;
   private boolean wokenWhileRunning;
 
   /**
-   * Whether the next run must first wait until this node is as up to date as the client's read
-   * consistency requires. Most reruns skip this wait, because their snapshot is newer than the
-   * first run's snapshot.
+   * Whether this node must catch up before the query's next run, as far as the client's read
+   * consistency requires. The first run always catches up. Most reruns need not, because they see
+   * newer data than the first run did.
    */
   private boolean needsFreshness = true;
 
@@ -83,7 +84,10 @@ final class WaitingQuery {
     this.deadlineNanos = arrivedNanos + condition.nanos();
   }
 
-  /** Runs the query once. Returns the answer, or null after parking the request. */
+  /**
+   * Runs the query once. Returns the response for the client, or null if the query has to keep
+   * waiting for a write.
+   */
   ServerMessage run() throws RefusedException {
     boolean parked = false;
     try {
@@ -163,8 +167,8 @@ final class WaitingQuery {
   }
 
   /**
-   * Reruns the query with the consistency check of a new read. The check fails if this node is
-   * partitioned from the cluster.
+   * Reruns the query, first checking that this node is as up to date as the client's read
+   * consistency requires. The check fails if this node is partitioned from the cluster.
    */
   synchronized void checkFreshness() {
     needsFreshness = true;
@@ -239,7 +243,7 @@ final class WaitingQuery {
     return state == State.PARKED || state == State.WOKEN;
   }
 
-  /** Releases the watch and the timer tasks. Idempotent. */
+  /** Ends the query: stops watching its tables for writes, and cancels its timers. Idempotent. */
   private synchronized void end() {
     moveTo(State.ENDED);
     owner.remove(this);

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the tables that log commands write, without making the apply thread compile anything. A
- * statement counts as writing all tables until {@link #analyzeUnknown} has seen it. Thread-safe.
+ * Determines which tables a log command writes. Uses only cached analysis results, so that the
+ * thread that applies the log never compiles SQL for this purpose. A statement is assumed to write
+ * all tables until {@link #analyzeUnknown} has analyzed it. Thread-safe.
  */
 final class WrittenTables {
   private static final Logger LOG = LoggerFactory.getLogger(WrittenTables.class);

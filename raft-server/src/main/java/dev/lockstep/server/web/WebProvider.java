@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Opens web ports. Found on the class path, so that an embedded node needs no HTTP library. */
+/**
+ * Starts the HTTP server for the web console and for SQL over HTTP. The implementation is
+ * discovered on the class path, so that an embedded node needs no HTTP library.
+ */
 public interface WebProvider {
   /** The provider on the class path. */
   static Optional<WebProvider> find() {

@@ -19,8 +19,8 @@ final class ClockReport {
   private static final long ALONE_MILLIS_MAX = 300_000;
 
   /**
-   * If the database's time is ahead by no more than this, the report advises waiting for real time
-   * to catch up instead of resetting the clock.
+   * How far the database's clock may be ahead before the report advises resetting it. Up to this
+   * limit, the report advises waiting for real time to catch up.
    */
   private static final long WAIT_MILLIS_MAX = 300_000;
 

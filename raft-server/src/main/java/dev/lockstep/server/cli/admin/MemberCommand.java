@@ -62,7 +62,10 @@ public final class MemberCommand implements Runnable {
               + " background. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
-  /** Fallback addresses of the known members, since the given node may be the one being removed. */
+  /**
+   * The addresses of all known members. They are fallbacks for the node named on the command line,
+   * which this command may be removing.
+   */
   private List<InetSocketAddress> others = List.of();
 
   private PeerLogin login;

@@ -38,7 +38,10 @@ public final class Settings implements IDefaultValueProvider {
   private static final Pattern OF_KUBERNETES =
       Pattern.compile("LOCKSTEP_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_\\w+)?)");
 
-  /** Ignored variables, which a user's shell may set for other commands or for the install path. */
+  /**
+   * Environment variables that start with {@code LOCKSTEP_} but are not node settings, and are
+   * ignored. Users set them for other commands or for the install path.
+   */
   private static final Set<String> OF_OTHERS = Set.of("LOCKSTEP_URL", "LOCKSTEP_HOME");
 
   private final Map<String, Setting> byOption;
@@ -205,7 +208,8 @@ public final class Settings implements IDefaultValueProvider {
       Setting setting = byOption.get(number.option());
       return setting == null || parsed.hasMatchedOption(number.option()) ? "" : setting.origin();
     }
-    // The error is not tied to one option, so look for the value that its message quotes.
+    // The exception does not say which option is invalid. Find the option whose value appears in
+    // the error message.
     List<String> quoted =
         settings(refused.getCommandLine())
             .filter(option -> isQuoted(refused.getMessage(), option, parsed))

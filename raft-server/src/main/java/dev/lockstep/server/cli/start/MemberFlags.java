@@ -140,7 +140,8 @@ final class MemberFlags {
                 .filter(member -> member.id().equals(id))
                 .findFirst()
                 .orElseGet(() -> stored.self().named(id));
-    // A wrong node id is reported when the data directory is opened.
+    // Do not fail here if the node id differs from the stored id. Opening the data directory
+    // reports that error.
     List<Member> all = id.equals(stored.node()) ? stored.with(self) : List.of(self);
     return withDatabase(
         new NodeConfig(name, id, all, data)

@@ -106,7 +106,7 @@ final class SecurityFlags {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {
-      // Startup will report the unknown host.
+      // Treat an unknown host as safe here. The node reports the unknown host when it starts.
       return true;
     }
   }

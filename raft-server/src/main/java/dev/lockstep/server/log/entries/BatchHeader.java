@@ -27,8 +27,9 @@ record BatchHeader(int position, int bytes, long firstKept, long index, int coun
   }
 
   /**
-   * Decodes a batch header. Returns null unless the block is intact, and was written at this offset
-   * during the current use (generation) of the segment file.
+   * Decodes a batch header, or returns null if the block is corrupt or stale. Segment files are
+   * reused, and each use has its own id, the generation. The block must contain the given
+   * generation and file position.
    */
   static BatchHeader decode(ByteBuffer block, long generation, int position) {
     if (block.getLong() != generation || block.getInt() != position || !Blocks.isIntact(block)) {

@@ -44,8 +44,9 @@ public final class EntryLog implements AutoCloseable {
   private boolean writable;
 
   /**
-   * Whether the last batch on disk contains entries. Until another batch follows, recovery could
-   * not tell corruption of those entries from a torn write.
+   * Whether the last batch written to disk contains entries. If so, another batch should follow as
+   * proof that the write completed. Without that proof, recovery would mistake corruption of these
+   * entries for a write interrupted by a crash.
    */
   private boolean unconfirmed;
 

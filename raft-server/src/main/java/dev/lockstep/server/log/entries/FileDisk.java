@@ -17,9 +17,9 @@ public final class FileDisk implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
   /**
-   * Segment files are preallocated only if this much disk space remains free, or 1/{@link
-   * #FREE_PART} of the disk if that is less. The amount is twice the reserve below which the node
-   * refuses writes, so preallocation never causes such a refusal.
+   * The disk space that preallocating segment files must leave free. On a small disk, the limit is
+   * 1/{@link #FREE_PART} of the disk instead. The node refuses writes only at half this amount, so
+   * preallocation never causes a refusal.
    */
   private static final long FREE_BYTES_MIN = 512L << 20;
 

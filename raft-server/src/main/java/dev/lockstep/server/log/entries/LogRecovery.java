@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.NavigableSet;
 
 /**
- * Recovers the log from its files without modifying them. The last batch of the newest non-empty
- * segment gives the log's first index. The offset tables of older segments are read back to that
- * index. Any earlier files are free for reuse.
+ * Reads the log's segment files at startup, without modifying them. The most recent write records
+ * the log's first index. Recovery then loads the offset tables of the segments, newest first, until
+ * it reaches that index. Any older files are free for reuse.
  */
 final class LogRecovery {
   private final Disk disk;

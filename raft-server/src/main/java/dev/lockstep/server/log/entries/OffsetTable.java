@@ -16,7 +16,10 @@ final class OffsetTable {
    */
   private long base = Long.MAX_VALUE;
 
-  /** File offsets, negated for configuration entries so that startup finds them without a scan. */
+  /**
+   * The file offset of each entry. The offset of a Raft configuration entry is stored as a negative
+   * number, so that startup can find these entries without reading the whole file.
+   */
   private int[] offsets = new int[0];
 
   private int count;

@@ -39,8 +39,8 @@ record RecordHeader(int length, long index, long term, Entry.Type type, int chec
   }
 
   /**
-   * Starts the record's checksum with the segment's generation and the header fields. The caller
-   * adds the entry's data.
+   * Returns a CRC that covers this header's fields and the segment file's random id ({@code
+   * generation}). The caller completes the checksum by adding the entry's data.
    */
   CRC32C beginChecksum(long generation) {
     ByteBuffer fields = Blocks.allocate(Long.BYTES + BYTES).putLong(generation);

@@ -15,8 +15,8 @@ final class SegmentWriter implements AutoCloseable {
   private static final int BUFFER_BYTES = 256 << 10;
 
   /**
-   * The space that must remain free in a segment after writing entries, so that a later batch
-   * without entries, such as a truncation record, seldom needs a new segment.
+   * The bytes that must remain free in a segment file after entries are written. They leave room
+   * for a small write without entries, such as the record of a log truncation.
    */
   private static final int SLACK_BYTES = 2 * Blocks.BYTES;
 
@@ -123,9 +123,9 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Makes the recovered end of the log durable at startup. Rewrites the last intact batch, because
-   * after a failed fsync Linux keeps cached pages that look written but are not on disk. Also
-   * erases any torn batch after it, and the segment's seal.
+   * Makes the end of the log durable at startup. Writes the last intact batch again, because after
+   * a failed fsync Linux may return cached data that is not on disk. Also erases the segment's
+   * footer and any partly written batch at the end.
    */
   void repairTail(BatchHeader last) throws IOException {
     for (int at = last.position(); at < last.end(); at += buffer.capacity()) {

@@ -78,8 +78,8 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long DRAIN_MILLIS = 1_000;
 
   /**
-   * The longest time that a removal of voters waits before checking that a majority of the
-   * remaining voters is alive. The value is below the timeouts for membership changes.
+   * The maximum delay before voters are removed. After the delay, the leader checks that a majority
+   * of the remaining voters is alive. The value is below the timeouts for membership changes.
    */
   private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
 
@@ -87,8 +87,9 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long FAILED_START_WAIT_MILLIS = 500;
 
   /**
-   * When the leader's process dies, the followers start elections one after another. This many
-   * followers get their turn within one election timeout.
+   * The election timeout is divided by this number to get the delay between candidates. When the
+   * leader's process dies, the followers start elections one after another, separated by that
+   * delay.
    */
   private static final int TURNS_IN_ELECTION_TIMEOUT = 3;
 

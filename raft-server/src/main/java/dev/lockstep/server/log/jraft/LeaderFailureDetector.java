@@ -36,8 +36,8 @@ final class LeaderFailureDetector {
   private static final int CONNECT_MILLIS = 100;
 
   /**
-   * How many times this member tries to start an election. The second attempt is needed if the
-   * preceding member in the list loses its election.
+   * How many times this member tries to start an election. Followers take turns, so a second
+   * attempt is needed if an earlier follower has started an election and loses it.
    */
   private static final int ATTEMPTS = 2;
 

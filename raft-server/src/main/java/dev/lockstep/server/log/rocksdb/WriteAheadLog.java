@@ -47,8 +47,8 @@ final class WriteAheadLog {
       files = list.filter(file -> file.toString().endsWith(".log")).sorted().toList();
     }
     for (int i = 0; i < files.size(); i++) {
-      // A file must be complete only if a later file has data: RocksDB creates the next, empty file
-      // before it deletes a file with a torn end.
+      // A file may end in a partly written record only if all later files are empty. Empty later
+      // files are normal: RocksDB creates the next file before it deletes the incomplete file.
       boolean complete = false;
       for (Path later : files.subList(i + 1, files.size())) {
         complete |= Files.size(later) > 0;

@@ -281,7 +281,10 @@ public final class ClusterBackup {
     }
   }
 
-  /** Returns an applied index that covers all commits so far, by running a linearizable read. */
+  /**
+   * Returns a log index that is at or after every write committed so far. Obtains the index by
+   * running a linearizable read on the node.
+   */
   private static long readIndex(AdminClient client) throws IOException {
     return client
         .ask(

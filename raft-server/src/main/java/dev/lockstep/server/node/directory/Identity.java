@@ -68,8 +68,8 @@ public record Identity(
   }
 
   /**
-   * Returns a copy with {@code alone} cleared. Used once the log has recorded the one-node
-   * configuration after a quorum loss.
+   * Returns a copy in which {@code alone} is false, so that the node no longer forces itself to be
+   * the only voter. Used when a recovery from the loss of a majority is complete.
    */
   public Identity settled() {
     return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false);

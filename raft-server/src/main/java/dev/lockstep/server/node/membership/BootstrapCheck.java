@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Explains why a bootstrapped cluster cannot elect a leader although a majority is running. A
- * member with an empty log does not vote for members with data: it might have lost its disk, and
- * with it entries that only an absent member still has. An operator must decide.
+ * Explains to the operator why a cluster cannot elect a leader although a majority is running. A
+ * member with an empty log does not vote for members with data, because it might have lost its
+ * disk. Some committed entries might then exist only on a member that is down. Only an operator can
+ * decide to give up those entries.
  */
 final class BootstrapCheck {
   /**

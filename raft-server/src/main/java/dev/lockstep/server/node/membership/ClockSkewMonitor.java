@@ -83,11 +83,11 @@ public final class ClockSkewMonitor implements AutoCloseable {
   }
 
   private boolean isDue() {
-    // Only a node with peers checks a suspect clock at once. A single node has nobody to ask, and
-    // waits to see whether its clock jumps back.
+    // If this node's clock seems wrong, compare it with the other nodes' clocks at once. A single
+    // node has nobody to ask, and waits to see whether its clock jumps back.
     boolean doubtful = !members.isAlone() && clock.isDoubtful();
-    // A comparison causes work on every node, so an idle leader whose clock was correct compares as
-    // rarely as a follower.
+    // Comparing clocks causes work on every node. A leader therefore compares often only if it has
+    // applied new entries, if its clock was wrong last time, or if it is the only node.
     boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
     return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
   }

@@ -21,8 +21,8 @@ public final class FormatUpgrader implements InitialFormat {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
 
   /**
-   * The maximum number of times that the members are asked for their supported format versions
-   * before a new cluster's first client request proceeds.
+   * The maximum number of attempts to upgrade a new cluster's log format. The first client request
+   * waits for these attempts.
    */
   private static final int INITIAL_POLLS_MAX = 5;
 

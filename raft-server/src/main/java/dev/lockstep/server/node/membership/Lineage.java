@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Identifies a cluster by the incarnations (random data directory ids) of its members, regardless
- * of names and addresses. Members change one at a time, so two member lists of the same cluster
- * share an incarnation, and lists of different clusters do not. Thread-safe.
+ * Recognizes the members of this cluster, regardless of names and addresses. Each data directory
+ * has a random id, called its incarnation. Members change one at a time, so two member lists of the
+ * same cluster have such an id in common. Lists of different clusters do not. Thread-safe.
  *
  * <p>The first list has only the first leader's incarnation. A member that misses all updates until
  * that leader is removed is wrongly rejected. That loses no data, whereas admitting a foreign
@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  */
 public final class Lineage implements ClusterIdentityCheck {
   /**
-   * How many leading characters of each data directory id are sent. This length is unique enough,
-   * and keeps the encoded lineage short.
+   * The length to which the members' data directory ids are shortened before they are sent to
+   * peers. A prefix of this length is unique enough.
    */
   private static final int PREFIX_LENGTH = 13;
 

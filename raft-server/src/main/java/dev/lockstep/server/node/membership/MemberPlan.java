@@ -74,8 +74,8 @@ sealed interface MemberPlan {
             .map(MemberPlan::address)
             .collect(Collectors.toCollection(LinkedHashSet::new));
     if (addresses.stream().anyMatch(present.learners()::contains)) {
-      // Remove the learners now, and add them back as voters in a later change. After a direct
-      // promotion, SOFAJRaft would ignore their acknowledgements.
+      // Promote learners (non-voting members) in two steps: remove them now, and add them as voters
+      // in a later change. After a direct promotion, SOFAJRaft would ignore their acknowledgements.
       return Optional.of(new Change(present.without(addresses)));
     }
     // If no other voter is still waiting to be added, also remove the addresses that are not in the
@@ -117,7 +117,8 @@ sealed interface MemberPlan {
     if (former.isEmpty() || address(former.get()).equals(address)) {
       return former.isEmpty();
     }
-    // A member may move back to its old address, unless another member's change is pending too.
+    // The address is still in the Raft configuration, and may be this member's own former address.
+    // Allow it, unless another member is also joining or moving.
     return agreed.stream()
         .anyMatch(other -> !other.id().equals(member.id()) && !present.contains(address(other)));
   }

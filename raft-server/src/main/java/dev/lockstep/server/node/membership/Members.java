@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's view of the cluster's members: first from its configuration, later from the
- * replicated list, which is persisted. The node's own address always comes from its configuration.
- * Thread-safe.
+ * This node's view of the cluster's members. A new node takes the member list from its
+ * configuration. Later it uses the replicated list, which it also saves to disk. The node's own
+ * address always comes from its configuration. Thread-safe.
  */
 public final class Members implements ReplicaListener {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
@@ -120,7 +120,8 @@ public final class Members implements ReplicaListener {
     }
     Optional<String> loss = identity().alone() ? Optional.empty() : loss();
     if (loss.isPresent()) {
-      // Leave a new directory empty, so that the node can still join with it.
+      // If this start has just created the data directory, make it empty again, so that it can be
+      // reused with --join.
       directory.disown(config.database());
       throw new NodeStartException(Reason.FAILED, loss.get());
     }
@@ -286,9 +287,10 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the new member list records a different data directory id (incarnation) under this
-   * node's id, which means that this node has lost its earlier data directory. Applies only if the
-   * current list has no directory id for this node. See {@link #loss}.
+   * Whether the new member list shows that this node used to have another data directory, and so
+   * has lost its data. The evidence is a different directory id (incarnation) under this node's
+   * name. Returns false if the current list already has a directory id for this node. See {@link
+   * #loss}.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -378,8 +380,8 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Returns this node's up-to-date member entry if the committed list lacks the node or has an
-   * outdated address; otherwise empty.
+   * Returns this node's member entry if it still needs to be published. That is the case if the
+   * committed member list lacks this node or has an outdated address for it.
    */
   Optional<ClusterMember> unpublished() {
     Optional<ClusterMember> row = rowIn(list);

@@ -66,7 +66,8 @@ public final class MembershipProposer {
     List<ClusterMember> members = change.of(replica.members());
     if (members != null) {
       if (mustRestartFeeds(clusterId)) {
-        // A crash before the new id is stored repeats the restart.
+        // Restart the change feeds before storing the new cluster id. If the node crashes in
+        // between, it simply restarts the feeds again.
         write(term, new RestartFeeds(database, System.currentTimeMillis()));
       }
       write(term, new SetMembers(database, clusterId, members));
@@ -74,7 +75,9 @@ public final class MembershipProposer {
   }
 
   /**
-   * Whether the feeds date from before a recovery from quorum loss, which changes the cluster id.
+   * Whether the change feeds must be restarted because the cluster has recovered from the loss of a
+   * majority. Such a recovery is recognized by the cluster id, which then differs from the stored
+   * id.
    */
   boolean mustRestartFeeds(String clusterId) {
     String formerId = replica.members().clusterId();

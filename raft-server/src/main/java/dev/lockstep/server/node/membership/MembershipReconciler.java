@@ -60,8 +60,8 @@ public final class MembershipReconciler implements AutoCloseable {
   private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * How often the leader asks members for their supported formats, and for data directory ids
-   * (incarnations) missing from the member list.
+   * The interval at which the leader polls the members. It asks which log formats they can read,
+   * and fetches any data directory ids that the member list lacks.
    */
   private static final long QUESTIONS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -184,7 +184,7 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  /** Whether nothing is left to do until the leader or the list changes. */
+  /** Whether this node has no membership work to do until the leader or the member list changes. */
   private boolean isAtRest() {
     LogStatus status = log.status();
     return members.unpublished().isEmpty()
@@ -209,8 +209,8 @@ public final class MembershipReconciler implements AutoCloseable {
     }
     if (replica.fault().isPresent()) {
       if (leads && members.removal().isPresent()) {
-        // This removed node stayed in Raft because its vote was still needed, and has been elected.
-        // It serves no clients, so transfer the leadership.
+        // This node was elected leader although it is being removed and only runs because its vote
+        // is needed. It serves no clients, so transfer the leadership.
         carryOut(new MemberPlan.HandOver());
       }
       return;
@@ -456,8 +456,9 @@ public final class MembershipReconciler implements AutoCloseable {
         throw e;
       }
       if (joins) {
-        // Fetch the list now, as replication may be slow. A node removed before it sees itself in
-        // the list would otherwise keep asking to be added.
+        // Fetch the member list now instead of waiting for replication. This node keeps asking to
+        // join until it sees itself in the list, and could miss that moment if it is removed again
+        // soon.
         askOthers();
       }
       // Give the updated member list time to arrive through the log.

@@ -41,10 +41,16 @@ public final class DivergenceDetector implements AutoCloseable {
 
   private static final int ANSWER_MILLIS = 2_000;
 
-  /** How long to wait for the other members' digests of one checkpoint. */
+  /**
+   * How long to wait for the other members to report their hashes in one comparison of the
+   * replicas.
+   */
   private static final long PATIENCE_NANOS = 10_000_000_000L;
 
-  /** The longest time a checkpoint is postponed for open transactions on an otherwise idle node. */
+  /**
+   * The longest time that an otherwise idle leader postpones a comparison of the replicas because
+   * transactions are open.
+   */
   static final long YIELDS_MILLIS_MAX = 600_000;
 
   private final NodeConfig config;
@@ -56,7 +62,10 @@ public final class DivergenceDetector implements AutoCloseable {
   private final DivergenceSearch search;
   private final Thread thread;
 
-  /** The checkpoint being compared, or null. {@link #heard} has the members' digests for it. */
+  /**
+   * This node's hashes for the current comparison of replicas, or null if none is in progress.
+   * {@link #heard} collects the hashes of all members.
+   */
   private CheckpointReport open;
 
   private final Map<String, String> heard = new TreeMap<>();
@@ -201,8 +210,8 @@ public final class DivergenceDetector implements AutoCloseable {
       }
       case DIVERGED -> {
         replica.condemn(verdict.reason());
-        // condemn() has started a rebuild, but the database cannot be replaced while the search
-        // below runs: the rebuild first closes this detector and waits for this thread.
+        // Search for the log entry at which this replica diverged. condemn() has started replacing
+        // the database in the background, but the replacement waits for this thread to finish.
         search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
       }
       case NO_MAJORITY -> replica.suspend(verdict.reason());
@@ -216,10 +225,10 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * Records why the current checkpoint's comparison is undecided, if it is, and optionally ends the
-   * comparison.
+   * Updates the state of the current comparison of replicas.
    *
-   * @param done whether to stop waiting for more members
+   * @param done whether to end the comparison without waiting for more members
+   * @param why the reason why the comparison is undecided, or an empty string
    */
   private void settle(boolean done, String why) {
     if (!why.equals(undecided)) {

@@ -41,14 +41,14 @@ public final class DivergenceSearch {
   private long resultsAlikeIndex;
 
   /**
-   * The index at which the last complete and matching comparison of the whole database began; 0 if
-   * there is none.
+   * The log index up to which this replica's rows are known to match the majority's rows; 0 if
+   * unknown. It is the index at which the last successful comparison of the whole database began.
    */
   private long contentAlikeIndex;
 
   /**
-   * The index at which the current comparison of the whole database began. Each checkpoint compares
-   * one slice of the rows; the value is 0 if a slice was missed.
+   * The log index at which the current comparison of the whole database began. The replicas compare
+   * one range of rows at a time; the value is 0 if this node has missed a range.
    */
   private long passIndex;
 

@@ -16,7 +16,8 @@ public final class LedTerms implements ReplicaListener {
   private final NavigableSet<Long> led = new TreeSet<>();
 
   /**
-   * The first term from which {@link #led} contains every term in which this node was the leader.
+   * The earliest Raft term for which it is known whether this node was the leader. {@link #led} may
+   * be incomplete for earlier terms.
    */
   private long knownFrom = Long.MAX_VALUE;
 

@@ -47,8 +47,8 @@ public final class Rebuild implements AutoCloseable {
   private boolean closed;
 
   /**
-   * The reason for another rebuild, queued because the database being installed was also found to
-   * be wrong; otherwise null.
+   * The reason for a further rebuild, or null if none is queued. A rebuild is queued if the newly
+   * installed database also turns out to be wrong.
    */
   private String next;
 
@@ -157,8 +157,8 @@ public final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Whether the calling rebuild thread has already been marked as finished, in which case another
-   * thread may have started a new rebuild.
+   * Whether the calling thread is no longer the active rebuild thread. Another thread may then have
+   * started a new rebuild.
    */
   private synchronized boolean isEnded() {
     return thread != Thread.currentThread();

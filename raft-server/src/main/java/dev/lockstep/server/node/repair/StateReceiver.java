@@ -76,9 +76,9 @@ public final class StateReceiver implements Rebuild.Source {
   }
 
   /**
-   * Downloads a copy of the database that is newer than both this node's applied index and its
-   * snapshot. To ensure that, first has the leader append a new log entry, which the copy must
-   * include.
+   * Downloads an up-to-date copy of the database from another node. First makes the leader append a
+   * log entry, which the copy must include. This ensures that the copy is newer than this node's
+   * database and snapshot.
    */
   @Override
   public StateCopy receive() throws IOException, SQLException {

@@ -235,8 +235,8 @@ public final class Database {
   }
 
   /**
-   * Throws if the stored database belongs to another cluster than the data directory, as happens
-   * when its files were copied from there.
+   * Throws if the cluster id in the database file does not match the data directory's cluster id.
+   * That happens if the file was copied from another cluster.
    */
   private void checkCluster(MemberList stored) {
     if (!members.identity().accepts(stored.clusterId())) {

@@ -22,8 +22,9 @@ public final class AppliedEntries {
   private AppliedEntries() {}
 
   /**
-   * Advances the iterator to the applied index, or to its last entry if that is earlier. The
-   * skipped entries have no pending proposals: they were applied before SOFAJRaft started.
+   * Advances SOFAJRaft's iterator to {@code appliedIndex}, but not beyond the iterator's last
+   * entry. No caller is waiting for the skipped entries, because they were applied before SOFAJRaft
+   * started.
    */
   public static void skip(Iterator engine, long appliedIndex) {
     if (appliedIndex > engine.getIndex()) {

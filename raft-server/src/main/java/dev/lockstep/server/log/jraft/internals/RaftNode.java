@@ -42,12 +42,15 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-  /** The spin limit for a lock that is normally held for less than a microsecond. */
+  /**
+   * How many times to try SOFAJRaft's lock in a spin loop before giving up. The lock is normally
+   * held for less than a microsecond.
+   */
   private static final int LOOKS_MAX = 200;
 
   /**
-   * If more committed entries than this await applying, AppendEntries requests are handled on a
-   * thread that may block, because SOFAJRaft's queue might be full.
+   * The number of committed but unapplied entries above which SOFAJRaft's queue might be full.
+   * AppendEntries requests could then block, so they are handled outside the event loop.
    */
   private static final int BEHIND_MAX = 512;
 
@@ -79,8 +82,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private volatile long settledTerm = -1;
 
   /**
-   * The term that this member was offered by a leadership transfer, or -1. Votes in this term are
-   * counted without delay, because the old leader has given up its read lease.
+   * The Raft term in which this member is to take over by a leadership transfer, or -1. A candidate
+   * normally waits for the old leader's read lease to expire before counting votes. In this term it
+   * need not wait, because the old leader has given up the lease.
    */
   private volatile long inheritedTerm = -1;
 
@@ -307,8 +311,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Records that an append request of this term has been handled, so that later requests of the
-   * term need no disk write to store the term.
+   * Records that an AppendEntries request of this Raft term has been handled. The term is now on
+   * disk, so later requests of the same term will not block to store it.
    */
   public void settled(long term) {
     settledTerm = term;
@@ -337,8 +341,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   /**
    * Returns the commit index if this member is the leader and holds a valid read lease, or else -1.
-   * The index is up to date, because a lease is granted only by a read-index round, which succeeds
-   * only after the leader has committed an entry in its term.
+   * The index is up to date, because a leader gets a lease only after it has committed an entry in
+   * its own term.
    */
   public long leasedIndex() {
     if (!readLock.tryLock()) {
@@ -353,7 +357,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     }
   }
 
-  /** Delays counting a vote until any lease that the voter confirmed has expired. */
+  /**
+   * Counts a granted vote after a delay. The voter may have just renewed the old leader's read
+   * lease, which must expire before this member becomes leader.
+   */
   @Override
   public void handleRequestVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
     Runnable count = () -> super.handleRequestVoteResponse(voter, term, response);

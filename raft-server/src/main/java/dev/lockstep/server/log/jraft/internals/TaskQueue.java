@@ -66,7 +66,8 @@ public final class TaskQueue {
     if (STOPPING.getVolatile(node) != null || group.size() > queue.getBufferSize()) {
       return false;
     }
-    // Allocate before claiming slots: SOFAJRaft would wait forever for unpublished slots.
+    // Allocate the entries before claiming slots in SOFAJRaft's ring buffer. If an allocation
+    // failed after the claim, SOFAJRaft would wait forever for the slots to be filled.
     LogEntry[] entries = new LogEntry[group.size()];
     for (int i = 0; i < entries.length; i++) {
       entries[i] = new LogEntry();

@@ -88,9 +88,9 @@ public final class ProposalBatcher {
   }
 
   /**
-   * Submits the queued proposals if two consecutive calls of this method have found them waiting.
-   * Call periodically, so that the queue does not wait forever for an earlier proposal that
-   * SOFAJRaft has dropped.
+   * Submits proposals that have been stuck in the queue since the previous call. Call periodically.
+   * The queue waits for earlier proposals to complete, and would wait forever if SOFAJRaft had
+   * dropped them.
    */
   void sweep() {
     synchronized (this) {
@@ -153,8 +153,8 @@ public final class ProposalBatcher {
 
   private void delayEnded(long due) {
     synchronized (this) {
-      // If this alarm was for the current deadline, clear the flag so that an alarm that fired too
-      // early is scheduled again.
+      // The timer may have fired before the batch's deadline. Mark the timer as unset so that it
+      // can be scheduled again, unless it belongs to an outdated deadline.
       alarmSet &= due != dueNanos;
     }
     release(false);

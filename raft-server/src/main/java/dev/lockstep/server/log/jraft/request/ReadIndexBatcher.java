@@ -42,8 +42,8 @@ public final class ReadIndexBatcher {
   private static final long LOOK_MILLIS = 1;
 
   /**
-   * Marks a read-index request on a cluster's only voter, in place of an {@link #era} number. Such
-   * a request needs no heartbeats and is not batched.
+   * A special {@link #era} value for reads in a cluster with only one voter. Such reads need no
+   * heartbeats and are not batched.
    */
   private static final int ALONE = -1;
 

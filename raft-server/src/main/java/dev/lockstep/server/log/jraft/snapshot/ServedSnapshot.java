@@ -56,8 +56,8 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   }
 
   /**
-   * Records a download request for the snapshot with this reader id. Returns false only if the
-   * snapshot is open and its member's database is known to be wrong.
+   * Whether the snapshot with this reader id may be sent to another member. Returns false only for
+   * an open snapshot of a database that is known to be wrong. Also records the time of the request.
    */
   static boolean mayBeSent(long number) {
     ServedSnapshot given = OPEN.get(number);

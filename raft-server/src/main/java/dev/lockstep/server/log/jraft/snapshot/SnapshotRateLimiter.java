@@ -11,8 +11,9 @@ import java.io.IOException;
  */
 public final class SnapshotRateLimiter implements SnapshotThrottle {
   /**
-   * The most bytes charged for one request. SOFAJRaft requests chunks of this size, but requests
-   * the snapshot's file list without a size limit.
+   * The most bytes that one request counts toward the rate limit, which equals SOFAJRaft's chunk
+   * size. The cap is needed because the request for a snapshot's file list asks for an unlimited
+   * size.
    */
   private static final long PIECE_BYTES_MAX = 128 << 10;
 

@@ -142,7 +142,10 @@ public final class EngineStorage implements JRaftServiceFactory {
     return log;
   }
 
-  /** Returns the stored term, or -1. A term is stored before any message is sent in it. */
+  /**
+   * Returns the Raft term stored on disk, or -1 if the vote store does not exist yet. A member
+   * stores a new term before it sends any message with that term.
+   */
   public long term() {
     VoteFile known = vote;
     return known == null ? -1 : known.getTerm();

@@ -160,9 +160,9 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Whether this member voted for itself but is no longer a candidate, because the election timed
-   * out while the vote was being written to disk. SOFAJRaft would still count such a vote, which
-   * makes a one-node cluster fail to start.
+   * Whether the vote is for this member itself although the member is no longer a candidate. That
+   * happens if the election times out while the vote is being written to disk. SOFAJRaft would
+   * still count the vote, and a one-node cluster would then fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())

@@ -25,7 +25,10 @@ final class AcceptedPeer extends PeerFrames {
   private AppendQueue appends;
   private Channel channel;
 
-  /** The caller's greeting; null until the handshake succeeds. */
+  /**
+   * The handshake message in which the connecting member identified itself; null until the
+   * handshake succeeds.
+   */
   private volatile PeerGreeting caller;
 
   /**
@@ -33,7 +36,10 @@ final class AcceptedPeer extends PeerFrames {
    */
   private volatile boolean toldLineage;
 
-  /** The greeting of a caller that was challenged to prove the cluster secret, or null. */
+  /**
+   * The peer's first handshake message, saved when the peer is asked to prove that it knows the
+   * cluster secret; null until then.
+   */
   private PeerGreeting asked;
 
   private String challenge;
@@ -97,8 +103,9 @@ final class AcceptedPeer extends PeerFrames {
   }
 
   /**
-   * Closes the connection if the handshake lacked this member's cluster identity (lineage) and that
-   * identity is now known. The peer receives it on reconnecting. Thread-safe.
+   * Makes the peer reconnect, so that a new handshake tells it this member's cluster identity
+   * (lineage). Does nothing if the peer already has the identity, or if the identity is still
+   * unknown. Thread-safe.
    */
   void introduceAnew() {
     PeerGreeting known = caller;

@@ -16,14 +16,20 @@ import java.util.function.LongSupplier;
 final class AdaptiveTimeout {
   private static final int MILLIS_PER_MIB = 125;
 
-  /** How long an extension lasts: enough to send, write and apply the entry. */
+  /**
+   * How long the Raft timeouts stay extended for a large log entry: enough to send, write and apply
+   * the entry.
+   */
   static final long LASTS_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int LARGE_BYTES = 2 << 20;
 
   private final LongSupplier nanoTime;
 
-  /** When each extension expires, indexed by entry size in MiB. */
+  /**
+   * For each entry size in MiB, the time until which an entry of that size extends the Raft
+   * timeouts.
+   */
   private final long[] untilNanos = new long[(PeerMessage.FRAME_BYTES_MAX >> 20) + 1];
 
   /**

@@ -50,7 +50,10 @@ public final class MemberOptions extends NodeOptions {
     return super.getLeaderLeaseTimeoutMs() + extraMillis();
   }
 
-  /** Enables timeout extensions. Call after SOFAJRaft has fixed the periods of its timers. */
+  /**
+   * Allows the Raft timeouts to be extended for large entries from now on. Call after SOFAJRaft has
+   * set the periods of its timers.
+   */
   public void started() {
     started = true;
   }

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A pending request to another member. It completes once, and never on the sending thread, where
- * SOFAJRaft holds a lock and has not yet recorded the request. Thread-safe.
+ * A pending request to another member, whose callback runs exactly once. The callback never runs on
+ * the sending thread, because that thread holds a SOFAJRaft lock and has not yet recorded the
+ * request. Thread-safe.
  */
 final class PeerCall {
   private final InvokeCallback callback;

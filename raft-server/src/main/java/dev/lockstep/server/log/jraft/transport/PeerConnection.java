@@ -123,7 +123,10 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
   }
 
-  /** Whether a request with entries up to this index has no answer yet. */
+  /**
+   * Whether any log entry at or below this index has been sent to the peer and still awaits a
+   * response.
+   */
   boolean owesAnswerFor(long index) {
     return calls.values().stream().anyMatch(call -> call.firstIndex() <= index);
   }
@@ -155,7 +158,8 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     calls.put(number, call);
     outbox.add(frame, delayNanos);
     if (end != null) {
-      // A concurrent close may have missed this call.
+      // Another thread may have closed the connection just before this call was registered, so fail
+      // the call here.
       failAll();
     }
   }

@@ -6,12 +6,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
 /**
- * The first frame of a peer connection, which identifies the caller. The reply holds the reason for
- * a refusal, or an empty string.
+ * The first frame of a connection between members, which identifies the connecting member (the
+ * caller). The reply holds the reason for a refusal, or an empty string.
  *
  * <p>If the cluster has a secret, the reply also holds a challenge. The caller then sends a nonce
- * and its proof, and gets a second reply with the other side's proof. The final reply ends with the
- * lineage.
+ * and proof that it knows the secret, and gets a second reply with the other side's proof. The
+ * final reply ends with a string that identifies the cluster (its lineage).
  *
  * @param cluster the caller's cluster id, which must match
  * @param group the name of the caller's log

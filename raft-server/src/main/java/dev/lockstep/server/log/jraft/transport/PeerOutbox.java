@@ -102,7 +102,8 @@ final class PeerOutbox {
   }
 
   private void drain() {
-    // Reset before polling, so that a frame added later schedules another drain.
+    // Clear the flag before emptying the queue, so that a frame added later schedules another call
+    // of this method.
     scheduled.set(false);
     boolean written = false;
     for (ByteBuf frame = frames.poll(); frame != null; frame = frames.poll()) {

@@ -20,7 +20,7 @@ public final class Peers {
   /** The current mapping between member ids and addresses. It is replaced, never modified. */
   private volatile Names names;
 
-  /** An immutable version of the mapping. */
+  /** An immutable two-way mapping between member ids and addresses. */
   private static final class Names {
     private final Map<String, PeerId> peerOfMember = new HashMap<>();
     private final Map<PeerId, String> memberOfPeer = new HashMap<>();
@@ -44,7 +44,9 @@ public final class Peers {
     this.self = names.peerOfMember.get(member);
   }
 
-  /** Replaces the mapping. This member keeps its original address. */
+  /**
+   * Replaces the mapping between member ids and addresses. This member keeps its original address.
+   */
   public void name(List<LogOptions.Member> members) {
     names = new Names(members);
   }

@@ -98,7 +98,10 @@ public final class RaftRpcClient implements RpcClient {
     return isOpen(urgent.known(to));
   }
 
-  /** Whether a request can be sent now, regardless of queued entries. Does not block. */
+  /**
+   * Whether the connection for small requests to this member is open. Ignores the separate
+   * connection for log entries. Does not block.
+   */
   @Override
   public boolean checkConnection(Endpoint to, boolean createIfAbsent) {
     return isOpen(createIfAbsent ? urgent.to(to) : urgent.known(to));

@@ -6,17 +6,18 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Under load, delays sending entries to one follower that is not needed for the majority, so that
- * this follower receives many entries with one message and one fsync. If the other followers stall,
- * commits take up to {@link #GATHER_NANOS} longer once, and the follower is then no longer delayed.
- * Thread-safe.
+ * Batches the log entries for one follower that is not needed for a majority. Under load, requests
+ * to that follower are delayed, so that many entries share one message and one fsync. If the other
+ * followers stall, commits are held up once, by at most {@link #GATHER_NANOS}, and the batching
+ * then stops. Thread-safe.
  */
 final class SpareMember {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
   /**
-   * The fewest entries that a request must have to start a delay. Smaller requests indicate light
-   * load, where it is better to send to all followers and commit on the fastest response.
+   * The minimum number of entries in a request before the leader starts delaying requests to a
+   * follower. Smaller requests indicate light load, where it is better to send to all followers at
+   * once and commit on the fastest response.
    */
   static final int ENTRIES_MIN = 2;
 
