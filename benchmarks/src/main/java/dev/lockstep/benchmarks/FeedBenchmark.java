@@ -25,7 +25,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how fast a feed reaches its consumer, and what waiting queries cost other writes. */
+/**
+ * Measures how quickly a change feed delivers changes to its consumer, and how much overhead idle
+ * WAIT queries add to writes.
+ */
 @Command(
     name = "benchmarks/run-feeds.sh",
     sortOptions = false,

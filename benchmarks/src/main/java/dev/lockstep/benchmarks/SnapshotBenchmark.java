@@ -226,7 +226,8 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   /**
-   * Measures a snapshot installation by keeping a node down until the others compact their logs.
+   * Measures sending a snapshot to a lagging node. The node is kept down until the other nodes have
+   * compacted their logs, so that it needs a snapshot to catch up.
    */
   private void installation(BenchmarkCluster cluster) throws Exception {
     int away = BenchmarkCluster.NODES - 1;

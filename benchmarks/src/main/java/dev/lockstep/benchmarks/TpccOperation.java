@@ -178,8 +178,8 @@ final class TpccOperation implements TimedOperation {
   }
 
   /**
-   * Adds a payment to the year-to-date totals of the home warehouse and the district, and returns
-   * their concatenated names.
+   * Adds a payment to the year-to-date totals of the client's warehouse and of the district.
+   * Returns the warehouse name followed by the district name.
    */
   private String receive(int district, int amount) throws SQLException {
     terminal.updateOne(

@@ -15,15 +15,17 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class Confirmations {
   /**
-   * How long a read waits for the replica to catch up before it is sent to a node. Without this
-   * wait, the node's response would show the application even newer changes, and the replica would
-   * be too old for the next read as well.
+   * How long a read waits for the replica to catch up before falling back to a node. Falling back
+   * at once could keep the replica unused. Each node response shows the application newer data, and
+   * the replica must reach that data before it may serve the next read.
    */
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * Evidence that the replica's file contains all changes up to {@code logIndex}, and all changes
-   * committed before a poll that began at {@code askedNanos}.
+   * Records how current the replica's file was after a poll of the change feed.
+   *
+   * @param logIndex the file contains all changes up to this Raft log index
+   * @param askedNanos when the poll began; the file contains all changes committed before this time
    */
   private record Confirmation(long logIndex, long askedNanos) {}
 

@@ -67,15 +67,18 @@ final class CopiedTable {
     return select + " NOT INDEXED";
   }
 
-  /** Inserts a row, and returns the amount by which the checksum changes. */
+  /**
+   * Inserts a row. Returns the row's hash, which the caller adds to the checksum of the replica's
+   * file.
+   */
   long insert(Object[] row) throws SQLException {
     Stepping.start(writer.prepare(insert), row);
     return StoredRows.hash(row);
   }
 
   /**
-   * Whether a change from the feed is complete enough to apply: no new value is omitted, and no
-   * primary key value of the old row is omitted or NULL.
+   * Whether a change from the feed has all the values needed to apply it. The new row, if any, must
+   * be complete. The old row, if any, must have a complete primary key without NULLs.
    */
   boolean canApply(Change change) throws SQLException {
     if (change.oldRow() != null) {
@@ -89,9 +92,11 @@ final class CopiedTable {
   }
 
   /**
-   * Applies an insert, update or delete, and returns the amount by which the checksum changes.
+   * Applies an insert, update or delete. Returns the amount to add to the checksum of the replica's
+   * file.
    *
-   * @param hasTriggers whether a trigger may have changed the row without the change showing it
+   * @param hasTriggers whether the table has triggers in the cluster. If so, the change's old row
+   *     is not compared with the stored row, because a trigger may have modified the row in between
    */
   long apply(Change change, boolean hasTriggers) throws SQLException, DamagedCopyException {
     ChangedRow old = change.oldRow();

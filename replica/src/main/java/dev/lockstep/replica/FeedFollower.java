@@ -105,7 +105,10 @@ final class FeedFollower {
     }
   }
 
-  /** Follows the feed as long as possible, and returns the pause before the next attempt. */
+  /**
+   * Polls the change feed until polling fails or must restart. Returns the milliseconds to wait
+   * before the next attempt.
+   */
   private long attempt() throws InterruptedException {
     try {
       if (!directory.tryLock()) {

@@ -55,8 +55,9 @@ final class FeedSubscription implements AutoCloseable {
    * Prepares for polling. Reuses the existing file if it matches the cluster, feed and schema, and
    * otherwise copies the tables.
    *
-   * @param audit whether to verify the file even if it is already in use, and to copy again if a
-   *     table was dropped from the file because a change could not be applied
+   * @param audit whether to verify the file even if it already serves queries. If the file lacks a
+   *     table, all tables are copied again. A table is removed from the file when one of its
+   *     changes cannot be applied
    */
   void start(boolean audit) throws SQLException, IOException {
     boolean unverified = audit || copy.readers() == null;
@@ -114,7 +115,11 @@ final class FeedSubscription implements AutoCloseable {
     return copy.file().isCopyOf(origin());
   }
 
-  /** Applies a page of changes, and commits after the last transaction that ends in the page. */
+  /**
+   * Applies the changes from one poll to the replica's file. Commits up to the last complete
+   * transaction, and leaves later changes uncommitted. Returns false if the tables must be copied
+   * again.
+   */
   private boolean apply(List<Change> changes, long logIndex)
       throws SQLException, DamagedCopyException {
     long commitPosition =

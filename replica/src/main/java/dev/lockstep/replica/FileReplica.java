@@ -68,7 +68,11 @@ final class FileReplica implements LocalReplica {
     }
   }
 
-  /** Returns the plan of a query, provided that the file can answer it and is fresh enough. */
+  /**
+   * Returns the compiled query for running on the replica.
+   *
+   * @throws RemoteReadException if the replica cannot run the query or is out of date
+   */
   private LocalQuery admit(ReplicaReaders readers, String sql, Requirements requirements)
       throws RemoteReadException {
     if (readers == null || readers.isStandardMode() != requirements.standardMode()) {

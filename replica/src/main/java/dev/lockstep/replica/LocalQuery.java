@@ -84,7 +84,10 @@ final class LocalQuery {
     return namesTable && words.isOneOf(0, "SELECT", "WITH");
   }
 
-  /** Whether a second statement, a row lock or a WAIT clause begins at a token. */
+  /**
+   * Whether the SQL token at {@code index} starts something that only a node can run: a second
+   * statement, a lock clause such as FOR UPDATE, or a WAIT clause.
+   */
   private static boolean beginsRemoteClause(Words words, int index) {
     if (index + 1 == words.size()) {
       return false;
@@ -156,7 +159,10 @@ final class LocalQuery {
     return nowNanos - remoteUntilNanos < 0;
   }
 
-  /** Starts the backoff, and returns the exception that sends this execution to a node. */
+  /**
+   * Records that this query exceeded the replica's time or size limit, so that it bypasses the
+   * replica for a while. Returns the exception that redirects the current execution to a node.
+   */
   RemoteReadException exceededLimit() {
     remoteUntilNanos = System.nanoTime() + BACKOFF_NANOS;
     return new RemoteReadException(RemoteReason.LIMIT);

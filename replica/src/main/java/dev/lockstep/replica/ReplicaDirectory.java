@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory of one replica, locked against all other replicas. Used by the follower's thread.
+ * The directory of one replica. A file lock keeps other replicas from using it. Confined to the
+ * thread that polls the change feed.
  */
 final class ReplicaDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirectory.class);

@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writing connection to the replica's file. The file has the nodes' definitions of tables and
- * indexes, but no triggers, and enforces neither checks nor foreign keys. Each commit also stores
- * the feed's position and a checksum of all rows. Used by the follower's thread.
+ * The connection that writes the replica's SQLite file. Tables and indexes are defined as in the
+ * cluster. The file has no triggers, and enforces neither CHECK constraints nor foreign keys. Each
+ * commit also stores the feed position and a checksum of all rows. Confined to the thread that
+ * polls the change feed.
  */
 final class ReplicaFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaFile.class);
@@ -178,7 +179,10 @@ final class ReplicaFile implements AutoCloseable {
     checksum += table.apply(change, hasTriggers);
   }
 
-  /** Removes a table. Close all readers first, because their plans rely on the schema. */
+  /**
+   * Drops a table from the replica's file. The caller must first close all read connections,
+   * because their compiled queries depend on the schema.
+   */
   void drop(CopiedTable table) throws SQLException {
     checksum -= table.computeChecksum();
     writer.execute("DROP TABLE " + table.quotedName());

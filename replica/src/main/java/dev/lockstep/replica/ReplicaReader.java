@@ -30,8 +30,8 @@ final class ReplicaReader {
    */
   static final long CHANGING = -1;
 
-  // The size limit of a local query's result. Because of this limit and the time limit below, local
-  // queries need no cursors, timeouts or cancellation.
+  // The maximum result size of a query on the replica. Local queries are limited in both size and
+  // time, so they need no support for paging, query timeouts or cancellation.
   private static final int RESULT_BYTES_MAX = 1 << 20;
   private static final long QUERY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -51,8 +51,9 @@ final class ReplicaReader {
   static ReplicaReader open(Path file) throws SQLException {
     ReplicaReader reader = new ReplicaReader(SqliteReader.open(file));
     try (Statement statement = reader.sqlite.connection().createStatement()) {
-      // Sort in memory, within the time limit. If a temporary file could not be written, SQLite
-      // would end the reader's snapshot, and the failure would be taken for a damaged copy.
+      // Keep temporary data for sorting in memory; the query time limit bounds its size. A failed
+      // write to a temporary file would end the read transaction, and would be mistaken for
+      // corruption of the replica's file.
       statement.execute("PRAGMA temp_store = MEMORY");
       ProgressHandler.setHandler(
           reader.sqlite.connection(), OPERATIONS_PER_TIME_CHECK, reader.new TimeLimit());

@@ -78,7 +78,10 @@ final class ReplicaReaders {
     return standardMode;
   }
 
-  /** Returns an upper bound for the log index of any change that a local query has seen. */
+  /**
+   * Returns a Raft log index that bounds the replica's content: no query on the replica has seen a
+   * change with a higher index.
+   */
   long contentIndex() {
     return contentIndex;
   }
@@ -112,7 +115,10 @@ final class ReplicaReaders {
     }
   }
 
-  /** Returns a reader with a snapshot of the present state. Pair with {@link #giveBack}. */
+  /**
+   * Borrows a read connection that sees the latest commit to the replica's file. Return the
+   * connection with {@link #giveBack}.
+   */
   ReplicaReader borrow() throws SQLException, RemoteReadException {
     ReplicaReader reader = take();
     try {

@@ -134,7 +134,7 @@ final class ServedCopy {
     }
   }
 
-  /** Stops answering, and closes the file. Idempotent. */
+  /** Stops serving queries and closes the replica's file. Idempotent. */
   void close() {
     withdraw();
     if (file != null) {
@@ -143,7 +143,7 @@ final class ServedCopy {
     }
   }
 
-  /** Stops answering, and deletes the file. */
+  /** Stops serving queries and deletes the replica's file. */
   void discard() {
     close();
     try {

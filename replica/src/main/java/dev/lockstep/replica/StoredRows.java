@@ -12,7 +12,7 @@ final class StoredRows {
 
   private StoredRows() {}
 
-  /** Returns the row that a statement has stepped to. */
+  /** Returns the column values of a running statement's current result row. */
   static Object[] current(PreparedStatement statement, int columns) throws SQLException {
     Object[] row = new Object[columns];
     for (int i = 0; i < columns; i++) {

@@ -110,9 +110,10 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   /**
-   * Waits for a leader, and loads the sample. The URL switches a new database to the standard mode.
+   * Connects to the database, waiting for a leader, and loads the sample data if requested.
+   * Connecting with {@code url} also switches a new database to the standard SQL mode.
    *
-   * @return whether the sample was loaded
+   * @return whether the sample data was loaded
    */
   private boolean prepareDatabase(String url) throws SQLException, IOException {
     try (Connection connection =

@@ -97,8 +97,8 @@ final class PatientRetries implements RetryStrategy {
   }
 
   /**
-   * Returns false: the delegate already has the defaults, and the SDK would otherwise replace this
-   * strategy.
+   * Returns false, so that the AWS SDK does not replace this retry strategy. The wrapped strategy
+   * already has the SDK's defaults.
    */
   @Override
   public boolean useClientDefaults() {

@@ -99,8 +99,8 @@ final class S3Upload {
   }
 
   /**
-   * Aborts this key's multipart uploads left by a killed process, whose parts are invisible but
-   * billed.
+   * Aborts any unfinished multipart uploads of this object, such as those of a killed process. S3
+   * charges for the uploaded parts, although they do not appear as objects.
    */
   private void abortFormer() {
     try {

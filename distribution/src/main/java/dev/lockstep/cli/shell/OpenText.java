@@ -27,7 +27,10 @@ final class OpenText {
     return closing == '\'' || closing == '"' || closing == '`' || closing == ']';
   }
 
-  /** Notes that the last semicolon did not end the statement, which must therefore be a trigger. */
+  /**
+   * Records that the current statement is a CREATE TRIGGER. Called when a semicolon did not end the
+   * statement, which happens only in a trigger's body.
+   */
   void goesOn() {
     trigger = true;
   }

@@ -294,7 +294,10 @@ final class Shell implements AutoCloseable {
     };
   }
 
-  /** Like {@link #value}, but booleans, and numbers stored in date columns, keep their types. */
+  /**
+   * Like {@link #value}, but does not convert booleans to strings. A number stored in a date column
+   * is also returned as a number.
+   */
   private static Object typedValue(ResultSet rows, int column, int type) throws SQLException {
     if (type == Types.BOOLEAN) {
       return rows.getObject(column);

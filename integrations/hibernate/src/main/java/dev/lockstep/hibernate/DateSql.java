@@ -177,8 +177,11 @@ final class DateSql {
   }
 
   /**
-   * Returns SQL that counts whole periods of this many months. As in {@link
-   * java.time.LocalDateTime#until}, the last day counts only once its time of day is reached.
+   * Returns SQL for the number of whole periods between two timestamps. For example, from January
+   * 15 at 10:00 to February 15 at 09:00 is not yet a whole month, as in {@link
+   * java.time.LocalDateTime#until}.
+   *
+   * @param months the length of a period, such as 12 for years
    */
   private static String months(int months) {
     String before =

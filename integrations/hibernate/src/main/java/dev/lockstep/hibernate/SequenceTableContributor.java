@@ -28,7 +28,8 @@ public final class SequenceTableContributor implements AdditionalMappingContribu
       MetadataBuildingContext context) {
     Dialect dialect = mappings.getDatabase().getDialect();
     if (dialect instanceof LockstepDialect) {
-      // Use a second pass, which also sees the entities of other contributors.
+      // Defer the work to Hibernate's second mapping pass, so that it also covers entities added by
+      // other mapping contributors.
       mappings.addSecondPass(
           entities -> {
             entities.values().forEach(entity -> serve(entity, dialect));

@@ -109,8 +109,8 @@ final class SequenceTableGenerator
   }
 
   /**
-   * Returns the SQL that reserves a block. Like Hibernate, it uses the first row, since several
-   * applications may each have inserted one.
+   * Returns the UPDATE that reserves a block of ids. The sequence table may have several rows if
+   * several applications initialized it. Like Hibernate, the UPDATE uses the first row.
    */
   private String takeBlock(SharedSessionContractImplementor session) {
     if (takeBlock == null) {
@@ -161,7 +161,8 @@ final class SequenceTableGenerator
     }
 
     /**
-     * Reserves a block in autocommit mode, since a pool would otherwise roll the reservation back.
+     * Reserves a block of ids and returns its first value. Uses autocommit, because a connection
+     * pool would otherwise roll the reservation back.
      */
     @Override
     public IntegralDataTypeHolder execute(Connection connection) throws SQLException {

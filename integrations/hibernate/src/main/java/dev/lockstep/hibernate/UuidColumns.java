@@ -19,10 +19,10 @@ import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 import org.hibernate.type.SqlTypes;
 
 /**
- * Decides at startup whether {@link Uuids} binds UUID parameters as strings or as bytes. Strings
- * are used in the standard SQL mode, unless an entity stores a UUID in a binary column, where a
- * string would match no row. Hibernate creates such binary columns while a database is in SQLite
- * mode.
+ * Decides at startup whether {@link Uuids} binds UUID parameters as strings or as bytes. The
+ * standard SQL mode normally uses strings. Bytes are used if any entity stores a UUID in a binary
+ * column, because a string would match no row there. Hibernate creates such columns while a
+ * database is in SQLite mode.
  */
 public final class UuidColumns implements Integrator {
   private static final Pattern BINARY = Pattern.compile("(?i)BLOB|BINARY|BYTEA");

@@ -87,9 +87,9 @@ final class ChangeRecordReader implements RecordReader {
   }
 
   /**
-   * Returns a heartbeat record that carries the current offset. It makes Kafka Connect store the
-   * feed position even if a transformation has filtered out the latest records, and their offsets
-   * with them.
+   * Returns a heartbeat record that carries the current offset. Kafka Connect does not store the
+   * offsets of records that a transformation filters out. Heartbeats keep the stored offset
+   * advancing in that case.
    */
   private SourceRecord heartbeat() {
     heartbeatPosition = offset.position();

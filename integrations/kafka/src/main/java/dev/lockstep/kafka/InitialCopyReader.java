@@ -34,9 +34,9 @@ final class InitialCopyReader implements RecordReader {
   /**
    * Begins copying the existing rows.
    *
-   * @param interrupted the offset of an earlier, unfinished copy, or null. The feed is later read
-   *     from that older position, so that consumers see the deletion of any row that the earlier
-   *     copy sent
+   * @param interrupted the offset of an earlier, unfinished copy, or null. That copy may have sent
+   *     rows that have since been deleted. The feed is later read from this offset, so that
+   *     consumers see those deletions
    */
   InitialCopyReader(SourceConfig config, Connection connection, SourceOffset interrupted)
       throws SQLException {

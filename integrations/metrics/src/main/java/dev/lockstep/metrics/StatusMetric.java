@@ -283,7 +283,10 @@ enum StatusMetric {
     MILLIS,
     /** 1 if the value is not empty, 0 if it is. */
     PRESENT,
-    /** For a key of the form {@code name=value}: 1 if the status has that value, else 0. */
+    /**
+     * The metric's key has the form {@code name=value}. The metric is 1 if the node's status entry
+     * {@code name} equals {@code value}, and otherwise 0.
+     */
     IS,
     /** 1 if there is a status at all, else 0. */
     ANSWERS

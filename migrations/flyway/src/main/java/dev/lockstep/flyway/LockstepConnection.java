@@ -28,8 +28,9 @@ final class LockstepConnection extends Connection<LockstepDatabase> {
   }
 
   /**
-   * Serializes migrators with a named lock, which survives failover and lasts at most as long as
-   * this connection. If autocommit is off, only Flyway's transaction provides isolation.
+   * Runs the callable while holding a cluster-wide named lock, so that only one Flyway instance
+   * migrates at a time. The lock survives failover and never outlives this connection. If
+   * autocommit is off, no lock is taken, and only Flyway's transaction provides isolation.
    */
   @Override
   public <T> T lock(Table table, Callable<T> callable) {

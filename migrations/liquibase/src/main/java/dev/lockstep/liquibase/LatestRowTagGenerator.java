@@ -9,8 +9,8 @@ import liquibase.sqlgenerator.core.TagDatabaseGenerator;
 import liquibase.statement.core.TagDatabaseStatement;
 
 /**
- * Tags only the latest change set. Liquibase's generator tags every change set of the latest
- * second, so a rollback to the tag would go too far.
+ * Tags only the latest change set. Liquibase's own generator also tags other change sets that ran
+ * in the same second. A rollback to the tag would then undo too much.
  */
 public final class LatestRowTagGenerator extends TagDatabaseGenerator {
   @Override

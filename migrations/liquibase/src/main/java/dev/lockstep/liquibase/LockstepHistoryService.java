@@ -53,8 +53,9 @@ public final class LockstepHistoryService extends StandardChangeLogHistoryServic
   }
 
   /**
-   * Reads the executed change sets. Without the lock, other migrators may write at any time, so the
-   * read transaction is ended at once: the next read then sees fresh data instead of a conflict.
+   * Returns the executed change sets. If this connection does not hold the change log lock, another
+   * migrator may write at any time. In that case the read transaction is ended at once, so that the
+   * next read sees fresh data instead of failing with a conflict.
    */
   @Override
   public List<RanChangeSet> getRanChangeSets() throws DatabaseException {

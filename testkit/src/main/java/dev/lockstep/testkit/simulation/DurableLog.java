@@ -83,7 +83,8 @@ final class DurableLog {
   }
 
   /**
-   * Compacts the log up to a snapshot. Keeps later entries only if the log matches the snapshot.
+   * Discards the log entries that a snapshot covers. Later entries are kept only if the log
+   * contains the snapshot's last entry, with the same term.
    */
   void beginAfter(Snapshot newest) {
     if (newest.index <= lastIndex()
@@ -119,7 +120,10 @@ final class DurableLog {
     return -1;
   }
 
-  /** Whether a voter with this log votes for a candidate (Raft thesis, section 3.6.1). */
+  /**
+   * Whether the candidate's log is at least as up to date as this log. Raft grants a vote only in
+   * that case (Raft thesis, section 3.6.1).
+   */
   boolean votesFor(DurableLog candidate) {
     return candidate.lastTerm() > lastTerm()
         || (candidate.lastTerm() == lastTerm() && candidate.lastIndex() >= lastIndex());

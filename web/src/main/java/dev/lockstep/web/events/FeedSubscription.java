@@ -16,8 +16,8 @@ final class FeedSubscription implements Subscription {
   private static final int PAGE_SIZE_MAX = 1_000;
 
   /**
-   * The target size of the changes fetched by one poll. It is small because all event streams may
-   * hold that much at once, possibly in the same heap as a node.
+   * The approximate number of bytes to fetch per poll of the feed. The value is small because every
+   * event stream may buffer that much, and a node may share the same heap.
    */
   private static final int PAGE_BYTES = 512 << 10;
 
@@ -32,7 +32,11 @@ final class FeedSubscription implements Subscription {
     this.feed = feed;
   }
 
-  /** Subscribes to the changes after a position, or after the feed's "start" or "end". */
+  /**
+   * Returns a factory for a subscription to a change feed.
+   *
+   * @param after where to begin: "start", "end", or the numeric position of the last change to skip
+   */
   static Opener opener(String feed, String after) {
     return connection ->
         new FeedSubscription(ChangeFeed.open(connection, feed, position(connection, feed, after)));

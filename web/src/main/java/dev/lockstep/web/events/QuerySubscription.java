@@ -27,9 +27,10 @@ final class QuerySubscription implements Subscription {
   }
 
   /**
-   * Parses a statement in Hrana's format.
+   * Returns a factory for a subscription to a query's result.
    *
-   * @param fingerprint identifies the result that the client has already; null for none
+   * @param statement the query, as JSON with the Hrana protocol's fields "sql" and "args"
+   * @param fingerprint the hash of the result that the client already has, or null
    */
   static Opener opener(JsonObject statement, String fingerprint) throws HttpException {
     String sql = statement.string("sql");

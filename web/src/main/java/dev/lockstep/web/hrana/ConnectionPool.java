@@ -28,9 +28,10 @@ final class ConnectionPool implements AutoCloseable {
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
   /**
-   * An idle connection.
+   * An idle connection, which may be reserved for a client session.
    *
-   * @param baton the continuation token of the stream for which the connection is reserved, or null
+   * @param baton the token that the session will send with its next request; null if the connection
+   *     is not reserved
    */
   private record Idle(StreamConnection connection, String baton, long sinceNanoTime) {}
 
@@ -153,8 +154,8 @@ final class ConnectionPool implements AutoCloseable {
   }
 
   /**
-   * Moves a borrowed connection from the pool's size limit to the separate limit for WAIT queries,
-   * until the connection is returned. This frees a slot for other requests.
+   * Frees a pool slot for other requests while this connection runs a long-polling (WAIT) query.
+   * Until it is returned, the connection counts towards a separate limit for such queries.
    */
   synchronized void markWaiting(StreamConnection connection) throws SQLException {
     if (!waiting.contains(connection)) {

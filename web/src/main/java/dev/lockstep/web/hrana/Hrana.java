@@ -113,8 +113,9 @@ public final class Hrana implements WebService {
   }
 
   /**
-   * Handles the cursor endpoint: sends the baton (the token for the client's next request), then
-   * streams the result rows.
+   * Handles Hrana's {@code cursor} endpoint, which streams a batch's results instead of buffering
+   * them. The response begins with the baton, a token that lets the client's next request continue
+   * the session.
    */
   private void cursor(WebExchange exchange) throws HttpException, IOException, SQLException {
     HranaBatch batch = HranaBatch.parse(exchange.json().object("batch"));
@@ -134,8 +135,8 @@ public final class Hrana implements WebService {
       }
       new CursorWriter(json).run(baton, batch, executor);
     } finally {
-      // Keep the stream even if sending failed: a client may abandon the remaining rows and
-      // continue its transaction.
+      // Keep the client's session even if sending failed: a client may abandon the remaining rows
+      // and continue its transaction.
       streams.putBack(stream, baton);
     }
   }
@@ -150,7 +151,10 @@ public final class Hrana implements WebService {
         });
   }
 
-  /** Splits a script for the console, which shows a result for each statement. */
+  /**
+   * Splits the posted SQL script into statements and responds with the list. The browser console
+   * uses the list to show one result per statement.
+   */
   private static void split(WebExchange exchange) throws HttpException, IOException {
     List<String> statements = StatementText.split(exchange.json().string("sql"), exchange.memory());
     exchange.respondJson(

@@ -59,7 +59,10 @@ final class HranaStream {
     return connection == null || !connection.raw().isInTransaction();
   }
 
-  /** Whether the stream has no transaction, stored SQL, named lock or disabled foreign keys. */
+  /**
+   * Whether this client session has nothing to keep between requests: no open transaction, stored
+   * SQL or named lock, and foreign keys are still enforced.
+   */
   boolean isStateless() {
     return storedSql.isEmpty() && (connection == null || connection.isStateless());
   }
@@ -105,9 +108,10 @@ final class HranaStream {
   }
 
   /**
-   * Releases the stream's memory and returns its connection to the pool.
+   * Releases this client session's memory and returns its connection to the pool.
    *
-   * @param baton the token with which the client may continue a stateless stream; otherwise null
+   * @param baton the token that the client will send to continue a stateless session; otherwise
+   *     null
    */
   void release(String baton) {
     memory.close();

@@ -114,8 +114,8 @@ final class Pipeline {
   }
 
   /**
-   * Whether any request needs a database connection. Storing SQL counts too, so that the pool size
-   * also limits the number of stateful streams.
+   * Whether the pipeline must borrow a database connection. Even a request that only stores an SQL
+   * string borrows one. This way the pool size also limits how many client sessions can hold state.
    */
   boolean needsConnection() {
     return requests.stream()

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets another thread cancel the statements of one HTTP request. Synchronization prevents a late
- * cancel from reaching the pooled connection after the statement has ended, when another client may
- * be using that connection.
+ * Lets another thread cancel the statements of one HTTP request. Locking ensures that a cancel is
+ * never sent after the statement has ended. By then, another client may be using the pooled
+ * connection.
  */
 final class RequestCancellation implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RequestCancellation.class);

@@ -40,7 +40,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
   enum Trait {
     /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
     READ_ONLY,
-    /** An INSERT with a VALUES clause, which can generate only as many keys as it lists rows. */
+    /**
+     * The statement is an INSERT with a VALUES clause. It therefore generates at most one key per
+     * listed row.
+     */
     VALUES,
     /** An INSERT that may update rows instead. */
     UPSERT,
@@ -135,8 +138,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     }
 
     /**
-     * Whether the token leaves a function's argument list empty. SQLite reads {@code f(*)}, {@code
-     * f(ALL)} and {@code f(DISTINCT)} as {@code f()}.
+     * Whether the token is {@code *}, ALL or DISTINCT. These tokens do not count as function
+     * arguments: SQLite reads {@code f(*)}, {@code f(ALL)} and {@code f(DISTINCT)} as {@code f()}.
      */
     private boolean isNoArgument(SqlToken token) {
       return token.isSymbol(sql, '*') || token.isWord(sql, "ALL") || token.isWord(sql, "DISTINCT");

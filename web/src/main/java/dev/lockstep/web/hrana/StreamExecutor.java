@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Executes the statements of one HTTP request on its stream. Used by the request's thread. */
+/**
+ * Executes the statements of one HTTP request in the client's session (a Hrana "stream"). Confined
+ * to the request's thread.
+ */
 final class StreamExecutor {
   private static final StatementText ROLLBACK = StatementText.of("ROLLBACK");
 

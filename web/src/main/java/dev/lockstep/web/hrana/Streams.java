@@ -33,15 +33,15 @@ final class Streams {
   private final Map<String, Parked> parked = new HashMap<>();
 
   /**
-   * The batons (continuation tokens) already sent to clients by cursor requests that are still
-   * running.
+   * The session tokens (batons) of requests that are still streaming their results. The client
+   * receives such a token before its request has finished.
    */
   private final Set<String> announced = new HashSet<>();
 
   /**
-   * The batons (continuation tokens) that stay valid although no session is stored for them, oldest
-   * first. A cursor request sends its baton before executing, so it may issue a stateful baton and
-   * then leave no session state to store.
+   * Session tokens (batons) that are valid although no session is stored for them, oldest first. A
+   * streaming request sends its token before it executes any SQL. If the request then leaves no
+   * session state to store, its token is added here.
    */
   private final Set<String> resumable = new LinkedHashSet<>();
 
@@ -74,8 +74,8 @@ final class Streams {
   }
 
   /**
-   * Removes and returns the stream stored under a baton (continuation token), or returns null if
-   * that stream is stateless.
+   * Removes and returns the stored client session for a session token (baton). Returns null if the
+   * token is valid but its session has no state. Throws if the token is unknown.
    */
   private synchronized HranaStream unpark(Account account, String baton) throws HttpException {
     if (!Monitors.await(this, () -> !announced.contains(baton), limits.transferTimeout())) {
@@ -96,8 +96,9 @@ final class Streams {
   }
 
   /**
-   * Registers a baton (continuation token) that is sent before its request has finished. A request
-   * that presents the baton waits for {@link #putBack}.
+   * Records that a session token (baton) is being sent to the client while the current request
+   * still runs. If the client's next request arrives early with this token, it waits for {@link
+   * #putBack}.
    */
   synchronized void announce(String baton) {
     announced.add(baton);

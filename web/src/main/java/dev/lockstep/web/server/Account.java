@@ -17,8 +17,8 @@ public final class Account {
   private final LoginQueue logins;
 
   /**
-   * The number of running requests and issued tokens that use this account and keep it from
-   * expiring.
+   * The reference count of this account. Each running request, browser login token and download
+   * ticket holds one reference. A referenced account does not expire.
    */
   private final AtomicInteger references = new AtomicInteger();
 

@@ -23,8 +23,10 @@ final class Authenticator implements WebService {
       AttributeKey.valueOf(Authenticator.class, "login");
 
   /**
-   * The token already authenticated on a socket. Later requests with that token skip the delay that
-   * throttles password guessing.
+   * The last successful login on an HTTP connection. Later requests on the connection skip the
+   * delay against password guessing if they send the same token.
+   *
+   * @param token the bearer token from the Authorization header
    */
   private record SocketLogin(String token, String address, Account account) {
     boolean covers(String otherToken, String otherAddress) {

@@ -34,8 +34,8 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public final class ClusterAddress {
   /**
-   * The login timeout for each round over the nodes. The short first round skips unresponsive nodes
-   * quickly; the second runs only if the first fails on every node.
+   * The login timeouts for two passes over the list of nodes. The first timeout is short, to skip
+   * unresponsive nodes quickly. The second pass runs only if the first fails on every node.
    */
   private static final List<Integer> LOGIN_TIMEOUTS_MILLIS = List.of(5_000, 30_000);
 

@@ -115,7 +115,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     advance();
   }
 
-  /** Takes the messages of the current request, and starts a worker if the request is new. */
+  /**
+   * Processes the queued HTTP messages (headers and body chunks) up to the end of the current
+   * request. Hands a new request to a worker thread.
+   */
   private void advance() {
     boolean wasIdle = current == null;
     try {

@@ -6,8 +6,9 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 
 /**
- * The body of a request, which the event loop collects for the request's thread. The socket is not
- * read beyond the first bytes until a handler asks for the body, which is after the login.
+ * Buffers the body of an HTTP request. The event loop fills the buffer, and the request's thread
+ * reads it. Only the first few kilobytes are received until a handler asks for the body. Handlers
+ * run only after the login check.
  */
 final class RequestBody {
   static final int READ_AHEAD_BYTES = 8 << 10;
@@ -58,7 +59,8 @@ final class RequestBody {
   }
 
   /**
-   * Lets the body grow up to a limit.
+   * Sets the body's size limit, and so allows the rest of the body to be received. Throws if the
+   * announced size is already too large.
    *
    * @param announcedBytes the request's Content-Length, or 0
    */

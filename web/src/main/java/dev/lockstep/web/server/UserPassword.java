@@ -9,7 +9,7 @@ import java.net.URLDecoder;
 /**
  * The user name and password of an HTTP caller.
  *
- * @param user empty for a caller without a token
+ * @param user the user name; empty if the request carries no credentials
  */
 record UserPassword(String user, Secret password) {
   static final UserPassword NONE = new UserPassword("", new Secret(""));

@@ -86,8 +86,8 @@ public final class WebExchange {
   }
 
   /**
-   * Authenticates the caller's token again. Long-lived responses, such as event streams, call this
-   * method regularly so that they end after a password change or a logout.
+   * Checks again that the request's credentials are valid. Long-lived responses, such as event
+   * streams, call this method regularly so that they end after a password change or a logout.
    */
   public void checkLoginAgain() throws HttpException {
     authenticator.byToken(this);

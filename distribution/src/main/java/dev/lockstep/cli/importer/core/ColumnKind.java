@@ -66,7 +66,7 @@ public enum ColumnKind {
   }
 
   /**
-   * Whether such a column stores a number without losing digits.
+   * Whether a column of this kind stores the number without losing digits.
    *
    * @param number an SQL literal
    */

@@ -23,7 +23,10 @@ public final class ImportSql {
     return '"' + name.replace("\"", "\"\"") + '"';
   }
 
-  /** A string as an SQL expression. SQLite would end a plain literal at a NUL character. */
+  /**
+   * Returns an SQL expression for the string, normally a quoted literal. A string with a NUL
+   * character is written in hexadecimal instead, because SQLite would end the literal at the NUL.
+   */
   public static String literal(String text) {
     String literal = "'" + text.replace("'", "''") + "'";
     return text.indexOf('\0') < 0

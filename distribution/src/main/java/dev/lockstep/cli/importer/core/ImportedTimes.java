@@ -43,7 +43,7 @@ public final class ImportedTimes {
     return parse(text, kind, true);
   }
 
-  /** Like {@link #parse(String, ColumnKind)}, but returns the date and time as they are written. */
+  /** Like {@link #parse(String, ColumnKind)}, but ignores a UTC offset such as "+02:00". */
   public static Temporal parseIgnoringOffset(String text, ColumnKind kind) {
     return parse(text, kind, false);
   }
@@ -73,8 +73,9 @@ public final class ImportedTimes {
   }
 
   /**
-   * The text that the driver stores by default for a result of {@link #parse}.
+   * Formats a date or time as the JDBC driver would store it by default.
    *
+   * @param value a result of {@link #parse}
    * @param zone the time zone in which the connection stores instants
    * @return null if an instant falls outside the years 0 to 9999
    */

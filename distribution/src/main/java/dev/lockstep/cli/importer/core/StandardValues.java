@@ -21,14 +21,14 @@ public final class StandardValues {
   private static final MathContext DIGITS = new MathContext(Decimals.DIGITS_MAX);
 
   /**
-   * A difference below this fraction of a column's last decimal place counts as floating-point
-   * error rather than as data loss.
+   * The tolerance for rounding a value, in units of the column's last decimal place. A smaller
+   * change counts as floating-point error, not as data loss.
    */
   private static final double DRIFT_MAX = 1e-6;
 
   /**
-   * Selects each column's name and type, and whether INTEGER means 64 bits for that column, as in a
-   * STRICT table or a rowid alias.
+   * Selects the name and type of each column of a table, and a flag. The flag is true where INTEGER
+   * means 64 bits: in a STRICT table, and for a column that is an alias of the rowid.
    */
   private static final String COLUMNS =
       "SELECT c.name, c.type, t.strict OR c.pk AND NOT EXISTS"

@@ -174,9 +174,10 @@ final class ColumnMeaning {
   }
 
   /**
-   * Whether an ambiguous number can be read with "." as the decimal separator. Spreadsheets that
-   * use "." as a thousands separator can be recognized: they separate fields by semicolons or tabs,
-   * or add a currency.
+   * Whether an ambiguous number can be assumed to use a decimal point rather than a decimal comma.
+   * This is assumed for "1,234" in an integer column. It is also assumed for "1.234" in other
+   * numeric columns, unless the file looks like a spreadsheet export. Signs of such an export are a
+   * currency, or semicolons or tabs between fields.
    */
   private boolean isUsual(String text, char delimiter) {
     boolean hasComma = text.indexOf(',') >= 0;
@@ -223,7 +224,10 @@ final class ColumnMeaning {
     return missing;
   }
 
-  /** The text of a field, trimmed as its kind requires, or null if it stands for NULL. */
+  /**
+   * Returns a field's text, or null if the field stands for NULL. Surrounding spaces are removed,
+   * except from blobs and, by default, from text columns.
+   */
   private String content(CsvField field) {
     String text = field.text();
     if (text == null || text.equals(flags.nullText)) {

@@ -143,7 +143,10 @@ record CsvLayout(
     return isColumn;
   }
 
-  /** Whether the rows above the header are titles, with fewer fields, and not data. */
+  /**
+   * Whether all rows above the header look like titles rather than data. A title row has fewer
+   * non-blank fields than the header.
+   */
   private boolean isBelowTitles(List<CsvRow> rows) {
     return rows.stream()
         .takeWhile(row -> !row.equals(header))

@@ -70,7 +70,10 @@ final class CsvRows implements AutoCloseable {
     return hasKey;
   }
 
-  /** Fits a row to the width of the header. Trailing delimiters are tolerated. */
+  /**
+   * Returns the row with exactly as many fields as the header. Extra blank fields are dropped.
+   * Throws if fields are missing, or if an extra field has a value.
+   */
   private CsvRow fitted(CsvRow row) throws ImportException {
     int size = row.fields().size();
     if (size < width) {

@@ -175,7 +175,10 @@ final class CsvTable {
         && filled.stream().allMatch(p -> p.meaning.isUnit(row.fields().get(p.index)));
   }
 
-  /** Whether a row has a word such as Total, and the sums of the numbers above it. */
+  /**
+   * Whether the row is a spreadsheet's totals row: each of its numbers is the sum of that column.
+   * The row may also have a label such as "Total".
+   */
   private boolean hasTotals(CsvRow row) throws IOException, ImportException {
     Map<Position, BigDecimal> rest = new HashMap<>();
     for (Position position : positions) {

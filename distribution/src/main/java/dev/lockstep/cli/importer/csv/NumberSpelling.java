@@ -19,7 +19,10 @@ enum NumberSpelling implements Spelling {
   private static final Pattern PLAIN =
       Pattern.compile("[-+]?+(?:[0-9]++(?:\\.[0-9]*+)?+|\\.[0-9]++)(?:[eE][-+]?+[0-9]++)?+");
 
-  /** Groups of three digits with one kind of separator, or Indian groups: 12,34,567. */
+  /**
+   * Matches a number with thousands separators, such as 1,234,567 or 1'234'567. Also matches the
+   * Indian grouping 12,34,567.
+   */
   private static final Pattern GROUPED =
       Pattern.compile(
           "[1-9][0-9]{0,2}(?:(?:,[0-9]{3})+|(?: [0-9]{3})+|(?:'[0-9]{3})+)(?:\\.[0-9]*)?"

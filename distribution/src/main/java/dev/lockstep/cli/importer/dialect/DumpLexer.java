@@ -51,8 +51,9 @@ final class DumpLexer {
   }
 
   /**
-   * Whether the header comment of pg_dump or mysqldump has been read, but not yet the final
-   * comment, such as "Dump completed". If still true at the end of the file, the dump is truncated.
+   * Whether the dump's closing comment, such as "Dump completed", is still expected. The header
+   * comment of pg_dump or mysqldump sets this flag. If the flag is still set at the end of the
+   * file, the dump is truncated.
    */
   boolean awaitsClosingComment() {
     return awaitsClosingComment;

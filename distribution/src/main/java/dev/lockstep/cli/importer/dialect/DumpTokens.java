@@ -5,7 +5,10 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cursor over the tokens of a statement, or of a part of a statement. */
+/**
+ * A list of SQL tokens with a current read position. The tokens form a statement or part of a
+ * statement.
+ */
 public final class DumpTokens {
   private final List<DumpToken> tokens;
   private int position;
@@ -18,14 +21,15 @@ public final class DumpTokens {
     return new DumpTokens(List.of(tokens));
   }
 
-  /** An independent cursor over the remaining tokens. */
+  /** Returns a copy of the remaining tokens. Reading from the copy does not advance this object. */
   public DumpTokens copy() {
     return new DumpTokens(tokens.subList(position, tokens.size()));
   }
 
   /**
-   * Returns the tokens between this cursor's position and that of {@code ahead}, an advanced copy
-   * of this cursor.
+   * Returns the tokens from the current position up to the position of {@code ahead}.
+   *
+   * @param ahead a copy of this object that has read further
    */
   public DumpTokens before(DumpTokens ahead) {
     return new DumpTokens(tokens.subList(position, tokens.size() - ahead.remaining()));

@@ -48,7 +48,7 @@ final class DumpColumn {
   /** The last value used by the column's sequence before the dump inserts the table's first row. */
   long counterBeforeRows;
 
-  /** Whether the dump sets the default after it has inserted rows. */
+  /** Whether the dump sets this column's default only after inserting rows into the table. */
   boolean hasLateDefault;
 
   /** Whether the target database computes the column, so that an INSERT must omit it. */

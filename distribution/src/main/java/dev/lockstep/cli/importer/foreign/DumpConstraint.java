@@ -25,13 +25,17 @@ record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens opt
     }
   }
 
-  /** Returns a new cursor over the tokens inside the constraint's parentheses. */
+  /**
+   * Returns the tokens inside the constraint's parentheses, as a copy that the caller may consume.
+   */
   @Override
   public DumpTokens content() {
     return content.copy();
   }
 
-  /** Returns a new cursor over the tokens after the constraint's parentheses. */
+  /**
+   * Returns the tokens after the constraint's parentheses, as a copy that the caller may consume.
+   */
   @Override
   public DumpTokens options() {
     return options.copy();

@@ -16,8 +16,8 @@ abstract sealed class DumpRelation permits DumpTable, DumpSequence {
   boolean isExisting;
 
   /**
-   * Whether the dump later drops this table or sequence, as happens to the placeholder table for a
-   * view.
+   * Whether this table or sequence is dropped later in the dump. For example, a dump may create a
+   * placeholder table and later replace it with a view.
    */
   boolean isDropped;
 

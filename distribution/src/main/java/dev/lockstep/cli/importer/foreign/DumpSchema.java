@@ -93,7 +93,10 @@ final class DumpSchema {
     return relations.values().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** The relation that the dump has created or used under this name, or null. */
+  /**
+   * Returns the table or sequence with this name, or null if the dump has neither created nor used
+   * it.
+   */
   DumpRelation find(DumpName name) {
     DumpRelation exact = relations.get(name);
     if (exact != null) {

@@ -28,8 +28,8 @@ final class DumpSequence extends DumpRelation {
   DumpTable identityOf;
 
   /**
-   * Whether the value in {@link #next} has already been used, which is the default meaning of a
-   * setval call.
+   * Whether the value in {@link #next} has already been used. For example, {@code setval('s', 5)}
+   * marks 5 as used.
    */
   private boolean isTaken;
 

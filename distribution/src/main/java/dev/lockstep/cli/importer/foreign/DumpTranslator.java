@@ -160,8 +160,8 @@ final class DumpTranslator implements StatementSource {
     if (table.partitionOf != null
         || isOnly
             && context.schema().tables().stream().anyMatch(t -> table.equals(t.partitionOf))) {
-      // Skip the statement: partitions are merged into one table, so it would affect the rows of
-      // all partitions.
+      // Skip a statement that targets one partition. The import merges all partitions into one
+      // table, where the statement would also affect the other partitions' rows.
       context.loseStatement(verb + table.name + " " + statement);
       return;
     }

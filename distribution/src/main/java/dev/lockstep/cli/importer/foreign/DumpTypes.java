@@ -41,7 +41,8 @@ final class DumpTypes {
       column.collation =
           switch (type) {
             case "citext" -> "NOCASE";
-            // PostgreSQL pads these values with spaces, and ignores the spaces in comparisons.
+            // Use SQLite's RTRIM collation, because PostgreSQL pads CHAR values with spaces and
+            // ignores the padding in comparisons.
             case "character", "char", "bpchar" -> "RTRIM";
             default -> "";
           };

@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Translates a default, condition or generated-column expression to SQLite's dialect. Operand types
- * are tracked, because SQLite accepts many expressions with a different meaning: it applies integer
- * division to the decimal 10.00, and adds days to a date's year. Expressions that SQLite rejects
- * are detected by {@link DefinitionProbe}.
+ * Translates a default, condition or generated-column expression to SQLite's dialect.
+ *
+ * <p>Operand types are tracked, because the same expression can mean something else in SQLite. For
+ * example, SQLite divides a stored decimal 10.00 as an integer, and {@code date + 1} adds 1 to the
+ * year. Expressions that SQLite rejects are detected by {@link DefinitionProbe}.
  */
 final class ExpressionTranslator {
   /** Functions that SQLite has under the same name with another meaning. */
@@ -66,7 +67,9 @@ final class ExpressionTranslator {
     this.table = table;
   }
 
-  /** The expression in SQLite's dialect, or null if it would mean something else there. */
+  /**
+   * Translates an expression to SQLite's dialect. Returns null if its meaning cannot be preserved.
+   */
   static String translate(DumpTokens expression, DumpTable table, DumpContext context) {
     ExpressionTranslator translator = new ExpressionTranslator(context, table);
     String sql = translator.sequence(expression.copy()).sql;

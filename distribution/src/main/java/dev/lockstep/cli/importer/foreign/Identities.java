@@ -48,17 +48,18 @@ final class Identities {
                 sequence.name.toString());
       }
     } else if (sequence.identityOf != null || context.isMySql() && !sequence.isDeclared) {
-      // A nextval() default cannot number this column. Either the sequence has become another
-      // table's AUTOINCREMENT counter, or the column uses MySQL's AUTO_INCREMENT, which unlike a
-      // default also replaces NULL and advances past explicit values.
+      // Report that the column loses its automatic numbering. A nextval() default fails in two
+      // cases. First, the sequence may have become another table's AUTOINCREMENT counter. Second,
+      // the column may use MySQL's AUTO_INCREMENT. Unlike a default, AUTO_INCREMENT also replaces
+      // NULL and advances past explicit values.
       context.report().leftOut("the numbering of " + table.nameOf(column));
       sequence.isDropped = !sequence.isExisting;
       column.sequence = null;
       return;
     }
     if (isKey) {
-      // Use BIGINT: an AUTOINCREMENT key has 64 bits, and for other keys SQLite would ignore the
-      // nextval() default of an INTEGER PRIMARY KEY.
+      // Make the key a BIGINT. An AUTOINCREMENT key has 64 bits anyway. A key with a nextval()
+      // default must not be an INTEGER PRIMARY KEY, because SQLite would ignore the default.
       column.type = DumpType.of("BIGINT");
     }
   }

@@ -57,8 +57,9 @@ final class Partitions {
   }
 
   /**
-   * Copies to the root table the partitions' non-unique indexes, and the CHECK and foreign key
-   * constraints that all partitions share. Other constraints are reported as omitted.
+   * Copies indexes and constraints from the partitions to the merged table. Non-unique indexes are
+   * always copied. A CHECK or foreign key is copied only if all partitions have it. Other
+   * constraints are reported as omitted.
    */
   private static void mergeConstraints(
       DumpTable root, List<DumpTable> leaves, ImportReport report) {

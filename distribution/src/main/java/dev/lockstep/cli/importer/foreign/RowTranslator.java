@@ -103,8 +103,8 @@ final class RowTranslator {
   }
 
   /**
-   * Whether a row that omits the column may get a different value than it had in the source
-   * database.
+   * Whether the import may fill in the wrong default when a row omits this column. This happens if
+   * the default cannot be translated, or if the dump sets the default after inserting rows.
    */
   private static boolean lacksDefault(DumpColumn column) {
     return column.translatedDefault == null || column.hasLateDefault;

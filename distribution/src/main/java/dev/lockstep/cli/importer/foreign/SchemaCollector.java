@@ -194,7 +194,10 @@ final class SchemaCollector {
     }
   }
 
-  /** Handles a function call, with which dumps restore sequences, large objects and statistics. */
+  /**
+   * Handles a statement that calls a function, such as {@code SELECT setval(...)}. Dumps use such
+   * calls to restore sequences, large objects and statistics.
+   */
   private void call(DumpTokens in, DumpTokens statement) throws IOException, ImportException {
     String function = SqlNames.lower(in.name().name());
     DumpTokens arguments = in.group();

@@ -257,8 +257,9 @@ final class ValueTranslator {
   }
 
   /**
-   * Returns what a column without a time zone stores for a value with an offset. MySQL converts the
-   * value to the session's zone, and PostgreSQL ignores the offset.
+   * Converts a value such as "2026-01-01 12:00+02" for a column that has no time zone. The
+   * conversion follows the source database: MySQL converts to the session's time zone, and
+   * PostgreSQL ignores the offset.
    */
   private Temporal withoutZone(Temporal value, String text, ColumnKind kind, String column) {
     if (context.isMySql()) {

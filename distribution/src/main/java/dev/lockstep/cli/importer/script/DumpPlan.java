@@ -35,7 +35,7 @@ final class DumpPlan {
   private boolean makesTables;
   private boolean needsCluster;
 
-  /** Whether foreign keys of the new tables change or delete rows. */
+  /** Whether a table created by the file has a foreign key action, such as ON DELETE CASCADE. */
   private boolean hasActions;
 
   /** Whether the file updates, replaces or deletes rows. */
@@ -46,8 +46,9 @@ final class DumpPlan {
   private boolean computesValues;
 
   /**
-   * Whether to scan inserted values for expressions. False for a PostgreSQL or MySQL dump, whose
-   * expressions are already translated to SQLite's semantics.
+   * Whether to check INSERT statements for computed values such as {@code 1 / 2}, whose result may
+   * depend on the SQL mode. False for a PostgreSQL or MySQL dump, because its translation already
+   * accounts for how SQLite computes.
    */
   private boolean examinesValues;
 
@@ -122,9 +123,9 @@ final class DumpPlan {
   }
 
   /**
-   * Whether foreign keys must be enabled when the file runs in a local SQLite database, so that
-   * actions such as ON DELETE CASCADE fire as they would in the cluster. False if the file has its
-   * own {@code PRAGMA foreign_keys}.
+   * Whether to enable foreign keys when the file runs in a local SQLite database. Enabling them
+   * makes actions such as ON DELETE CASCADE fire as they would in the cluster. Returns false if the
+   * file has its own {@code PRAGMA foreign_keys}.
    */
   boolean needsForeignKeys() {
     return hasActions && changesRows && !choosesForeignKeys;
@@ -205,8 +206,8 @@ final class DumpPlan {
   }
 
   /**
-   * Whether a statement's values contain expressions other than the literals, minus signs and
-   * string-escaping functions of an ordinary dump.
+   * Whether a statement inserts computed values, such as {@code 1 / 2}. Negative numbers do not
+   * count as computed. Neither do the function calls that dumps use to escape strings.
    */
   private static boolean hasExpressions(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);

@@ -5,7 +5,7 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.List;
 
-/** A cursor over the tokens of a statement in SQLite's dialect. */
+/** Reads the tokens of one SQLite statement from left to right. */
 final class DumpWords {
   private final String sql;
   private final List<SqlToken> tokens;

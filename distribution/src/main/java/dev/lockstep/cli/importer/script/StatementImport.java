@@ -185,8 +185,10 @@ public final class StatementImport implements Import {
   }
 
   /**
-   * Returns the statements to run in place of a statement from a sqlite3 dump, so that the target
-   * database's existing tables and AUTOINCREMENT counters are preserved.
+   * Adapts one statement of a sqlite3 dump to a database that may already have tables. An INSERT
+   * into {@code sqlite_sequence} becomes statements that never lower the AUTOINCREMENT counter. A
+   * statement to skip, such as BEGIN, yields an empty list. Other statements are returned
+   * unchanged.
    */
   private static List<String> translated(String sql) {
     if (SKIPPED.matcher(sql).matches()) {

@@ -107,9 +107,10 @@ public final class DatabaseCopy {
   }
 
   /**
-   * Fails if the source is in the standard SQL mode and the target is not. The view that marks the
-   * mode is never copied, because creating it would switch the target permanently, which only the
-   * user may decide.
+   * Throws if the source is in the standard SQL mode and the target is not.
+   *
+   * <p>A database records that mode in a marker view, which this method excludes from the copy.
+   * Copying the view would switch the target's mode permanently, and only the user may decide that.
    */
   private void checkMode(Connection target) throws SQLException, ImportException {
     if (definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW))
@@ -258,7 +259,10 @@ public final class DatabaseCopy {
         + " imported";
   }
 
-  /** Creates views, triggers and dependent virtual tables, and restores the counters. */
+  /**
+   * Creates the remaining schema objects: views, triggers, and virtual tables that store no rows of
+   * their own. Then restores the AUTOINCREMENT counters.
+   */
   private void finish(Statement statement, List<Definition> tables)
       throws SQLException, ImportException {
     List<Definition> others =
