@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Splits a batch into as few requests as possible before anything is sent. Each part stays within
- * the limits on bytes, statements and rows that nodes of every version accept. A single batch entry
- * above that size becomes a part of its own.
+ * Splits a JDBC batch into as few parts as possible, before anything is sent. Each part is sent as
+ * one request.
+ *
+ * <p>A part respects the request limits (bytes, statements and parameter rows) of even the oldest
+ * node version. The exception is a single batch entry that exceeds the byte limit: that entry
+ * becomes a part of its own.
  */
 final class BatchParts {
   /**
@@ -70,9 +73,9 @@ final class BatchParts {
   }
 
   /**
-   * Splits the batch further, so that a request ends after each entry that may be DDL. In the
-   * standard SQL mode the node rewrites SQL according to column types, so it must receive later
-   * entries only after the DDL has run.
+   * Splits the batch further, so that a request ends after each entry that may be DDL. This is
+   * needed with {@code sqlMode=standard}, where the node rewrites SQL according to column types.
+   * For example, the node can rewrite an INSERT only after the preceding CREATE TABLE has run.
    */
   BatchParts splitAfterDefinitions() {
     List<List<StatementCall>> unsplit = List.copyOf(parts);
@@ -112,7 +115,10 @@ final class BatchParts {
     return bytesOfAll <= bytesMax;
   }
 
-  /** Splits a part into two halves. Requires {@link #isDivisible}. */
+  /**
+   * Splits the statements of one request into two requests. A single statement is split by its
+   * parameter rows. Call only if {@link #isDivisible} returns true.
+   */
   static List<List<StatementCall>> halves(List<StatementCall> calls) {
     if (calls.size() > 1) {
       int half = calls.size() / 2;

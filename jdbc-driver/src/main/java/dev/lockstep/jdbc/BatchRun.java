@@ -62,10 +62,10 @@ final class BatchRun {
    * Executes the batch's statements.
    *
    * @return the update count of each parameter row
-   * @throws BatchUpdateException if the batch fails. By default the exception has update counts
-   *     only for the entries that took effect, so it has none unless the batch was split into
-   *     several requests. In JDBC, a full array of counts would mean that execution continued after
-   *     the failure.
+   * @throws BatchUpdateException if the batch fails. By default, the exception lists update counts
+   *     only for the entries that took effect. For a batch sent as one atomic request, that list is
+   *     empty. (In JDBC, a count for every entry would mean that execution continued after the
+   *     failure.)
    */
   long[] execute(List<StatementCall> calls, GeneratedKeys keys) throws BatchUpdateException {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
@@ -199,8 +199,8 @@ final class BatchRun {
   private void run(List<StatementCall> part, boolean transactional) throws SQLException {
     Execution execution;
     try {
-      // A transaction keeps its requests for replay after a failover, so encode the parameter rows
-      // in advance.
+      // In a transaction, encode the parameter rows before sending them. The driver keeps a
+      // transaction's requests in order to replay them after a failover.
       execution =
           sender.send(transactional ? part.stream().map(StatementCall::encoded).toList() : part);
     } catch (SQLException e) {

@@ -80,7 +80,10 @@ final class Cell {
     return column.table();
   }
 
-  /** Returns the column's name in its table, ignoring any alias in the query. */
+  /**
+   * Returns the column's name as declared in its table. For {@code SELECT a AS b}, returns {@code
+   * a}.
+   */
   String nameInTable() {
     return facts.nameInTable(index);
   }

@@ -58,7 +58,7 @@ public record Change(
     DELETE,
     /** The table was dropped, renamed or removed from the feed: discard all its rows. */
     TRUNCATE,
-    /** The table has a new definition, or has been added to the feed. */
+    /** The table's schema has changed, or the table has been added to the feed. */
     SCHEMA
   }
 }

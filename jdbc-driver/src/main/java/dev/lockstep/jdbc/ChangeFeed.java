@@ -66,7 +66,8 @@ public final class ChangeFeed implements AutoCloseable {
 
   private static long firstPosition(Connection connection, String feed, String order)
       throws SQLException {
-    // The other columns distinguish a feed from a table that has a column named position.
+    // Only the position is needed. Selecting the other feed columns makes the query fail on an
+    // ordinary table that happens to have a column named "position".
     String sql =
         "SELECT position, tx, table_name, op FROM " + quoted(feed) + " ORDER BY position " + order;
     try (PreparedStatement statement = connection.prepareStatement(sql + " LIMIT 1");
@@ -156,8 +157,11 @@ public final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * Returns the next page of changes as soon as there is one, or an empty list after the wait. A
-   * page may end inside a transaction. After an exception the position is unchanged.
+   * Returns the next changes, up to the page size. If there are none yet, blocks until a change
+   * arrives, and returns an empty list if {@code wait} elapses first.
+   *
+   * <p>The changes of one transaction may be spread over several calls. A call that throws does not
+   * advance the read position.
    *
    * @throws ChangesMissedException if the feed no longer has the next change
    */
@@ -230,7 +234,10 @@ public final class ChangeFeed implements AutoCloseable {
     return row == null ? 0 : row.json().length();
   }
 
-  /** Returns whether the last {@link #poll} left changes in the feed because its page was full. */
+  /**
+   * Returns whether more changes were available than the last {@link #poll} could return in one
+   * call.
+   */
   public boolean hasMore() {
     return hasMore;
   }
@@ -248,7 +255,10 @@ public final class ChangeFeed implements AutoCloseable {
     pageSize = changes;
   }
 
-  /** Closes the feed, but not its connection. A running {@link #poll} fails with 57014. */
+  /**
+   * Closes the feed, but not its connection. A running {@link #poll} fails with SQLSTATE 57014
+   * (cancelled).
+   */
   @Override
   public void close() throws SQLException {
     poll.close();

@@ -44,7 +44,7 @@ final class ColumnFacts {
     this.described = sql == null ? List.of() : null;
   }
 
-  /** Creates the metadata for a statement that the node has already described. */
+  /** Creates the metadata from column descriptions that have already been fetched from a node. */
   ColumnFacts(LockstepConnection connection, String sql, List<DescribedColumn> described) {
     this(connection, sql, 0, described.stream().map(DescribedColumn::column).toList());
     this.described = described;
@@ -103,9 +103,10 @@ final class ColumnFacts {
   }
 
   /**
-   * Returns whether the column comes from a table. The properties {@code booleanObjects} and {@code
-   * integerObjects} apply only to such columns. They must not affect the results of {@code
-   * DatabaseMetaData}, whose Java types JDBC prescribes.
+   * Returns whether the result column comes from a table. The connection properties {@code
+   * booleanObjects} and {@code integerObjects} change the Java type of table columns only. This
+   * keeps the properties from affecting {@code DatabaseMetaData} results, which must have the Java
+   * types that JDBC prescribes.
    */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();
@@ -135,8 +136,8 @@ final class ColumnFacts {
   }
 
   /**
-   * Asks the node to describe the statement. Returns an empty list if the schema has changed since
-   * execution, so that the description no longer matches the result.
+   * Fetches the descriptions of the result columns from a node. Returns an empty list if they no
+   * longer match the result, because the schema has changed since the statement ran.
    */
   private List<DescribedColumn> ask() throws SQLException {
     Described answer;

@@ -82,13 +82,18 @@ final class ColumnNames {
     return items;
   }
 
-  /** Returns whether the token ends the list. The FROM in {@code IS DISTINCT FROM} does not. */
+  /**
+   * Returns whether the token at {@code index} is a keyword that ends the select list, such as
+   * FROM. The FROM in {@code IS DISTINCT FROM} does not end the list.
+   */
   private static boolean isEnd(List<SqlToken> tokens, int index) {
     return ENDS.contains(tokens.get(index).keyword()) && !tokens.get(index - 1).is("DISTINCT");
   }
 
   /**
-   * Returns the token index after RETURNING, or else after the first SELECT; 0 if neither exists.
+   * Returns the index of the first token of the result column list. The list follows RETURNING if
+   * the statement has that clause, and otherwise the first top-level SELECT. Returns 0 if there is
+   * no list.
    */
   private static int startOfList(List<SqlToken> tokens) {
     int select = 0;

@@ -586,7 +586,10 @@ final class ConnectionProperty<T> {
     return ALL.stream().filter(property -> property.name.equals(name)).findFirst().orElse(null);
   }
 
-  /** Returns the property name that is closest to a misspelled name. */
+  /**
+   * Returns the known property name that is most similar to {@code name}, as a suggestion after a
+   * typo.
+   */
   static String nearestName(String name) {
     return ALL.stream()
         .map(ConnectionProperty::name)
@@ -595,9 +598,9 @@ final class ConnectionProperty<T> {
   }
 
   /**
-   * Returns whether an unknown name looks like a typo of a known property. Only then may an error
-   * message quote a name from the URL: any other name could be part of a password with an unescaped
-   * ampersand.
+   * Returns whether an unknown property name looks like a typo of a known property. Error messages
+   * quote an unknown name from the URL only in that case. Any other name might really be the rest
+   * of a password that contains an unescaped ampersand.
    */
   static boolean resemblesOne(String name) {
     return distance(name, nearestName(name)) <= name.length() / 4;

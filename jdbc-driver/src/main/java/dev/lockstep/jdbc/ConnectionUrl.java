@@ -13,12 +13,15 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Parses {@code jdbc:lockstep://host[:port],[host[:port]…]/database[?name=value&…]} and {@code
- * jdbc:lockstep:embedded:place[?name=value&…]}. Host, database, place, names and values may be
- * percent-encoded; an IPv6 address goes in brackets.
+ * Parses the driver's two URL forms, {@code
+ * jdbc:lockstep://host[:port],[host[:port]…]/database[?name=value&…]} and {@code
+ * jdbc:lockstep:embedded:place[?name=value&…]}. The place is a directory or the name of an
+ * in-memory database. Host, database, place, names and values may be percent-encoded. An IPv6
+ * address goes in brackets.
  *
- * <p>Error messages locate a mistake but never quote the URL. Pools and frameworks log these
- * messages, and an unescaped character can shift a password into any part of the URL.
+ * <p>Error messages never quote the URL, because pools and frameworks log them and the URL may
+ * contain a password. No part is safe to quote: a password with an unescaped character can be
+ * mistaken for any other part.
  */
 final class ConnectionUrl {
   static final String PREFIX = "jdbc:lockstep:";

@@ -337,7 +337,11 @@ final class Conversions {
     };
   }
 
-  /** Returns the stored value. As in sqlite-jdbc, an integer is an {@link Integer} if it fits. */
+  /**
+   * Returns the value as SQLite stores it, ignoring the column's declared type. As in sqlite-jdbc,
+   * a whole number is returned as an {@link Integer} if it fits in 32 bits, and otherwise as a
+   * {@code Long}.
+   */
   private static Object asStored(Cell cell) {
     return switch (cell.storageClass()) {
       case Values.INTEGER -> {

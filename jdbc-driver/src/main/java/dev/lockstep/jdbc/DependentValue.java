@@ -4,10 +4,11 @@ import dev.lockstep.protocol.ValueInfo;
 import java.sql.SQLException;
 
 /**
- * A parameter value that can be converted for sending only when the driver knows which column the
- * value is stored in or compared with. For example, a decimal with many digits must be sent as a
- * string for a TEXT column, or it would lose precision. Likewise a date must be sent in its stored
- * format to match the row that it was read from.
+ * A parameter value whose conversion depends on the column that it is stored in or compared with.
+ *
+ * <p>For example, a decimal with many digits must be sent as a string for a TEXT column, to keep
+ * all its digits. A date that was read from a column must be sent in its original format when it is
+ * compared with that column.
  */
 interface DependentValue {
   /** The context in which a statement uses a parameter. */
@@ -19,8 +20,8 @@ interface DependentValue {
     boolean mayStore();
 
     /**
-     * Returns the parameter's inferred type. Its nullability is known only if the statement writes
-     * the parameter to a column.
+     * Returns the parameter's type, as the node infers it from the SQL. The result includes
+     * nullability only if the statement writes the parameter to a column.
      */
     ValueInfo info() throws SQLException;
 

@@ -7,8 +7,8 @@ import java.sql.SQLException;
 /** Locates the service provider that runs embedded nodes in this process. */
 final class Embedded {
   /**
-   * Caches the secret of the most recently opened embedded node. One entry suffices, since most
-   * processes run only one node.
+   * Caches the authentication secret of the most recently opened embedded node. One entry suffices,
+   * since most processes run only one node.
    */
   private static volatile Known last;
 
@@ -17,8 +17,9 @@ final class Embedded {
   private Embedded() {}
 
   /**
-   * Returns the node's secret as a password, or null if the node needs none. The password is cached
-   * because hashing it would cost each connection a few milliseconds.
+   * Returns the password for authenticating to an embedded node, or null if the node needs none.
+   * The password object is cached, because hashing the password again would cost each connection a
+   * few milliseconds.
    */
   static ScramPassword password(EmbeddedNodes.Address address) {
     if (address.secret().isEmpty()) {

@@ -23,7 +23,10 @@ final class EscapeFunctions {
     SYSTEM
   }
 
-  /** A function's category and its templates, keyed by the number of arguments. */
+  /**
+   * A JDBC escape function: its category, and the SQL templates that translate it to SQLite. The
+   * map's key is the number of arguments in the call.
+   */
   private record Function(Kind kind, Map<Integer, String> templates) {}
 
   private static final Map<String, Function> FUNCTIONS = new LinkedHashMap<>();
@@ -37,8 +40,9 @@ final class EscapeFunctions {
   private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9])");
 
   /**
-   * Matches arguments that are literals or names. A template can repeat such an argument cheaply
-   * and safely, whereas repeating a {@code ?} would add a parameter.
+   * Matches function arguments that are literals or names. Such an argument can safely appear
+   * several times in the translated SQL. A {@code ?} cannot, because each copy would be a new
+   * parameter.
    */
   private static final Pattern SIMPLE = Pattern.compile("[-+]?[\\w.]+|'[^']*'|\"[^\"]*\"");
 
@@ -166,8 +170,9 @@ final class EscapeFunctions {
   private EscapeFunctions() {}
 
   /**
-   * Registers a function with one SQL template per argument count. Each template after the first is
-   * for a call with one more argument than the previous template.
+   * Registers a JDBC escape function and its SQLite translations. A function with optional
+   * arguments has several templates, each for one more argument than the last. For example, LOCATE
+   * has one template for two arguments and one for three.
    */
   private static void add(Kind kind, String name, String... templates) {
     Map<Integer, String> byCount = new LinkedHashMap<>();
@@ -285,8 +290,9 @@ final class EscapeFunctions {
   }
 
   /**
-   * Substitutes the arguments into a template. Each argument is evaluated once and in its original
-   * order, so that parameters keep their numbers.
+   * Replaces {@code $1}, {@code $2} and so on in an SQL template with the arguments. If the
+   * template repeats or reorders arguments other than literals and names, a subquery evaluates each
+   * argument once, in the original order. This preserves the numbering of {@code ?} parameters.
    */
   private static String filled(String template, List<String> arguments) {
     List<Integer> order = new ArrayList<>();

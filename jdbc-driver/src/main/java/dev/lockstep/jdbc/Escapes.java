@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * Translates JDBC escapes (JDBC 4.3, section 13.4) to SQLite: dates and times, functions, outer
- * joins, the LIKE escape character, and limits. Literals, quoted names and comments are left alone.
- * Any other brace that does not begin an escape is an error, as in SQLite.
+ * joins, the LIKE escape character, and limits. Braces in string literals, quoted names and
+ * comments are ignored. Everywhere else, a brace must belong to an escape, since SQLite's own
+ * syntax has no braces.
  */
 final class Escapes {
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");

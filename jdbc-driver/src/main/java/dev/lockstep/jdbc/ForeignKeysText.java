@@ -85,8 +85,9 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
   }
 
   /**
-   * Tokenizes a script and splits it into statements at semicolons. This also splits trigger
-   * bodies, which is harmless because they cannot contain a PRAGMA.
+   * Tokenizes a script and splits it into statements at every semicolon. A CREATE TRIGGER is
+   * wrongly split at the semicolons in its body. That is harmless, because callers look only for
+   * PRAGMA statements, and a trigger cannot contain any.
    */
   private static List<List<SqlToken>> statementsOf(String sql) {
     List<List<SqlToken>> all = new ArrayList<>();

@@ -53,7 +53,10 @@ final class ForeignProperties {
           "user_version",
           "wal_autocheckpoint");
 
-  /** The sqlite-jdbc properties that change SQL semantics, with the values that match Lockstep. */
+  /**
+   * The sqlite-jdbc properties that change SQL semantics. Lockstep's behavior is fixed, so each
+   * property maps to the only values that are accepted for it.
+   */
   private static final Map<String, Set<String>> SQLITE_MEANING =
       Map.of(
           "case_sensitive_like", Set.of("false", "off", "0", "no"),

@@ -5,8 +5,9 @@ import dev.lockstep.jdbc.metadata.SqlToken;
 import java.util.List;
 
 /**
- * Detects an {@code INTEGER PRIMARY KEY} with a sequence as its default. Such a column is the
- * rowid, whose default SQLite ignores.
+ * Detects a CREATE TABLE in which an {@code INTEGER PRIMARY KEY} column takes its default from a
+ * sequence. The sequence would never be used: SQLite treats such a column as the rowid and ignores
+ * its DEFAULT clause.
  */
 final class IgnoredSequence {
   private IgnoredSequence() {}

@@ -26,8 +26,8 @@ final class KeptRows {
   private int lastNumber;
 
   /**
-   * The index in {@code batches} of the batch fetched last. This need not be the last element,
-   * because each updated row is appended as a batch of its own.
+   * The index in {@code batches} of the batch most recently fetched from the node. Other batches
+   * may follow it in the list, because updating a row appends a one-row batch.
    */
   private int lastBatch;
 

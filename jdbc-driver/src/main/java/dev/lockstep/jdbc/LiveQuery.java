@@ -128,10 +128,11 @@ public final class LiveQuery implements AutoCloseable {
   }
 
   /**
-   * Continues an earlier live query, on any node: {@link #next} waits for a result that differs
-   * from the one with this {@link #fingerprint()}.
+   * Resumes an earlier live query, which may have run on another node. Pass the last {@link
+   * #fingerprint()} (result hash) of that query. {@link #next} then waits until the result has a
+   * different hash.
    *
-   * @throws SQLException 22023 if the text is not a fingerprint
+   * @throws SQLException 22023 if the argument is not a valid fingerprint
    */
   public void resumeFrom(String lastFingerprint) throws SQLException {
     Fingerprint parsed = Fingerprint.parse(lastFingerprint);
@@ -141,7 +142,10 @@ public final class LiveQuery implements AutoCloseable {
     fingerprint = parsed.toString();
   }
 
-  /** Closes the query, but not its connection. A running {@link #next} fails with 57014. */
+  /**
+   * Closes the query, but not its connection. A running {@link #next} fails with SQLSTATE 57014
+   * (cancelled).
+   */
   @Override
   public void close() throws SQLException {
     poll.close();

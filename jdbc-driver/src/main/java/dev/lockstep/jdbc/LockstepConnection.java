@@ -265,7 +265,10 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     typed.control(control, !autoCommit);
   }
 
-  /** Cancels the running request, unless it belongs to a different statement. */
+  /**
+   * Cancels the connection's running request on behalf of {@code statement}. Does nothing if a
+   * different statement is executing.
+   */
   void cancel(LockstepStatement statement) throws SQLException {
     LockstepStatement working = active;
     if (working == null || working == statement) {

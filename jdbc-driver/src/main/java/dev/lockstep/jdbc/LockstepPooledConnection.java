@@ -13,10 +13,11 @@ import javax.sql.PooledConnection;
 import javax.sql.StatementEventListener;
 
 /**
- * A physical connection that a pool lends out through handles. Closing a handle resets the
- * connection and notifies the pool, which is also notified of fatal errors. A new handle
- * invalidates the previous one. Not thread-safe, except for {@link #close} and the listener
- * methods.
+ * A physical connection in a connection pool. The application gets a proxy for the connection,
+ * called a handle. Creating a new handle invalidates the previous handle. Closing a handle resets
+ * the connection. The pool is notified of closed handles and of fatal errors.
+ *
+ * <p>Not thread-safe, except for {@link #close} and the listener methods.
  */
 final class LockstepPooledConnection implements PooledConnection {
   private final LockstepConnection connection;

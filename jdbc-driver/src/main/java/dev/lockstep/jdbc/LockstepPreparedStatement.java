@@ -64,7 +64,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    */
   private BitSet textParameters;
 
-  /** Whether a parameter was ever set to a {@link DependentValue}. */
+  /**
+   * Whether any parameter was ever set to a {@link DependentValue}. Such a value cannot be
+   * converted until its target column is known.
+   */
   private boolean dependent;
 
   LockstepPreparedStatement(LockstepConnection connection, String sql, GeneratedKeys keys)
@@ -141,8 +144,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       try {
         sent.add(sent(row));
       } catch (SQLException e) {
-        // Name the batch entry only for invalid data. Other errors, such as a missing table, affect
-        // the whole statement.
+        // The message names the failing batch entry only if that entry's data is invalid. Other
+        // errors, such as a missing table, apply to all entries.
         boolean ofEntry = e instanceof SQLDataException;
         BatchUpdateException failure =
             new BatchUpdateException(
@@ -295,12 +298,12 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   }
 
   /**
-   * Sets a parameter that may be a decimal or a boolean, for which the protocol has no types. In
-   * the standard SQL mode, a decimal without a fraction is sent as a REAL where possible, so that 1
-   * / 2.0 does not become an integer division.
+   * Sets a parameter, with special handling for decimals and booleans, which the wire protocol has
+   * no types for. With {@code sqlMode=standard}, a whole decimal such as 2.0 is sent as a REAL
+   * where possible. Otherwise {@code 1 / ?} would be an integer division.
    *
-   * @param given the application's value
-   * @param value the value in SQLite's form
+   * @param given the value that the application passed
+   * @param value the same value, converted to a SQLite type
    */
   private void set(int index, Object given, Object value, boolean isDecimal) throws SQLException {
     set(index, value);

@@ -28,9 +28,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The result set's column getters. All of them go through {@link #cell}, which checks the row and
- * column and records whether the value is NULL; {@link Conversions} does the rest. Not thread-safe,
- * except for {@link #close}.
+ * The driver's result set. This class implements the column getters. Each getter calls {@link
+ * #cell} to locate the value and to record whether it is NULL, and then converts the value with
+ * {@link Conversions}. Not thread-safe, except for {@link #close}.
  */
 final class LockstepResultSet extends UpdatableResultSet implements Self {
   private static final int UUID_LENGTH = 36;
@@ -227,9 +227,9 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   }
 
   /**
-   * Returns whether {@code getObject} returns this column's values as UUID objects. Applications
-   * expect that for UUID columns when the driver is configured to report a product name other than
-   * SQLite.
+   * Returns whether {@code getObject} returns UUID objects for a column of this type. True if the
+   * declared type is UUID and the property {@code databaseProductName} names a database other than
+   * SQLite. Applications written for other databases expect UUID objects.
    */
   private boolean isUuid(DeclaredType type) {
     return type.name().equalsIgnoreCase("UUID")

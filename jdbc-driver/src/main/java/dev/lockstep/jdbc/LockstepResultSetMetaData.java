@@ -9,8 +9,8 @@ import java.sql.Types;
 import java.util.List;
 
 /**
- * Describes result columns by their declared types, or else by the types that the cluster infers
- * from the statement. Never inspects the rows.
+ * The metadata of a result set. A column's type is the type declared in its table. If there is no
+ * declared type, a node infers the type from the SQL. The values in the rows are never inspected.
  */
 final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
   private final List<Column> columns;

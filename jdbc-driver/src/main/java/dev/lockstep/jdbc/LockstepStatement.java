@@ -232,8 +232,8 @@ class LockstepStatement implements Statement, Self {
   }
 
   /**
-   * Runs the batch atomically as one command. A batch above 16 MiB or 65,536 statements is split
-   * into several commands, but remains atomic inside a transaction.
+   * Runs the batch atomically, as one request. A batch above 16 MiB or 65,536 statements is split
+   * into several requests. A split batch is guaranteed to be atomic only inside a transaction.
    */
   @Override
   public long[] executeLargeBatch() throws SQLException {
@@ -363,7 +363,10 @@ class LockstepStatement implements Statement, Self {
     return connection;
   }
 
-  /** Sets the pool's proxy, which result sets then return from {@code getStatement()}. */
+  /**
+   * Records the proxy through which the application uses this statement on a pooled connection.
+   * {@code ResultSet.getStatement()} then returns the proxy instead of this object.
+   */
   final void lendAs(Statement statement) {
     lent = statement;
   }

@@ -9,12 +9,13 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 
 /**
- * A decimal parameter that has so many digits that SQLite might lose some. A TEXT column keeps all
+ * A decimal parameter with so many digits that SQLite might lose some. A TEXT column keeps all
  * digits, but a numeric column keeps only the precision of a double.
  *
- * @param value the number, or an approximation that compares the same with every SQLite number
+ * @param value the number. A very long number may be shortened, but not enough to change a
+ *     comparison with any long or double
  * @param text the number with all its digits
- * @param isText whether to send the value as text unless the column type requires otherwise
+ * @param isText whether to send the value as a string unless the column type requires a number
  */
 record LongDecimal(BigDecimal value, String text, boolean isText) implements DependentValue {
   /** Decimals with up to this many digits survive a round trip through a REAL. */
@@ -127,8 +128,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * Returns the value to send when the target column's type is unknown. That is a double if no
-   * digits are lost and {@code isText} is false, and otherwise a string.
+   * Returns the value to send when the target column's type is unknown. Returns a string if {@code
+   * isText} is set or if a double would lose digits. Otherwise returns a double.
    */
   Object anywhere() {
     double real = value.doubleValue();
@@ -144,8 +145,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * Returns the value to send in the standard SQL mode for a decimal without a fraction: a double
-   * if it has at most 15 digits, otherwise a long.
+   * Converts a whole decimal, such as 2.0, to the parameter value to send with {@code
+   * sqlMode=standard}. Returns a double for up to 15 digits, and otherwise a long.
    */
   static Object forStandardMode(long whole) {
     return BigDecimal.valueOf(whole).precision() <= DIGITS_OF_A_REAL

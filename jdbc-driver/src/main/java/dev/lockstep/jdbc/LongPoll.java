@@ -10,14 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
 /**
- * Implements long polling: repeats a query with a WAIT clause, which blocks on the node, until the
- * query finds something or the caller's timeout expires. Not thread-safe, except for {@link
- * #close}.
+ * Implements long polling. A query with a WAIT clause blocks on the node until there is something
+ * to return. This class repeats such a query until it has a result or the caller's timeout expires.
+ * Not thread-safe, except for {@link #close}.
  */
 final class LongPoll {
   /**
-   * The longest time that one query waits on the node. The limit bounds how far a poll can overrun
-   * its timeout, because the wait starts over after a failover.
+   * The longest time that one query waits on the node. After a failover the query is resent, and
+   * its wait starts again from zero. This limit therefore also bounds the extra waiting that a
+   * failover causes.
    */
   private static final long WAIT_MILLIS_MAX = 30_000;
 
@@ -79,7 +80,11 @@ final class LongPoll {
     }
   }
 
-  /** Limits a WAIT to half of the network timeout, and of a query timeout that a pool has set. */
+  /**
+   * Returns how long one query may block on the node. The result is at most half the network
+   * timeout and half the query timeout, so that waiting triggers neither. (A connection pool may
+   * have set a query timeout.)
+   */
   private long waitMillisMax() throws SQLException {
     return Math.min(
         waitMillisBelow(connection.getNetworkTimeout()),

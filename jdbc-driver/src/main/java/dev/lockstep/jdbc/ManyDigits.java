@@ -11,8 +11,8 @@ import java.math.RoundingMode;
  */
 final class ManyDigits {
   /**
-   * The number of leading digits kept when parsing. The nearest double depends only on these digits
-   * and on whether all remaining digits are zero.
+   * The number of leading digits that are kept when a long number is parsed. To round the number to
+   * a double correctly, it is enough to know these digits and whether any later digit is nonzero.
    */
   private static final int THAT_COUNT = 800;
 
@@ -45,8 +45,9 @@ final class ManyDigits {
   }
 
   /**
-   * Parses a number approximately. The result has the same nearest REAL as the exact value, and
-   * compares the same with every SQLite number.
+   * Parses a number, shortening it if it has more than 800 digits. SQLite cannot notice the
+   * difference: the result rounds to the same double as the exact number, and comparisons with any
+   * long or double have the same outcome.
    *
    * @throws NumberFormatException if the text is not a number
    */

@@ -255,8 +255,9 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Converts to a timestamp. As in java.sql, a date before October 15, 1582 is read in the Julian
-   * calendar, unless it has an offset.
+   * Converts this value to a {@code Timestamp}. A value without a UTC offset is interpreted in the
+   * given zone. If such a value is before October 15, 1582, it is taken as a Julian calendar date,
+   * as in java.sql.
    */
   Timestamp timestamp(ZoneId zone) {
     if (offset == null && local.toLocalDate().isBefore(GREGORIAN_DATES)) {
@@ -312,8 +313,8 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Returns whether the date is before October 15, 1582, when the java.sql classes use the Julian
-   * calendar.
+   * Returns whether the date is before October 15, 1582. The java.sql classes use the Julian
+   * calendar for such dates.
    */
   static boolean isJulian(java.util.Date date) {
     return date.getTime() < GREGORIAN_MILLIS;
@@ -343,7 +344,11 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return offsetIn(zone).toOffsetTime();
   }
 
-  /** Returns whether the text has exactly the format that the driver would write for the object. */
+  /**
+   * Returns whether {@code text} has exactly the format in which the driver writes this kind of
+   * date object. For example, the driver writes a {@code Timestamp} as {@code 2026-01-31 10:00:00},
+   * never with a T.
+   */
   static boolean isWritten(String text, java.util.Date object) {
     if (object instanceof Date) {
       return text.length() == DATE_CHARACTERS;

@@ -87,8 +87,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   /**
-   * Converts a {@code java.util.Date} to the value to store in the database. Allows for the fact
-   * that this class uses the Julian calendar before October 1582.
+   * Converts a {@code java.util.Date} to the value to store in the database. Takes into account
+   * that {@code java.util.Date} uses the Julian calendar before October 1582.
    */
   Object stored(java.util.Date date) throws SQLException {
     return isPlainText() && Moment.isJulian(date)

@@ -20,7 +20,10 @@ abstract class MovingResultSet extends UnsupportedResultSet {
 
   private Position position = Position.BEFORE_FIRST;
 
-  /** A row that getters temporarily read in place of the current row, or null. */
+  /**
+   * A row that the column getters temporarily read instead of the current row, such as the insert
+   * row of an updatable result set. Null otherwise.
+   */
   private RowReader instead;
 
   /** The new values of a forward-only result's current row; null if the row is unchanged. */

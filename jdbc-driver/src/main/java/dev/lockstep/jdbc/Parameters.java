@@ -57,7 +57,10 @@ final class Parameters {
     Object convert(T value, MomentFormat moments) throws SQLException;
   }
 
-  /** The conversions by class. Without an exact match, the first matching supertype is used. */
+  /**
+   * Maps a parameter's Java class to the function that converts it to a SQLite value. A class that
+   * is not listed uses the entry of the first listed supertype.
+   */
   private static final Map<Class<?>, Conversion<Object>> BY_CLASS = new LinkedHashMap<>();
 
   static {
@@ -319,8 +322,9 @@ final class Parameters {
   }
 
   /**
-   * Returns a value's local date and time, in its own zone if it has one. Returns null if the value
-   * is not a date or time, in which case the requested type is ignored.
+   * Returns the local date and time of a parameter that is bound as DATE or TIME. Uses the value's
+   * own time zone if it has one. Returns null if the value is neither a date or time object nor a
+   * string. The caller then ignores the requested JDBC type.
    */
   private static LocalDateTime shown(Object value, int jdbcType, MomentFormat moments)
       throws SQLException {

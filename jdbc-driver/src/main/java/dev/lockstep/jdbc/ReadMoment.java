@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A date or time that was read from a column in a different format than the driver writes, such as
- * {@code 2026-01-31T10:00:00Z}. SQLite compares dates as text, so when the application uses the
- * date in a later WHERE clause, the driver must bind it in the stored format for the comparison to
- * be correct.
+ * Remembers the original form of a date or time that was read from a column. For example, a column
+ * may hold {@code 2026-01-31T10:00:00Z}, which the driver would write as {@code 2026-01-31
+ * 10:00:00}. SQLite compares dates as text. If the application later uses the date in a WHERE
+ * clause, only the original form matches the row.
  *
  * <p>Instances of {@code java.util.Date} and its subclasses are tracked by identity for as long as
  * the application holds them. Values of {@code java.time} have no identity and cannot be tracked.
@@ -57,13 +57,13 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the value to bind for a date or time parameter. If the application read this very
-   * object from a column and it is unchanged, returns the {@code ReadMoment} that holds the
-   * column's original value. Otherwise returns {@code written}.
+   * Returns the value to bind for a date or time parameter. Normally that is {@code written}. But
+   * if the driver recorded a {@code ReadMoment} when it read this same object from a column,
+   * returns that record.
    *
-   * @param written the object converted to the driver's storage format. The object counts as
-   *     changed if this value differs from the one recorded when it was read, which other
-   *     connection settings can also cause
+   * @param written the object converted to the driver's storage format. The record is used only if
+   *     this conversion gave the same result when the object was read. The result can differ if the
+   *     object was modified or the connection has other settings
    */
   static Object of(Object object, Object written) {
     if (READ.isEmpty() || !(object instanceof Date date)) {

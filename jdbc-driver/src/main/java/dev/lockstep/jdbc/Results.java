@@ -132,8 +132,8 @@ final class Results {
   }
 
   /**
-   * Merges the generated keys of several statements into one row set, which has the columns of the
-   * first statement's keys.
+   * Concatenates the generated keys of several statements into one row set. The row set takes its
+   * columns from the first statement.
    */
   private RowSet merged(List<RowSet> sets, List<Execution> from, int fetchSize)
       throws SQLException {
@@ -161,10 +161,10 @@ final class Results {
         && open.stream().allMatch(result -> result == closing || result.isClosed());
   }
 
-  /** Closes all result sets and their cursors. */
+  /** Closes all result sets, and the server-side cursors that supply their rows. */
   void close() throws SQLException {
     closeAll();
-    // Also close the cursors of results that the application never moved to.
+    // Also close the server-side cursors of results that the application never moved to.
     for (int i = index + 1; i < visible.size(); i++) {
       RowSet rows = visible.get(i).rows();
       if (rows != null && rows.cursor() != 0) {

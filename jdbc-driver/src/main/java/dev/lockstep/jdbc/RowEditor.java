@@ -138,7 +138,10 @@ final class RowEditor {
         : table + " has no primary key, and the rowid is not selected";
   }
 
-  /** Returns the selected table columns, keyed by their first index in the result. */
+  /**
+   * Returns the table columns that the query selects, keyed by their zero-based position in the
+   * result. A column that is selected twice appears only at its first position.
+   */
   private Map<Integer, TableColumn> selected() {
     Map<Integer, TableColumn> selected = new LinkedHashMap<>();
     for (int i = 0; i < origins.length; i++) {

@@ -7,8 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Parses the JSON object in which a feed stores a row. SQLite writes the object without whitespace.
- * Its values are null, numbers, strings, {@code {"hex":…}} for a BLOB, and {@code {"omitted":…}}.
+ * Parses a row of a change feed. The row is a JSON object that SQLite has written without
+ * whitespace. Each column value is null, a number, a string, {@code {"hex":…}} for a BLOB, or
+ * {@code {"omitted":…}} for a value that was too large.
  */
 final class RowJson {
   /** The placeholder for a column value that the change feed left out because it was too large. */

@@ -84,7 +84,8 @@ final class RowStream {
         return false;
       }
       if (cancelled.getAsBoolean()) {
-        // Keep the cursor field set, so that later calls fail too instead of reporting the end.
+        // Close the cursor on the node, but do not set the field to null. With a null cursor, later
+        // calls would report the end of the rows instead of failing.
         client.closeCursor(cursor);
         throw SqlState.CANCELED.exception("the statement was cancelled");
       }

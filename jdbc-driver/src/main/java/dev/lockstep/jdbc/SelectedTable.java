@@ -107,7 +107,11 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return index < tokens.size() && tokens.get(index).isName();
   }
 
-  /** Returns why the clauses after the table name prevent updates, or null if they do not. */
+  /**
+   * Checks the part of a SELECT after the table name for clauses that make the result set
+   * read-only, such as a join or GROUP BY. Returns the reason for the error message, or null if
+   * there is no such clause.
+   */
   private static String refusal(List<SqlToken> tokens, int start) {
     int depth = 0;
     boolean tables = true;
@@ -156,7 +160,10 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return aliases;
   }
 
-  /** Returns whether the item is a possibly qualified column name or asterisk. */
+  /**
+   * Returns whether an item of the select list is a plain column reference: {@code a}, {@code t.a},
+   * {@code *} or {@code t.*}.
+   */
   private static boolean isColumn(List<SqlToken> item) {
     for (int i = 0; i < item.size(); i++) {
       SqlToken token = item.get(i);

@@ -10,10 +10,12 @@ final class ServiceProviders {
   private ServiceProviders() {}
 
   /**
-   * Loads a provider. Tries the context class loader first, for applications in containers.
+   * Loads an implementation of {@code service} with {@code ServiceLoader}. Tries the thread's
+   * context class loader first, for applications in containers.
    *
-   * @param feature what needs the artifact, for the error message
-   * @throws SQLException 08001 if the artifact is missing or does not fit this driver
+   * @param artifact the Maven artifact that contains the implementation
+   * @param feature the driver feature that needs the implementation, for the error message
+   * @throws SQLException 08001 if the artifact is missing or incompatible with this driver
    */
   static <T> T load(Class<T> service, String artifact, String feature) throws SQLException {
     try {

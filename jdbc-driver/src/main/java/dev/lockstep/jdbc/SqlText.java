@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Scans SQL for parameters. Recognizes only SQLite's literals, quoted names and comments; {@link
- * Escapes} handles JDBC escapes.
+ * Helpers for scanning SQL, mainly to find its parameters. The SQL is not parsed: the scanner only
+ * knows how to skip string literals, quoted names and comments. {@link Escapes} handles JDBC
+ * escapes.
  */
 final class SqlText {
   /** The largest parameter number that SQLite accepts in {@code ?NNN}. */

@@ -7,9 +7,11 @@ import java.util.Set;
 
 /**
  * Finds the parameters that a statement converts to strings, as in {@code name || ?} and {@code
- * CAST(? AS TEXT)}. The standard SQL mode requires strings such as "true" and "1.50" there. The
- * driver must format these values itself, because a node would receive only the numbers 1 and 1.5.
- * Numbered and named parameters are not supported.
+ * CAST(? AS TEXT)}.
+ *
+ * <p>With {@code sqlMode=standard}, a boolean must then become "true", and a decimal must keep its
+ * scale, as in "1.50". Only the driver can produce these strings, because a node would receive just
+ * the numbers 1 and 1.5. Numbered and named parameters are not supported.
  */
 final class TextParameters {
   private static final Set<String> TYPES = Set.of("TEXT", "VARCHAR", "CHAR", "CHARACTER");

@@ -39,7 +39,9 @@ final class TopLevel {
   }
 
   /**
-   * Splits at a keyword, as in {@code EXTRACT(YEAR FROM x)}, and splits the remainder at commas.
+   * Splits function arguments that are separated by a keyword. For example, splitting {@code YEAR
+   * FROM x} at FROM gives {@code YEAR} and {@code x}. The text after the keyword is also split at
+   * commas.
    */
   static List<String> around(String text, String word) {
     int depth = 0;

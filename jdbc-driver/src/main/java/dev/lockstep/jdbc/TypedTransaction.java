@@ -9,7 +9,10 @@ final class TypedTransaction {
   private final ClusterClient client;
   private boolean open;
 
-  /** Whether a statement after BEGIN has started the transaction on the cluster. */
+  /**
+   * Whether the transaction has started on the cluster. BEGIN itself sends nothing; the first
+   * statement after BEGIN starts the transaction.
+   */
   private boolean begun;
 
   TypedTransaction(ClusterClient client) {

@@ -16,7 +16,10 @@ final class UnnumberedColumn {
 
   private UnnumberedColumn() {}
 
-  /** Returns a warning if the SQL defines a column whose auto-increment is ignored, else null. */
+  /**
+   * Returns a warning if the SQL declares an auto-increment column in a way that SQLite ignores,
+   * such as {@code id SERIAL}. Otherwise returns null.
+   */
   static String warning(String sql, boolean standardMode) {
     if (!mayDefineTable(sql)) {
       return null;

@@ -223,8 +223,9 @@ abstract class UpdatableResultSet extends MovingResultSet {
   }
 
   /**
-   * Returns the JDBC type to which {@code updateObject} with a scale converts the value: NUMERIC
-   * for numbers, and OTHER, which ignores the scale, for anything else.
+   * Chooses the JDBC type for {@code updateObject(column, value, scale)}. Returns NUMERIC for a
+   * number, so that the scale is applied. Returns OTHER for any other value, so that the scale is
+   * ignored.
    */
   private static int numeric(Object value) {
     return value instanceof Number ? Types.NUMERIC : Types.OTHER;

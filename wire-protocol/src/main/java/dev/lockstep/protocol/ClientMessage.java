@@ -157,9 +157,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Restarts the expiry timer of the session's named locks. A late or duplicate request is
-   * harmless, because this request never reopens a closed session. Answered by {@code Done}, or a
-   * failure of kind SESSION_UNKNOWN.
+   * Keeps a session's named locks (from the SQL function {@code lockstep_lock}) alive by restarting
+   * their expiry timer. A late or duplicate request is harmless, because it never reopens a closed
+   * session. Answered by {@code Done}, or a failure of kind SESSION_UNKNOWN.
    */
   record RenewSession(SessionId session) implements ClientMessage {
     @Override
@@ -512,8 +512,8 @@ public sealed interface ClientMessage extends Message {
     }
 
     /**
-     * Returns a copy without the lists of locked rows, which protocol versions 1 and 2 cannot
-     * encode.
+     * Returns a copy for protocol versions 1 and 2. The copy omits the rows that each request
+     * locked with SKIP LOCKED, because these versions cannot encode them.
      */
     Resume withoutLockedRows() {
       return new Resume(
@@ -565,11 +565,13 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks the leader for the outcome of a write whose response was lost. Answered by the write's
-   * original response if the write was applied, otherwise by a failure of kind NOT_APPLIED.
+   * Asks the leader for the outcome of a write after the response to that write was lost. If the
+   * write was applied, the leader repeats the original response. Otherwise it answers with a
+   * failure of kind NOT_APPLIED.
    *
-   * @param decide whether to prevent an unapplied write from being applied later. The leader then
-   *     uses up the write's sequence number and answers TRANSACTION_LOST, which is final
+   * @param decide whether to make the outcome final. If the write has not been applied, the leader
+   *     then uses up its sequence number, so that it never can be applied, and answers
+   *     TRANSACTION_LOST
    */
   record Outcome(SessionId session, long sequence, boolean decide) implements ClientMessage {
     @Override
@@ -833,8 +835,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Resets the database clock to the nodes' current time. This is needed after a node whose clock
-   * ran ahead has given a write a future timestamp. The request must go to the leader; the
+   * Resets the database's clock to the nodes' current time. Use it when a node with a fast system
+   * clock has pushed the database's clock into the future. The request must go to the leader; the
    * connection need not name a database. Since protocol version 2. Answered by {@code Done}.
    */
   record ResetClock() implements ClientMessage {

@@ -9,8 +9,8 @@ import java.util.List;
  * @param host the name or address at which nodes and clients reach the node
  * @param raftPort the port for other nodes
  * @param clientPort the port for clients
- * @param incarnation the random id of the node's data directory, which reveals that a node has lost
- *     its data; empty if unknown
+ * @param incarnation the random id of the node's data directory, or empty if unknown. A changed id
+ *     reveals that the node has lost its data
  */
 public record ClusterMember(
     String id, String host, int raftPort, int clientPort, Role role, String incarnation) {

@@ -1,7 +1,7 @@
 package dev.lockstep.protocol;
 
 /**
- * A result column of a statement that was described but not executed.
+ * The metadata of one result column, obtained without executing the statement.
  *
  * @param column the column as a result would report it
  * @param info the column's type and nullability, available for expressions too

@@ -13,8 +13,8 @@ import java.util.RandomAccess;
  */
 final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   /**
-   * The interval, in rows, at which byte offsets are stored. Any other row is found by scanning
-   * forward from the preceding stored offset.
+   * The byte offset of every eighth row is stored. To find any other row, the list scans forward
+   * from the preceding stored offset.
    */
   private static final int ROWS_APART = 8;
 

@@ -70,8 +70,8 @@ public final class Limits {
   public static final int STATE_PART_BYTES_MAX = 4 << 20;
 
   /**
-   * The maximum size of the encoded position (table name and row key) at which a comparison of
-   * replicas continues: 64 KiB.
+   * The maximum size of an encoded scan position (table name and row key): 64 KiB. Replicas are
+   * compared one range of rows at a time, and the position says where the next range starts.
    */
   public static final int PLACE_BYTES_MAX = 1 << 16;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of one table that a request in a transaction locked with SKIP LOCKED. When a new leader
- * replays the request after a failover, it locks exactly these rows instead of the first unlocked
- * rows. Since protocol version 3.
+ * The rows of one table that a query with SKIP LOCKED has locked. After a failover, the new leader
+ * replays the query. This list makes it lock the same rows again, instead of whichever rows are
+ * free at that time. Since protocol version 3.
  *
  * @param table the table name in lower case
  * @param keys each row's key, a {@link Long} or a {@link String}; empty if no row was found

@@ -55,7 +55,7 @@ public final class RowReader {
   }
 
   /**
-   * Returns to a row visited earlier, without updating {@link #rowsLeft}.
+   * Moves back to a row that was read earlier. Does not update {@link #rowsLeft}.
    *
    * @param position the row's {@link #position()}, from any reader of the same batch
    */

@@ -28,8 +28,8 @@ public final class ScramClient {
   }
 
   /**
-   * Starts a login from a plain password. The salted password hash is computed for this login
-   * alone.
+   * Starts a login with a password given as a string. Unlike with a shared {@code ScramPassword},
+   * the salted hash is not reused by later logins.
    */
   public ScramClient(String password, byte[] binding) {
     this(new ScramPassword(password), binding);

@@ -25,8 +25,8 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
 
   /**
    * A marker in a node's list of authentication mechanisms. It tells the client to log in with the
-   * node's secret instead of a user's password. Only a node that is private to one process and has
-   * no user accounts sends it.
+   * node's own secret instead of a user's password. A node sends the marker only if it is private
+   * to one process (embedded) and has no user accounts.
    */
   public static final String NODE_SECRET = "NODE-SECRET";
 
@@ -64,8 +64,9 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   }
 
   /**
-   * Returns a fake verifier for an unknown user. Its salt is stable like a real user's, so that
-   * challenges do not reveal which users exist.
+   * Returns a fake verifier for a user that does not exist. The same user name always gets the same
+   * salt, as a real user would. An attacker therefore cannot tell from the login challenge which
+   * users exist.
    *
    * @param secret a secret shared by all nodes and unknown to clients
    */

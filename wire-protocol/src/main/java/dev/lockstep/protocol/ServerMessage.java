@@ -195,10 +195,10 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * Tells a client that has a local replica when the replica's change feed last changed. The
-   * replica must catch up to that point to be as current as the response that follows this message.
-   * The node sends the message before a response whenever either index has changed. Both indexes
-   * are upper bounds.
+   * Tells a client how far its local replica (a client-side copy of some tables) must catch up. The
+   * node sends this message just before a response, whenever one of the two indexes has changed. A
+   * replica that has reached {@code changeIndex} is as current as that response. Either index may
+   * be higher than the true value, but never lower.
    *
    * @param changeIndex the Raft log index of the feed's last change; at least {@code
    *     definitionIndex}

@@ -9,9 +9,10 @@ public final class SqlModes {
   public static final int VERSION = 3;
 
   /**
-   * The {@code Hello} property that says whether the client's settings are compatible with the
-   * standard SQL mode: "true" or "false". When the database switches its mode, clients that sent
-   * this property are made to reconnect, so that they learn the new mode.
+   * The name of a property in the client's {@code Hello} message. Its value, "true" or "false",
+   * says whether the client's settings are compatible with the standard SQL mode. When the database
+   * switches its mode, clients that sent this property are made to reconnect, so that they learn
+   * the new mode.
    */
   public static final String SUPPORTS_STANDARD = "supportsStandardMode";
 

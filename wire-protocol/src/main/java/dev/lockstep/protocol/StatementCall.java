@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A statement and its parameter rows. The statement runs once per row, and has one empty row if it
- * takes no parameters. A text without parameters may hold several statements. The rows of a large
- * message stay encoded until they are accessed.
+ * An SQL statement with its parameter values. A batch has several rows of values, and the statement
+ * runs once per row. A statement without parameters has one empty row; only then may {@code sql}
+ * contain several statements. In a large message, the rows stay encoded until they are accessed.
  *
  * @param sql the text as the application gave it
  * @param parameterRows values in the order of the parameters; all rows have the same length. Null,
@@ -81,7 +81,8 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   /**
-   * Returns an equal call whose batch rows are pre-encoded, for reuse in several messages.
+   * Returns an equal object whose parameter rows are already in wire format. Sending a batch in
+   * several messages then encodes its rows only once.
    *
    * @throws ProtocolException if the rows are larger than a frame
    */
@@ -94,10 +95,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   /**
-   * Writes this call in the format that {@link #decode} reads.
+   * Writes this statement and its parameters in the format that {@link #decode} reads.
    *
-   * @throws ProtocolException if the SQL is too long to decode, which can happen when a client's
-   *     text has been rewritten
+   * @throws ProtocolException if the SQL exceeds the size limit. SQL that was within the limit can
+   *     exceed it after the node has rewritten it
    */
   public void encode(WireWriter out) {
     int start = out.size();

@@ -4,7 +4,10 @@ package dev.lockstep.protocol;
 public enum TransactionMode {
   /** A transaction that needs rows which another transaction has locked waits for those locks. */
   QUEUED(0),
-  /** Transactions do not wait. In a conflict, the later committer is rolled back with 40001. */
+  /**
+   * Transactions do not wait for locks. If two transactions conflict, the one that commits later is
+   * rolled back with SQLSTATE 40001.
+   */
   OPTIMISTIC(1);
 
   private final int code;

@@ -90,7 +90,8 @@ public final class WireReader {
   }
 
   /**
-   * Reads an unsigned varint. Use {@link #readCount} for the number of elements that follow.
+   * Reads an unsigned varint. If the number is the length of a list that follows, use {@link
+   * #readCount} instead.
    *
    * @param max the greatest value allowed
    * @param what names the number in error messages

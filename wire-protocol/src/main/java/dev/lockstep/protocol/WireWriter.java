@@ -15,7 +15,8 @@ public final class WireWriter {
   private final int bytesMax;
   private final Growth growth;
 
-  // Whether byte arrays are only counted instead of copied, for {@link #sizeOf}.
+  // Whether this writer only measures its output, for {@link #sizeOf}. If so, writing a byte array
+  // adds to the size without copying the bytes.
   private boolean counts;
   private int countedBytes;
 
@@ -187,9 +188,9 @@ public final class WireWriter {
   }
 
   /**
-   * Writes ASCII bytes in the format of {@link #writeString}. Both methods must reach the size
-   * limit at exactly the same point, so that nodes of different versions agree on whether a result
-   * is too large.
+   * Writes ASCII bytes in the format of {@link #writeString}. This method must exceed the writer's
+   * size limit for exactly the same inputs as {@code writeString}. Otherwise nodes of different
+   * versions could disagree on whether a result is too large.
    */
   public void writeAscii(byte[] text) {
     if (text.length < 128) {

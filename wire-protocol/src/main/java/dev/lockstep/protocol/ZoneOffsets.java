@@ -8,10 +8,11 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A time zone's UTC offsets from 1970 to 2038. That range suffices for SQLite's {@code localtime}
- * modifier, which maps all other years into it. The driver sends the offsets once per connection.
- * They are also stored with writes in the Raft log, so that results do not depend on a node's own
- * time zone database.
+ * A time zone's UTC offsets from 1970 to 2038, for SQLite's {@code localtime} modifier. Other years
+ * are not needed, because SQLite maps them to a year in this range.
+ *
+ * <p>The driver sends the offsets once per connection. They are also stored with writes in the Raft
+ * log, so that results do not depend on a node's own time zone database.
  */
 public final class ZoneOffsets {
   /**
@@ -24,8 +25,8 @@ public final class ZoneOffsets {
   public static final long LAST_SECOND = 2_147_385_600L;
 
   /**
-   * A placeholder for a time zone that the leader omitted from a log entry because the statement
-   * did not appear to use local time.
+   * Stands in for the client's time zone in a log entry that does not include the zone. The leader
+   * omits the zone if the statement does not appear to use local time.
    */
   public static final ZoneOffsets LEFT_OUT = new ZoneOffsets(new byte[0], new long[0], new int[1]);
 
@@ -73,7 +74,8 @@ public final class ZoneOffsets {
   }
 
   private static byte[] encode(long[] changes, int[] offsets) {
-    // Divide times and offsets by their common unit, an hour in most zones, to shorten the varints.
+    // To shorten the encoding, divide all times and offsets by their greatest common divisor. In
+    // most zones that is one hour.
     long unit = DAY_SECONDS;
     for (long change : changes) {
       unit = commonDivisor(unit, change);

@@ -1,6 +1,6 @@
 /**
- * The client protocol: every message as a record that encodes and decodes itself, the limits on
- * what may arrive, and the encoding of values and rows. {@code docs/PROTOCOL.md} has the rules of a
- * conversation.
+ * The protocol between clients and nodes. Each message is a record that encodes and decodes itself.
+ * The package also defines the size limits and the encoding of values and rows. {@code
+ * docs/PROTOCOL.md} describes the order in which messages are exchanged.
  */
 package dev.lockstep.protocol;

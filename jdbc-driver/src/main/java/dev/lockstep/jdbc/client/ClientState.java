@@ -38,8 +38,8 @@ final class ClientState {
   private final Cluster cluster;
 
   /**
-   * Maps the SQL of each query that returned a large result to whether the same transaction later
-   * executed a write.
+   * The queries that have returned a large result, keyed by their SQL. The value is true if the
+   * query's transaction went on to write. Used to decide whether to stream the result next time.
    */
   private final Map<String, Boolean> largeResults = new HashMap<>();
 
@@ -60,8 +60,9 @@ final class ClientState {
   }
 
   /**
-   * Returns the log index that a node must have applied before it serves a read with session or
-   * process consistency.
+   * Returns the Raft log index that a node must have applied before it serves a read. With {@code
+   * readConsistency=process}, this is the highest index seen by any connection to the cluster.
+   * Otherwise it is the highest index seen by this connection.
    */
   long readFloor(ReadConsistency consistency) {
     return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
@@ -82,9 +83,9 @@ final class ClientState {
   }
 
   /**
-   * Returns whether this query returned a large result in an earlier transaction that did not go on
-   * to write. A transaction that begins with such a query should start read-only, so that the
-   * result can be streamed.
+   * Returns whether this query has returned a large result before, and was never followed by a
+   * write. If so, a transaction that begins with this query should start read-only, which allows
+   * the result to be streamed.
    */
   boolean expectsLargeResult(ExecutionRequest request) {
     return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);

@@ -25,7 +25,10 @@ final class Cluster {
   private static final long BACK_OFF_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long BACK_OFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-  /** How long a supposed leader is bypassed after it was unreachable or denied being the leader. */
+  /**
+   * How long the driver avoids the last known leader after that node was unreachable or said that
+   * it is not the leader.
+   */
   private static final long SUSPICION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final List<NodeAddress> seeds;
@@ -82,7 +85,8 @@ final class Cluster {
   }
 
   /**
-   * Merges a node's view of the topology, ignoring the parts that are older than the known ones.
+   * Updates the known leader and member list from a node's report. Ignores a leader from an older
+   * Raft term, and a member list with an older version.
    */
   void observe(Topology observed) {
     lock.lock();
@@ -158,7 +162,10 @@ final class Cluster {
     }
   }
 
-  /** Records that the node is unreachable or not the leader, even if the topology says it leads. */
+  /**
+   * Records that a node was unreachable or said that it is not the leader. If the node is the last
+   * known leader, the driver briefly stops treating it as the leader.
+   */
   void notLeading(NodeAddress address) {
     lock.lock();
     try {
@@ -247,11 +254,11 @@ final class Cluster {
   }
 
   /**
-   * Records that a connection has seen data as of this Raft log index. Local replicas must then
-   * catch up to that index before they answer queries.
+   * Records that a connection has seen data as of this Raft log index. Also raises each local
+   * replica's floor, the index that the replica must reach before it answers queries.
    *
-   * @param ownFloor the minimum index of the calling connection's replica, which is skipped because
-   *     the connection updates it separately; null if the connection has no replica
+   * @param ownFloor the floor of the calling connection's own replica, or null. This floor is left
+   *     unchanged, because the connection updates it separately
    */
   void applied(long index, AtomicLong ownFloor) {
     raise(appliedIndex, index);
@@ -269,8 +276,8 @@ final class Cluster {
   }
 
   /**
-   * Registers and returns a counter for a new local replica. The counter holds the Raft log index
-   * that the replica must reach before it may answer queries, initially the highest index that any
+   * Creates and registers the floor of a new local replica. The floor is the Raft log index that
+   * the replica must reach before it may answer queries. It starts at the highest index that any
    * connection has seen.
    */
   AtomicLong addReplicaFloor() {

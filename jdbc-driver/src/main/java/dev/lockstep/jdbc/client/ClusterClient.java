@@ -57,12 +57,15 @@ public final class ClusterClient implements AutoCloseable {
   private volatile Exchange current;
 
   /**
-   * The ongoing switch of the transaction from read-only to read-write, or null. Written only while
-   * holding {@code lock}.
+   * The operation that is currently converting the transaction from read-only to read-write, or
+   * null. This field is written only while holding {@code lock}.
    */
   private volatile Upgrade upgrade;
 
-  /** Whether this client shares its {@link Cluster} with the other connections of the process. */
+  /**
+   * Whether this client shares its {@link Cluster} object (the known leader, members and log index)
+   * with the other connections of the process.
+   */
   private final boolean sharesCluster;
 
   /** Routes queries to the connection's local replica. Null if the connection has no replica. */
@@ -80,7 +83,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Connects to the leader, or to any node if the read target allows.
+   * Connects to the leader, or to any node if the property {@code targetServerType} allows reads
+   * from followers.
    *
    * @throws SQLException 08001 if no node can be reached in time, or the nodes' own error if they
    *     reject the client
@@ -209,9 +213,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Executes a request in a transaction that the driver made read-only to stream a large result. If
-   * the node rejects the request because it writes, makes the transaction read-write again and
-   * retries.
+   * Executes a request after the driver has made the transaction read-only in order to stream a
+   * large result. If the request turns out to be a write, the node rejects it. This method then
+   * makes the transaction read-write again and resends the request.
    */
   private Execution stepWhileStreaming(Transaction transaction, ExecutionRequest request)
       throws SQLException {
@@ -265,7 +269,7 @@ public final class ClusterClient implements AutoCloseable {
       }
       transaction.checkNotEnded();
       if (transaction.isReadOnly() || transaction.isEmpty()) {
-        // There is nothing to write or validate, so a rollback is enough.
+        // A read-only or empty transaction has nothing to commit, so end it with a rollback.
         giveUp(transaction);
         return;
       }
@@ -487,10 +491,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Fetches more rows of a result. If the cursor's node is gone, runs the query again on another
-   * node, which skips the rows already received.
+   * Fetches the next rows of a result. If the node that held the result is gone, runs the query
+   * again on another node. The new node skips the rows that the client has already received.
    *
-   * @throws SQLException 40001 if those rows differ on the other node
+   * @throws SQLException 40001 if the skipped rows differ from the rows received
    */
   public Rows fetch(Cursor result, int fetchSize) throws SQLException {
     lock.lock();
@@ -518,7 +522,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Fetches from the cursor's node. Returns null if that node is gone or can no longer serve. */
+  /**
+   * Fetches the next rows from the node that holds the server-side cursor. Returns null if that
+   * node is unreachable or can no longer serve the query.
+   */
   private Rows fetchHere(Cursor cursor, int fetchSize) throws SQLException, InterruptedException {
     Link link = cursor.link();
     ClientMessage fetch = new ClientMessage.Fetch(cursor.id(), fetchSize);
@@ -659,9 +666,9 @@ public final class ClusterClient implements AutoCloseable {
           return true;
         }
         if (answer instanceof Failure failure && failure.kind() == FailureKind.STATEMENT) {
-          // An administrator has terminated this connection on the node, so report it as invalid.
-          // Reconnecting here would silently resume the open transaction, whereas the application's
-          // next statement must fail with the termination error.
+          // An administrator has terminated this connection on the node. Report the connection as
+          // invalid, and do not reconnect. Reconnecting would resume the open transaction, and the
+          // application's next statement would miss the termination error.
           return false;
         }
         links.leave(link.get());
@@ -681,7 +688,11 @@ public final class ClusterClient implements AutoCloseable {
 
   // ---- callable from any thread
 
-  /** Returns the session whose named locks need renewing, or {@code NONE}. */
+  /**
+   * Returns the session that must be renewed periodically to keep this connection's named locks
+   * (from the SQL function {@code lockstep_lock}). Returns {@code NONE} if there is no such
+   * session.
+   */
   SessionId lockSession() {
     return lockSession;
   }
@@ -715,7 +726,7 @@ public final class ClusterClient implements AutoCloseable {
     links.setSocketTimeoutMillis(millis);
   }
 
-  /** Cancels the request in progress, if any, which then fails with 57014. */
+  /** Cancels the request in progress, if any. The request then fails with SQLSTATE 57014. */
   public void cancel() throws SQLException {
     Upgrade upgrading = upgrade;
     if (upgrading != null) {

@@ -7,15 +7,17 @@ import java.sql.SQLException;
 /**
  * Commits a transaction, even across a failover.
  *
- * <p>If the response is lost, asks the leader for the outcome. If the commit was not applied,
- * resumes the transaction and commits again with the same sequence number, so that the session
- * deduplicates the two attempts. If the transaction cannot be resumed, the first commit may still
- * be in flight, so the leader is asked for a final decision, as for any {@link Write}.
+ * <p>If the response to the commit is lost, the driver asks the leader whether the commit was
+ * applied. If not, the driver replays the transaction and commits again. Both commits carry the
+ * same sequence number, so at most one takes effect.
+ *
+ * <p>If the replay fails, the first commit may still be in flight. The driver then makes the leader
+ * settle the outcome for good, as for any {@link Write}.
  */
 final class CommitTransaction extends Write {
   /**
-   * The kind of message that this commit sent last. No longer relevant once the driver has stopped
-   * retrying and asks the leader for the commit's final outcome.
+   * The kind of message that was sent last while trying to commit. Meaningful only until the driver
+   * gives up retrying the commit.
    */
   private enum Phase {
     RESUME,
@@ -32,8 +34,8 @@ final class CommitTransaction extends Write {
   private Phase phase = Phase.COMMIT;
 
   /**
-   * Whether the leader has answered "not applied yet" for the last commit attempt whose response
-   * was lost.
+   * Set when the response to a commit was lost, and the leader has since confirmed that the commit
+   * has not been applied yet. The driver then sends the commit again.
    */
   private boolean notAppliedSoFar;
 

@@ -5,13 +5,15 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Retries an autocommit DDL statement with {@code IF [NOT] EXISTS} that lost a race with another
- * client's schema change. SQLite lacks some of these clauses, such as {@code ADD COLUMN IF NOT
- * EXISTS}, so the leader checks the condition before it appends the statement to the Raft log. If
- * another client adds the column in between, the statement fails without effect, and the retry sees
- * the new schema.
+ * Retries an autocommit DDL statement with {@code IF [NOT] EXISTS} after a race with another
+ * client's schema change.
  *
- * <p>The retry is the driver's job because it needs a new sequence number in the client's session.
+ * <p>For example, SQLite has no {@code ADD COLUMN IF NOT EXISTS}. The leader emulates it: it checks
+ * for the column first, and then appends the statement to the Raft log. If another client adds the
+ * column in between, the statement fails without effect. A retry sees the new column.
+ *
+ * <p>The driver must do the retry, because the retry needs a new sequence number in the client's
+ * session.
  */
 final class ConditionalDefinitions {
   private static final Pattern CONDITION =

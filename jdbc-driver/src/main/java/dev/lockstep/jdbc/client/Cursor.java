@@ -12,8 +12,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The client side of a cursor on a node. Tracks the rows received so far, so that the result can
- * continue on another node. Guarded by the client's lock.
+ * The driver's handle for a server-side cursor, from which the remaining rows of a query are
+ * fetched. Tracks the rows received so far, so that the query can continue on another node after a
+ * failover. Guarded by the lock of {@code ClusterClient}.
  */
 public final class Cursor {
   private final ExecutionRequest request;
@@ -39,27 +40,31 @@ public final class Cursor {
   /** The error of a failed fetch, or null. */
   private SQLException failure;
 
-  /** Whether the cursor was closed on its node, although the application may still read it. */
+  /**
+   * Whether the driver has closed the server-side cursor. The application's result set may still be
+   * open.
+   */
   private boolean detached;
 
   /**
-   * Rows that have already been fetched and that the next fetch must return, or null. Such rows are
-   * left over when an {@link Upgrade} from a read-only to a read-write transaction reruns the
-   * query.
+   * Rows that the next fetch must return without asking a node, or null. When an {@link Upgrade}
+   * makes the transaction read-write, it runs the query again. That run may deliver rows beyond
+   * those the application has received, and they are kept here.
    */
   private Rows pending;
 
   /**
-   * The cursor that replaced this cursor when an {@link Upgrade} to a read-write transaction ran
-   * the query again, or null.
+   * The replacement of this cursor, or null. A cursor is replaced when an {@link Upgrade} makes the
+   * transaction read-write and runs the query again.
    */
   private Cursor successor;
 
   /**
-   * Creates a cursor after the first batch of a result.
+   * Creates a cursor for a result whose first batch of rows has arrived.
    *
    * @param result the result's index among the results of the request
-   * @param alone whether this is the request's only result, so that it can fail over by itself
+   * @param alone whether this is the request's only result. Only then can the query continue on
+   *     another node after a failover
    */
   Cursor(
       ExecutionRequest request,
@@ -176,8 +181,9 @@ public final class Cursor {
   }
 
   /**
-   * Returns whether the query can be resumed on another node only inside its original transaction,
-   * because the rows may include that transaction's uncommitted writes.
+   * Returns whether the query ran in a read-write transaction. Its rows may then include
+   * uncommitted writes, so after a failover the query can continue only inside that same
+   * transaction.
    */
   boolean needsTransaction() {
     return whole != null;

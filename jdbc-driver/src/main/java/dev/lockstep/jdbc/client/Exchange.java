@@ -13,9 +13,15 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The retry loop of one operation. Fails over if a node is lost or is not the leader, backs off if
- * the node is busy, and opens a session when one is needed. Implements the table of failures in
- * PROTOCOL.md. Used once, by one thread.
+ * The retry loop of one operation.
+ *
+ * <ul>
+ *   <li>If the node is unreachable or is not the leader, tries another node.
+ *   <li>If the node is busy, backs off and retries.
+ *   <li>If the operation needs a session, opens a session first.
+ * </ul>
+ *
+ * <p>PROTOCOL.md lists the reaction to each failure. Used once, by one thread.
  */
 final class Exchange {
   private final Links links;
@@ -30,8 +36,8 @@ final class Exchange {
   private boolean opens;
 
   /**
-   * The setup message (OpenSession or Configure) that the current attempt sends, or null if the
-   * attempt sends the operation itself.
+   * The setup message (OpenSession or Configure) being sent ahead of the operation. Null while the
+   * operation itself is being sent.
    */
   private ClientMessage preparation;
 

@@ -29,7 +29,10 @@ public record ExecutionRequest(
   /** The keywords that distinguish a write from a query in a statement that starts with WITH. */
   private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
-  /** Matches row locks and sequence calls, which a read-only transaction cannot run. */
+  /**
+   * Matches SQL that locks rows (such as FOR UPDATE) or uses a sequence (such as NEXTVAL). A
+   * read-only transaction can do neither.
+   */
   private static final Pattern NEEDS_WRITER =
       Pattern.compile(
           "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",

@@ -12,11 +12,14 @@ import java.util.regex.Pattern;
  * Checks whether foreign key enforcement can be turned off in a transaction that has already
  * written.
  *
- * <p>SQLite changes this setting only between transactions, so all statements so far must be
- * replayed without enforcement. The replay is correct only if no action such as ON DELETE CASCADE
- * has changed a row. The transaction therefore queries values that such an action would affect, and
- * a copy of the transaction without enforcement must get the same values. These queries remain part
- * of the transaction, so the commit validates them again. Callers must hold the client's lock.
+ * <p>SQLite changes this setting only between transactions, so the statements so far must be
+ * replayed without enforcement. The replay would differ if an action such as ON DELETE CASCADE has
+ * changed a row. To detect that, this class runs check queries such as {@code SELECT
+ * total_changes()} twice: in the transaction, and in a replayed copy without enforcement. The
+ * results must match.
+ *
+ * <p>The check queries stay part of the transaction, so the commit validates them again. Callers
+ * must hold the client's lock.
  */
 final class ForeignKeysTrial {
   /**
@@ -28,9 +31,10 @@ final class ForeignKeysTrial {
   private static final ExecutionRequest CHANGES = query("SELECT total_changes()");
 
   /**
-   * A query that counts rows which violate a foreign key. It reveals whether a DROP TABLE relied on
-   * an action such as ON DELETE CASCADE: without enforcement, orphaned rows remain. {@code
-   * total_changes()} cannot reveal that, because it ignores the changes made by DROP TABLE.
+   * Counts the rows that violate a foreign key. Used to detect that a DROP TABLE triggered an
+   * action such as ON DELETE CASCADE. Replaying such a DROP without foreign keys leaves orphaned
+   * rows, which changes the count. {@code total_changes()} is no help here, because it ignores the
+   * changes made by DROP TABLE.
    */
   private static final ExecutionRequest ORPHANS =
       query("SELECT count(*) FROM pragma_foreign_key_check");

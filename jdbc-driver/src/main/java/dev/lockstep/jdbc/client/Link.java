@@ -32,8 +32,9 @@ final class Link implements Closeable {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The interval between the later pings of a query with a WAIT clause. A node may have thousands
-   * of such queries, and pings are all that they cost it.
+   * The ping interval, after the first ping, while a long-polling query (WAIT clause) blocks on the
+   * node. The interval is longer than usual because a node may have thousands of blocked queries.
+   * Answering their pings is the only work that they cause.
    */
   private static final long WAITING_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -187,7 +188,11 @@ final class Link implements Closeable {
     return call(message, silenceMillisMax, deadline, () -> false);
   }
 
-  /** Like {@link #call(ClientMessage, int, long)}, but pings less often if the request waits. */
+  /**
+   * Like {@link #call(ClientMessage, int, long)}, but pings the node less often during a long poll.
+   *
+   * @param waits tells whether the request is a query with a WAIT clause
+   */
   ServerMessage call(
       ClientMessage message, int silenceMillisMax, long deadline, BooleanSupplier waits)
       throws IOException {
@@ -241,7 +246,8 @@ final class Link implements Closeable {
               : frame.message().type().toString();
       throw new IOException(address + " ended the connection: " + reason);
     }
-    // Any other frame answers a request that nobody waits for, and is dropped.
+    // Ignore any other frame. It is a response that no caller is waiting for, such as the response
+    // to a ping.
   }
 
   private static int waitMillis(

@@ -11,9 +11,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Periodically renews the sessions of connections that have requested named locks, so that idle
- * connections keep their locks. One thread serves all of them, and ends when none is left.
- * Connections are held weakly, so a leaked connection stops being renewed. Thread-safe.
+ * Keeps the named locks (from the SQL function {@code lockstep_lock}) of idle connections from
+ * expiring, by periodically renewing the connections' sessions. One background thread does all
+ * renewals, and exits when there is nothing to renew. Connections are weakly referenced, so renewal
+ * stops when a leaked connection is garbage collected. Thread-safe.
  */
 final class LockLeases {
   /** The renewal interval: a quarter of the lease time that the cluster grants. */

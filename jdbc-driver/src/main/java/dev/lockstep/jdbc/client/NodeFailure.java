@@ -54,9 +54,9 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Returns whether this error, received when asking the leader whether a write was applied, means
-   * that the inquiry itself failed. Examples are a rejected login and a cancellation. Any other
-   * error is the stored result of the write.
+   * Classifies an error that arrived after the driver asked the leader for the outcome of a write.
+   * Returns true if the question itself failed, for example through a rejected login or a
+   * cancellation. Returns false if the error is the answer: the write failed with this error.
    */
   boolean isOfTheQuestion() {
     String state = failure.sqlState();

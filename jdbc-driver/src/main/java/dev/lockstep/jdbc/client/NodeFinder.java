@@ -241,9 +241,9 @@ final class NodeFinder {
   }
 
   /**
-   * Returns whether connecting is worth retrying although every node failed. That is so if some
-   * nodes reported that they are joining or stopping while others did not respond: an unresponsive
-   * node may just be a slow leader.
+   * Returns whether to keep trying after every node has failed to accept a connection. True if at
+   * least one node said that it is joining or stopping, and at least one other node did not
+   * respond. The silent node may just be a slow leader.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;
@@ -293,10 +293,11 @@ final class NodeFinder {
   }
 
   /**
-   * Throws if every node would reject the client in the same way, as for an unknown user.
+   * Throws if a node rejected the handshake for a reason that applies to every node, such as an
+   * unknown user.
    *
-   * @param last whether no other node is left to try. Only then is a protocol error final, since
-   *     nodes support different versions during a rolling upgrade
+   * @param last whether no other node is left to try. A protocol error is thrown only in that case,
+   *     because during a rolling upgrade another node may support this client's version
    */
   private static void throwIfFinal(HandshakeRefusedException refused, boolean last)
       throws SQLException {

@@ -67,7 +67,10 @@ abstract class Operation {
   /** Called when the last message had no effect and the operation moves to another node. */
   void notDone() {}
 
-  /** Called when this node answered BUSY, whether or not a retry follows. */
+  /**
+   * Called when the node at the other end of {@code link} has answered BUSY, whether or not the
+   * operation will be retried.
+   */
   void reached(Link link) {}
 
   /** Called before the last message is retried after a BUSY response. */

@@ -25,9 +25,14 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A query must not miss data that the application has already written or read. The replica may
  * therefore answer only after it has reached a certain Raft log index, called the <em>floor</em>.
- * This connection raises the floor only when a {@link FeedMoved} message reports a change in the
- * replica's feed, so writes to other tables do not affect the floor. Connections that do not use
- * this replica get no such messages, and raise the floor to the log index of every response.
+ * The floor rises in two ways:
+ *
+ * <ul>
+ *   <li>A connection that uses the replica raises it when a {@link FeedMoved} message reports a
+ *       change in the replica's feed. Writes to other tables leave the floor alone.
+ *   <li>Other connections get no such messages. They raise the floor to the log index of every
+ *       response.
+ * </ul>
  */
 final class ReplicaReads {
   private final ClusterClient client;
@@ -81,11 +86,11 @@ final class ReplicaReads {
   }
 
   /**
-   * Tries to run a request of the current transaction on the local replica. Returns null if the
-   * request must be sent to a node instead; any queries that the transaction ran locally have then
-   * been replayed on that node.
+   * Tries to run a request of the current transaction on the local replica. If that is impossible,
+   * moves the transaction to a cluster node by replaying its earlier queries there.
    *
    * @param first whether the request begins the transaction
+   * @return the results, or null if the caller must send the request to a node
    * @throws SQLException 40001 if a replayed query returns different rows on the node
    */
   Execution executeStep(ExecutionRequest request, boolean first, boolean follower)
@@ -146,8 +151,8 @@ final class ReplicaReads {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return remote(RemoteReason.LINEARIZABLE);
     }
-    // Leave requests for update counts to a node. That includes all batches, so the code below can
-    // assume one statement with one row of parameters.
+    // The replica does not handle executeUpdate or executeBatch. With batches excluded, the code
+    // below can assume one statement with one row of parameters.
     if (request.expectation() == Expectation.COUNT) {
       return remote(RemoteReason.UNSUPPORTED);
     }

@@ -5,9 +5,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * The connection over which a local replica polls the cluster for changes. It does not share the
- * application's {@link Cluster} object, so the log indexes that it sees do not count as data that
- * the application has read. Not thread-safe.
+ * The connection over which a local replica polls the cluster for changes. Not thread-safe.
+ *
+ * <p>The connection has its own {@link Cluster} object. That object tracks the newest data that its
+ * connections have read, and the replica's polls must not count as reads by the application.
  */
 final class ReplicaUpstream implements ReplicaProvider.Upstream {
   private final ClusterClient client;

@@ -20,8 +20,8 @@ final class Retry {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * How long a query with a WAIT clause must have blocked on a node for the previous failover to
-   * count as finished. The next failure then gets a fresh failover timeout.
+   * If a resent long-polling query (WAIT clause) has blocked on a node for this long, the failover
+   * is considered successful. A later failure then gets the full failover timeout again.
    */
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
@@ -112,9 +112,9 @@ final class Retry {
   }
 
   /**
-   * Restarts the failover timeout if the attempt was a query with a WAIT clause that blocked on a
-   * node for at least a second. Otherwise normal waiting would use up the time that is meant for
-   * the next failover.
+   * Called after an attempt to run the operation. Restarts the failover timeout if a long-polling
+   * query (WAIT clause) has blocked on a node for at least a second. Such blocking is normal, and
+   * must not use up the time allowed for the next failover.
    */
   void attemptEnded(long attemptNanos) {
     if (lastFailure != null && attemptNanos >= PARKED_NANOS_MIN && operation.waits()) {

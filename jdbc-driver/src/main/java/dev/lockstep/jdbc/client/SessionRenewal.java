@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Renews sessions at the leader. Opens a separate socket, because the sockets of the sessions' JDBC
- * connections may be busy. Failed renewals are retried in the next period.
+ * Renews sessions at the leader, so that their named locks do not expire. Uses a separate socket,
+ * because the JDBC connections that own the sessions may be busy. A failed renewal is retried at
+ * the next renewal interval.
  */
 final class SessionRenewal {
   /** The timeout per cluster, so that one slow cluster does not delay renewals at the others. */

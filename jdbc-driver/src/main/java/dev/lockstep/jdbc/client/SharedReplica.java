@@ -49,8 +49,9 @@ final class SharedReplica {
   private final AtomicLong floor;
 
   /**
-   * Maps the SQL of a transaction's first query to the {@code System.nanoTime()} at which such a
-   * transaction last had to move from the replica to a node.
+   * Remembers transactions that could not finish on the local replica and moved to a cluster node.
+   * The key is the SQL of the transaction's first query. The value is the {@code System.nanoTime()}
+   * of the latest move.
    */
   private final Map<String, Long> movedNanos = new ConcurrentHashMap<>();
 
@@ -72,8 +73,8 @@ final class SharedReplica {
         first
             .provider()
             .open(key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, clusterId));
-    // Take a reference to the shared Cluster object, which tracks this process's writes. The
-    // replica needs that object even while it stays open after its last connection has closed.
+    // Increment the reference count of the shared Cluster object, which tracks this process's
+    // writes. The replica can outlive its last connection, and still needs that object then.
     this.floor =
         Clusters.acquire(first.upstream().seeds(), first.upstream().database()).addReplicaFloor();
   }

@@ -15,8 +15,8 @@ import java.sql.SQLTransientException;
 
 /**
  * The SQLSTATEs that the driver reports itself, and the mapping from any SQLSTATE to its JDBC
- * exception class. Pools evict connections on {@code 08*} and {@code 0A000}, so a usable connection
- * never reports these.
+ * exception class. Connection pools discard a connection after an error with {@code 08*} or {@code
+ * 0A000}. The driver therefore avoids these codes while the connection is still usable.
  */
 public enum SqlState {
   /** The requested type of result set was replaced by one that is supported. */
@@ -61,7 +61,7 @@ public enum SqlState {
   /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),
   UNKNOWN_COLUMN("42703"),
-  /** A table or view was named instead of a feed. */
+  /** The name given for a change feed belongs to an ordinary table or view. */
   WRONG_OBJECT_TYPE("42809"),
   /** A JDBC function escape names a function that JDBC does not define. */
   UNKNOWN_FUNCTION("42883"),

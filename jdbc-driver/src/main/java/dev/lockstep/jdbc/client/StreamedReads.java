@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Records what a transaction has read since the driver made it read-only to stream a large result.
- * If the transaction later writes, {@link Upgrade} repeats these reads and compares the results.
- * The node's own result fingerprints cannot be used for that, because they are not valid in a
- * read-write transaction. Guarded by the client's lock.
+ * Records a transaction's queries and hashes of their results, from the moment the driver makes the
+ * transaction read-only to stream a large result.
+ *
+ * <p>If the application later writes, {@link Upgrade} repeats these queries in a read-write
+ * transaction and checks that the results are unchanged. The driver computes the hashes itself,
+ * because the node's hashes from a read-only transaction are not valid in a read-write transaction.
+ * Guarded by the client's lock.
  */
 final class StreamedReads {
   /**
@@ -57,9 +60,9 @@ final class StreamedReads {
   private final List<Read> steps = new ArrayList<>();
 
   /**
-   * Requests that the node rejected, for example because a table does not exist. They are not
-   * replayed after a failover, but still count as reads, because their errors told the application
-   * something about the schema or data.
+   * Requests that the node rejected, for example because a table does not exist. They count as
+   * reads, because each error told the application something about the schema or data. They are not
+   * replayed after a failover.
    */
   private final List<Read> refusals = new ArrayList<>();
 
@@ -138,9 +141,9 @@ final class StreamedReads {
   }
 
   /**
-   * Returns all reads that must be repeated before the transaction can write. Executed requests
-   * come before rejected requests, because the random values that a request sees depend on its
-   * position in the transaction.
+   * Returns the reads that must be repeated before the transaction can write. Rejected requests are
+   * listed last, so that the executed requests keep their positions in the transaction. A request's
+   * position determines its {@code random()} values.
    */
   List<Read> all() {
     List<Read> all = new ArrayList<>(steps);

@@ -124,7 +124,10 @@ public final class TlsClient {
     return tls;
   }
 
-  /** Trusts every certificate. A password login still detects a man in the middle. */
+  /**
+   * Trusts every certificate. A password login still detects a man in the middle, because SCRAM
+   * channel binding ties the login to the node's real certificate.
+   */
   private static final class Everybody extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

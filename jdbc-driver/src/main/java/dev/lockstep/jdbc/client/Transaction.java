@@ -27,18 +27,22 @@ final class Transaction {
   private boolean onlyRead = true;
 
   /**
-   * Whether the driver may make this transaction read-only, which is required for streaming a large
-   * result. False if the application has limited the result size, or if an earlier request could
-   * not be replayed in a read-only transaction.
+   * Whether the driver may switch this transaction to read-only in order to stream a large result.
+   * The switch replays all earlier requests, so they must all be replayable in a read-only
+   * transaction. Also false if the application has limited the result size.
    */
   private boolean mayStream;
 
-  /** The reads since this transaction became read-only to stream a result; null if it has not. */
+  /**
+   * The queries executed since the driver switched this transaction to read-only to stream a large
+   * result. Null if there was no such switch.
+   */
   private StreamedReads streamed;
 
   /**
-   * Whether this is the read-write replacement of a transaction that was made read-only for
-   * streaming. The replacement inherits the original's timestamp and random seed.
+   * Whether this transaction replaces an earlier one. That happens when the driver makes a
+   * transaction read-only to stream a result, and the application then writes. The replacement is
+   * read-write, and inherits the original's timestamp and random seed.
    */
   private boolean successor;
 
@@ -126,8 +130,9 @@ final class Transaction {
   }
 
   /**
-   * Returns whether a large result of this request should be streamed. If so, the node rejects the
-   * result instead of spooling it to a file, and the driver repeats the query read-only.
+   * Returns whether the result of this request should be streamed if it turns out to be large. In
+   * that case the node reports "result too large" instead of spooling the rows to a file. The
+   * driver then makes the transaction read-only and runs the query again.
    */
   boolean prefersStreaming(ExecutionRequest request) {
     return canStream(request) && !state.expectsWriteAfter(request);
@@ -154,7 +159,10 @@ final class Transaction {
     return true;
   }
 
-  /** Returns the reads since {@link #becomeReadOnly}, or null if that has not happened. */
+  /**
+   * Returns the queries executed since {@link #becomeReadOnly} switched this transaction to
+   * read-only, or null if there was no such switch.
+   */
   StreamedReads streamed() {
     return streamed;
   }
@@ -177,10 +185,10 @@ final class Transaction {
   }
 
   /**
-   * Returns whether a node that takes over this transaction must be sent a Resume message, which
-   * replays the transaction, before the next request.
+   * Returns whether moving this transaction to a new node requires a Resume message. That message
+   * restores the transaction's earlier requests, timestamp and random seed.
    *
-   * @param version that node's protocol version
+   * @param version the new node's protocol version
    */
   boolean needsResume(int version) {
     return !script.isEmpty()
@@ -243,9 +251,10 @@ final class Transaction {
   }
 
   /**
-   * Marks the transaction as rolled back by a retryable conflict. With {@code requireRollback},
-   * later statements fail until the application rolls back. Libraries such as Quartz need that,
-   * because they catch the error and keep writing.
+   * Marks the transaction as rolled back by a retryable conflict. By default, the next statement
+   * begins a new transaction. With the property {@code requireRollback}, statements instead fail
+   * until the application rolls back. The property exists for libraries such as Quartz, which catch
+   * the error and keep writing.
    */
   void lostTo(SQLException conflict) {
     endedBy(conflict);
@@ -290,9 +299,10 @@ final class Transaction {
   }
 
   /**
-   * Returns whether a request's result could be verified if the request were replayed in a
-   * read-only transaction. Results spooled to a file and errors cannot be verified. The error
-   * "result too large" is accepted, because its request is not replayed.
+   * Returns whether this response still allows a later switch of the transaction to read-only. The
+   * switch replays each request and compares the results. Errors cannot be compared, and neither
+   * can results that the node spooled to a file. The error "result too large" is no obstacle,
+   * because that request is left out of the replay.
    */
   private static boolean isComparable(Stepped step) {
     if (step.failure() != null) {

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records a transaction's requests, with the fingerprints of their results, for replay on another
- * node. A script that exceeds its size limit is discarded, and the transaction can then no longer
- * fail over. Guarded by the client's lock.
+ * Records a transaction's requests and hashes of their results, so that the transaction can be
+ * replayed on another node. If the recording exceeds its size limit, it is discarded, and the
+ * transaction cannot survive a failover. Guarded by the client's lock.
  */
 final class TransactionScript {
   private final int bytesMax;
@@ -20,8 +20,10 @@ final class TransactionScript {
   private boolean kept = true;
 
   /**
-   * An executed request, the node's receipt that lets a replay verify the results, and the cursors
-   * of those results.
+   * An executed request, kept for replay after a failover.
+   *
+   * @param receipt the node's data for repeating the request, including a hash of the results
+   * @param cursors the server-side cursors of the results that did not fit in one response
    */
   private record Kept(ExecutionRequest request, Receipt receipt, List<Cursor> cursors) {
     ScriptStep step() {

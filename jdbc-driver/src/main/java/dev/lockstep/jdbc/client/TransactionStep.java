@@ -8,8 +8,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Executes one request inside a transaction. If the transaction's node is lost, first replays the
- * transaction on another node, or simply begins it there if this is its first request.
+ * Executes one request inside a transaction. If the node that runs the transaction is lost, the
+ * transaction moves to another node. Its earlier requests, if any, are replayed there before this
+ * request is sent.
  */
 final class TransactionStep extends Operation {
   private final ClientState state;
@@ -18,7 +19,8 @@ final class TransactionStep extends Operation {
   private final ClientOptions options;
 
   /**
-   * The rows already received, if this request only fetches the rest of an earlier query's result.
+   * The count and hash of the rows already received, if this request continues a query after a
+   * failover. Otherwise {@code RowsSeen.NONE}.
    */
   private final RowsSeen seen;
 
@@ -105,9 +107,9 @@ final class TransactionStep extends Operation {
   @Override
   void reached(Link link) {
     if (!resuming) {
-      // The node may have begun the transaction although it answered BUSY. Remember the node, so
-      // that a rollback is sent there, and so that a retry keeps the transaction number and thus
-      // its place in the queue for a row lock.
+      // The node may have begun the transaction although it answered BUSY, so remember the node. A
+      // rollback is then sent there. Also, a retry then reuses the transaction number, which
+      // preserves the transaction's place in the queue for a row lock.
       transaction.livesAtNow(link);
     }
   }

@@ -13,10 +13,12 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles the first write of a transaction that the driver made read-only to stream a large result.
- * Starts a replacement read-write transaction and repeats the earlier queries there. The queries
- * must return the rows that the application has already seen, and the commit validates them again.
- * Used once, under the client's lock.
+ * Turns a read-only transaction back into a read-write transaction. This is needed when the driver
+ * has made a transaction read-only to stream a large result, and the application then writes.
+ *
+ * <p>Starts a new read-write transaction and repeats the earlier queries there. They must return
+ * the rows that the application has already seen. The commit validates these queries again. Used
+ * once, under the client's lock.
  */
 final class Upgrade {
   private final ClusterClient client;
@@ -49,8 +51,8 @@ final class Upgrade {
 
   /**
    * Replaces the read-only transaction with a read-write transaction and executes the write there.
-   * If the replacement fails with an error that does not end the transaction, the read-only
-   * transaction is resumed as after a failover.
+   * If the switch fails with a non-fatal error, the read-only transaction stays current. The next
+   * request then replays it, as after a failover.
    *
    * @throws SQLException 40001 if the data read has changed; 25006 if the nodes or the connection
    *     do not allow large results in a read-write transaction
@@ -76,9 +78,9 @@ final class Upgrade {
     }
     moves.forEach(Runnable::run);
     if (reads.cursors().stream().anyMatch(cursor -> cursor.isOpen() || cursor.isComplete())) {
-      // Remember not to stream this query next time, since the write made it run twice. This is
-      // skipped if the application closed all results early, because streaming is then still
-      // cheaper.
+      // The write forced the streamed query to run twice, so remember not to stream it next time.
+      // (If the application closed all results early, this branch is not taken: streaming is then
+      // still cheaper.)
       state.hadLargeResult(reads.text(), true);
     }
     return client.step(
@@ -144,8 +146,10 @@ final class Upgrade {
   }
 
   /**
-   * Returns whether the repeated read failed with the same error as the original.
+   * Called when a query fails on being repeated in the new read-write transaction. Returns whether
+   * the query's first run failed with the same error.
    *
+   * @param now the error of the repeated query
    * @throws SQLException {@code now}, if that error does not show whether the data has changed
    */
   private boolean failsSame(Read read, SQLException now) throws SQLException {
@@ -203,8 +207,8 @@ final class Upgrade {
   }
 
   /**
-   * Returns the milliseconds left of the timeout of the write statement that triggered this
-   * upgrade, or 0 if that statement has no timeout.
+   * Returns how many milliseconds remain until the application's write statement times out, or 0 if
+   * the statement has no timeout.
    */
   private int millisLeft() throws SQLException {
     checkWanted();

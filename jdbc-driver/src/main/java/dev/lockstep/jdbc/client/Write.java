@@ -5,12 +5,12 @@ import dev.lockstep.protocol.ClientMessage.Outcome;
 import java.sql.SQLException;
 
 /**
- * An operation that may change the database. Whether it takes effect is decided only by the
- * replicated log.
+ * An operation that may change the database. Only the replicated log decides whether the write
+ * takes effect, so an error in the driver does not prove that the write failed.
  *
- * <p>An error is reported at once if no attempt can have reached a node. Otherwise the write may
- * have been applied despite the error, so the driver asks the leader for the final outcome. The
- * error is then reported only if the write was not applied and never will be.
+ * <p>If no attempt can have reached a node, the driver reports an error at once. Otherwise it first
+ * asks the leader for the outcome. It then reports the error only if the write was not applied and
+ * never will be.
  */
 abstract class Write extends Operation {
   private final ClientState state;
@@ -36,8 +36,8 @@ abstract class Write extends Operation {
   abstract ClientMessage attempt(Link link, int timeoutMillis) throws SQLException;
 
   /**
-   * Returns whether the message sent last could change the database. For example, this is true for
-   * a commit, but false for the replay of a transaction that precedes the commit.
+   * Returns whether the last message sent could change the database. For example, a Commit message
+   * can. A Resume message cannot, since it only replays an uncommitted transaction.
    */
   abstract boolean isAttempted();
 
@@ -92,8 +92,8 @@ abstract class Write extends Operation {
     } else if (!reason.isCancelled()) {
       throw unknown(reason.getMessage(), reason);
     }
-    // Otherwise only the inquiry about the write's outcome was cancelled. Returning makes the
-    // caller ask again.
+    // In the remaining case, the driver had asked the leader whether the write was applied, and
+    // that question was cancelled. Return normally, so that the caller asks again.
   }
 
   /** Records that an attempt was sent and may still take effect. */

@@ -27,8 +27,9 @@ final class Catalog {
           + ".sqlite_schema t WHERE t.type = 'table' AND t.name LIKE ? ESCAPE '\\'";
 
   /**
-   * An SQL condition that tests whether a column is an alias of the rowid. A primary key that has
-   * its own index, such as {@code INTEGER PRIMARY KEY DESC}, is not such an alias despite its type.
+   * An SQL condition that is true if column {@code x} is an alias of SQLite's rowid. An {@code
+   * INTEGER PRIMARY KEY} normally is. The exception is a key that has its own index, such as {@code
+   * INTEGER PRIMARY KEY DESC}.
    */
   private static final String IS_ROWID =
       "t.type = 'table' AND t.wr = 0 AND x.pk = 1 AND upper(x.type) = 'INTEGER'"
@@ -218,7 +219,7 @@ final class Catalog {
   }
 
   /**
-   * Returns the columns of a table's primary key, which may be nullable.
+   * Returns the columns of a table's primary key. Note that SQLite can allow NULL in these columns.
    *
    * @param table a name and not a pattern
    */
@@ -229,8 +230,9 @@ final class Catalog {
   }
 
   /**
-   * Returns the columns of foreign keys, ordered by table, key and position. Parent names are
-   * spelled as the parent table declares them.
+   * Returns the columns of foreign keys, ordered by table, key and position. The names of
+   * referenced tables and columns have the letter case of their own declarations, not that of the
+   * REFERENCES clause.
    *
    * @param table as for {@link #primaryKeys}
    */
@@ -309,8 +311,9 @@ final class Catalog {
   }
 
   /**
-   * Returns each table's rowid, unless a real column has that name, and the hidden columns of
-   * virtual tables.
+   * Returns the matching columns that {@code SELECT *} does not show: the rowid of each table, and
+   * the hidden columns of virtual tables. The rowid is omitted if the table declares a column named
+   * "rowid".
    */
   List<PseudoColumn> pseudoColumns(String tablePattern, String columnPattern) throws SQLException {
     return query(

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The JDBC type of a column, derived from its declared type. SQLite only derives an affinity, but
- * tools and ORMs expect type names to have their usual meaning.
+ * The JDBC type of a column, derived from the type name in its CREATE TABLE statement. SQLite gives
+ * names such as DATE or BOOLEAN no specific meaning, but tools and ORMs expect the usual one.
  *
  * @param jdbcType a constant of {@link Types}
  * @param name the declared name without its length, or {@code ANY} if none is declared
@@ -75,7 +75,10 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
    */
   private static final int KNOWN_MAX = 1_000;
 
-  /** Returns the type names with an explicit JDBC type. Other names are mapped by affinity. */
+  /**
+   * Returns the SQL type names that the driver maps directly to a JDBC type. For any other name,
+   * the JDBC type follows from SQLite's type affinity rules.
+   */
   public static Set<String> names() {
     return TYPES.keySet();
   }
@@ -124,8 +127,8 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   }
 
   /**
-   * Returns this type for a column that is the table's rowid: always BIGINT, since rowids have 64
-   * bits.
+   * Returns a copy with the JDBC type BIGINT. Used for a column that is the table's rowid, since
+   * rowids have 64 bits.
    */
   public DeclaredType asRowid() {
     return new DeclaredType(Types.BIGINT, name, 0, 0);
@@ -205,9 +208,10 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   }
 
   /**
-   * Returns the name of the class that {@code getObject} returns for an expression of this type.
-   * Values of expressions are not converted, so an integer is an {@link Integer} or a {@link Long}
-   * depending on its size. Where several classes are possible, names their common superclass.
+   * Returns the name of the class that {@code getObject} returns when it does not convert the
+   * stored value, as for a computed column like {@code a + b}. The class can then vary by row, and
+   * the result names the common superclass. For example, a BIGINT is an {@link Integer} or a {@link
+   * Long} depending on its size, so the result is "java.lang.Number".
    */
   public String storedClassName() {
     return switch (jdbcType) {

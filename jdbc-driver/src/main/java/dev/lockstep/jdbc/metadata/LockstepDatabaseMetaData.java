@@ -364,8 +364,8 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
       List<Catalog.TableColumn> key = catalog.rowIdentifier(table);
       if (key.isEmpty()
           || (!nullable && key.stream().anyMatch(LockstepDatabaseMetaData::mayBeNull))) {
-        // Fall back to the hidden rowid, unless the caller needs an identifier that stays valid for
-        // the whole session: VACUUM may renumber rowids.
+        // There is no usable primary key, so offer the hidden rowid. Do not offer it if the
+        // identifier must stay valid for the whole session, because VACUUM may renumber rowids.
         if (scope != bestRowSession && catalog.hasRowid(table)) {
           DeclaredType type = DeclaredType.of("INTEGER").asRowid();
           rows.add(identifierRow(bestRowTransaction, "rowid", type, bestRowPseudo));
@@ -522,9 +522,9 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
   }
 
   /**
-   * Returns whether the arguments select the schema {@code main}. There are no catalogs, but "main"
-   * is accepted as one, because Liquibase finds a table in the schema main and then asks for its
-   * columns in the catalog MAIN.
+   * Returns whether the catalog name and schema pattern select the schema {@code main}. Lockstep
+   * has no catalogs, but accepts "main" as a catalog name for the sake of Liquibase. Liquibase
+   * finds a table in the schema main, and then asks for its columns in the catalog MAIN.
    */
   private static boolean isHere(String catalogName, String schemaPattern) {
     return (catalogName == null || catalogName.isEmpty() || catalogName.equalsIgnoreCase(SCHEMA))

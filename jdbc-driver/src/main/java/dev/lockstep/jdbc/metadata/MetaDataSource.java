@@ -30,6 +30,8 @@ public interface MetaDataSource {
   /** Version of this driver, such as 0.1.0. */
   String driverVersion();
 
-  /** Wraps in-memory rows in a result set that has an internal statement of its own. */
+  /**
+   * Creates a result set from in-memory rows. Each result set belongs to a new {@code Statement}.
+   */
   ResultSet resultOf(List<Column> columns, List<Object[]> rows) throws SQLException;
 }

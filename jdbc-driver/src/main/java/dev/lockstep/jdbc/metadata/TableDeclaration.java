@@ -20,9 +20,9 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
       Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
   /**
-   * The keywords that begin constraints other than primary and foreign keys. They use up a
-   * preceding constraint name: in {@code CONSTRAINT c UNIQUE REFERENCES t}, {@code c} does not name
-   * the foreign key.
+   * The keywords that begin constraints other than primary and foreign keys. A constraint name
+   * before such a keyword must not be attributed to a later key. For example, in {@code CONSTRAINT
+   * c UNIQUE REFERENCES t}, {@code c} names the UNIQUE constraint, not the foreign key.
    */
   private static final Set<String> OTHERS =
       Set.of("UNIQUE", "CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");

@@ -13,7 +13,10 @@ import java.util.List;
  * @param prefix the prefix of a literal, or null
  */
 record TypeInfo(String name, String parameters, String prefix) {
-  /** All types. Among those with the same JDBC type, the closest match comes first. */
+  /**
+   * All types that {@code getTypeInfo} lists. If several share a JDBC type, the closest match comes
+   * first: VARCHAR before TEXT, for example.
+   */
   private static final List<TypeInfo> ALL =
       List.of(
           new TypeInfo("BOOLEAN", null, null),

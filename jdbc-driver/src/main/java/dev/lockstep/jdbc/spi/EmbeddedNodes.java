@@ -8,12 +8,13 @@ import java.sql.SQLException;
  */
 public interface EmbeddedNodes {
   /**
-   * Returns the address of the node for a data location, starting the node if necessary. The node
-   * keeps running while it has connections, and for a grace period after this call and after the
-   * last connection closes.
+   * Returns the address of the embedded node for {@code place}, starting the node if necessary. The
+   * node keeps running while it has connections. It also stays up for a grace period, both after
+   * this call and after its last connection closes.
    *
    * @param place a directory, or {@code memory:} and a name
-   * @throws SQLException 08001 if the node cannot be started, with what to do about it
+   * @throws SQLException 08001 if the node cannot be started; the message says how to fix the
+   *     problem
    */
   Address open(String place) throws SQLException;
 

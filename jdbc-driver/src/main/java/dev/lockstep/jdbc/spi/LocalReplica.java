@@ -3,9 +3,9 @@ package dev.lockstep.jdbc.spi;
 import java.util.List;
 
 /**
- * A client-side copy of the tables of a change feed, which answers queries without contacting the
- * cluster. Thread-safe. Parameters and results have SQLite's storage types: null, {@link Long},
- * {@link Double}, {@link String} and {@code byte[]}.
+ * A client-side copy of some tables, kept up to date through a change feed. The replica answers
+ * queries without contacting the cluster. Thread-safe. Parameters and results have SQLite's storage
+ * types: null, {@link Long}, {@link Double}, {@link String} and {@code byte[]}.
  */
 public interface LocalReplica extends AutoCloseable {
   /** Opens a snapshot. All its queries see the data as it was when the first of them ran. */

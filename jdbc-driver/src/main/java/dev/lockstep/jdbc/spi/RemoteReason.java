@@ -20,8 +20,8 @@ public enum RemoteReason {
   /** The connection has {@code readConsistency=linearizable}. */
   LINEARIZABLE,
   /**
-   * The query is part of a transaction that runs on a node, either because the transaction may
-   * write or because the replica could not answer another of its queries.
+   * The query belongs to a transaction that runs on a cluster node. A transaction runs there if it
+   * may write, or if the replica could not answer one of its earlier queries.
    */
   TRANSACTION,
   /** The query uses a table or a feature that the replica does not have. */
