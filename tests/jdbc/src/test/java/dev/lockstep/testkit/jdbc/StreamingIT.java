@@ -49,7 +49,7 @@ final class StreamingIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    NodeLimits limits = NodeLimits.DEFAULT.withCursorIdleMillis(CURSOR_IDLE_MILLIS);
+    NodeLimits limits = NodeLimits.DEFAULT.withCursorIdleMillis((int) PATIENCE.toMillis());
     cluster = LocalCluster.start(directory, 3, config -> config.withLimits(limits));
     cluster.awaitLeader(PATIENCE);
   }
@@ -305,14 +305,23 @@ final class StreamingIT {
   }
 
   @Test
-  void aResultThatIsNotReadOnIsClosedByItsNode() throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+  void aResultThatIsNotReadOnIsClosedByItsNode(@TempDir Path own) throws Exception {
+    NodeLimits limits = NodeLimits.DEFAULT.withCursorIdleMillis(CURSOR_IDLE_MILLIS);
+    try (LocalCluster strict = LocalCluster.start(own, 1, config -> config.withLimits(limits));
+        Connection idle =
+            DriverManager.getConnection(strict.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m");
+        Statement statement = idle.createStatement()) {
       statement.setFetchSize(1_000);
       ResultSet rows = statement.executeQuery(LARGE);
       assertThat(rows.next()).isTrue();
-      assertThat(ofLeader("cursors")).isEqualTo(1);
-      await().atMost(PATIENCE).until(() -> ofLeader("cursors") == 0);
-      await().atMost(PATIENCE).until(() -> ofLeader("readers.inUse") == 0);
+      assertThat(strict.status("n1").values()).containsEntry("cursors", "1");
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(strict.status("n1").values())
+                      .containsEntry("cursors", "0")
+                      .containsEntry("readers.inUse", "0"));
       assertThatThrownBy(
               () -> {
                 while (rows.next()) {
@@ -322,8 +331,8 @@ final class StreamingIT {
           .hasMessageContaining("nothing was fetched from it for 4 s")
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("24000"));
+      assertThat(statement.executeQuery("SELECT 1").next()).isTrue();
     }
-    assertThat(count()).isZero();
   }
 
   @Test
