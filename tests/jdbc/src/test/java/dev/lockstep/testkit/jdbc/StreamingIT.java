@@ -49,8 +49,7 @@ final class StreamingIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    NodeLimits limits = NodeLimits.DEFAULT.withCursorIdleMillis((int) PATIENCE.toMillis());
-    cluster = LocalCluster.start(directory, 3, config -> config.withLimits(limits));
+    cluster = LocalCluster.start(directory, 3);
     cluster.awaitLeader(PATIENCE);
   }
 
