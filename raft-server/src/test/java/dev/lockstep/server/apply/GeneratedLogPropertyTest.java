@@ -13,13 +13,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Random schemas, statements and logs: several replicas apply the same log under different
  * circumstances and must be alike in results, digests and content. See CONTRIBUTING.md.
  */
+@Timeout(value = 45, unit = TimeUnit.MINUTES)
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
   private static final long CASES = Long.getLong("lockstep.generator.cases", 2_000);
