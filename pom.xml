@@ -884,6 +884,13 @@
               <failOnWarnings>true</failOnWarnings>
               <!-- The same text on every machine and day. -->
               <locale>en</locale>
+              <additionalJOptions>
+                <!-- Javadoc sorts its index and spells its anchors by the JVM's locale. -->
+                <option>-J-Duser.language=en</option>
+                <option>-J-Duser.country=US</option>
+                <!-- Each run takes only seconds, so the optimising compiler does not pay off. -->
+                <option>-J-XX:TieredStopAtLevel=1</option>
+              </additionalJOptions>
               <notimestamp>true</notimestamp>
               <bottom>Lockstep ${project.version}</bottom>
               <legacyMode>true</legacyMode>
