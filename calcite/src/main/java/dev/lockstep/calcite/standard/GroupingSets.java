@@ -215,7 +215,8 @@ final class GroupingSets {
   }
 
   /**
-   * Replaces expressions outside the grouping set with NULL, and GROUPING calls with their values.
+   * Rewrites an expression for the SELECT of one grouping set. Columns that this set does not group
+   * by become NULL, and GROUPING() calls become constants.
    */
   private final class Substitution extends SqlShuttle {
     private final List<SqlNode> set;

@@ -31,8 +31,8 @@ import org.apache.calcite.sql.util.SqlShuttle;
  */
 final class Laterals {
   /**
-   * The columns of {@code json_each}, which would make unqualified columns of these names
-   * ambiguous.
+   * The column names of SQLite's {@code json_each}. The translation adds that table to the FROM
+   * clause, so a user's column with one of these names becomes ambiguous unless it is qualified.
    */
   private static final Set<String> JSON_COLUMNS =
       Set.of("key", "value", "type", "atom", "id", "parent", "fullkey", "path");

@@ -228,7 +228,10 @@ public record ParserText(String text, List<Slot> slots) {
       return index < tokens.size() && tokens.get(index).isName();
     }
 
-    /** Whether there is a FROM between the parentheses that open here. */
+    /**
+     * Whether the keyword FROM occurs inside the parentheses that start at token index {@code
+     * open}.
+     */
     private boolean hasFrom(int open) {
       int depth = 0;
       for (int i = open; i < tokens.size(); i++) {

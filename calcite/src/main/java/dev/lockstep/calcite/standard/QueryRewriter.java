@@ -127,7 +127,8 @@ final class QueryRewriter {
   }
 
   /**
-   * Builds the outer ORDER BY list and returns the hidden columns that the inner query must add.
+   * Builds the ORDER BY list of the outer SELECT. Returns the sort expressions that are not in the
+   * select list; the inner query must select them as extra columns.
    */
   private List<SqlNode> orderBy(List<String> labels, List<String> columns) {
     List<SqlNode> hidden = new ArrayList<>();

@@ -104,8 +104,8 @@ final class CalciteTypes implements ExpressionTypes {
   }
 
   /**
-   * Validates the query, and retries without its conditions if validation fails, since a condition
-   * may use a name that only SQLite can resolve.
+   * One run of Calcite's validator on a query. If validation fails, it is retried without
+   * conditions such as WHERE, which may use names that only SQLite can resolve.
    */
   private final class Attempt implements Runnable {
     private final ParserText text;

@@ -113,7 +113,10 @@ final class OperatorRules {
     return TypedTree.result(ValueType.INTEGER, arguments);
   }
 
-  /** The rule for row comparisons. The arguments alternate between the left and the right row. */
+  /**
+   * The type rule for a comparison of row values. For {@code (a, b) = (x, y)}, the arguments are a,
+   * x, b, y.
+   */
   Result pairs(Arguments arguments) {
     for (int i = 0; i < arguments.size(); i += 2) {
       meetEachOther(part(arguments, i, i + 2), true);

@@ -200,7 +200,9 @@ final class TypedTree {
   }
 
   /**
-   * Converts a selected expression. A bare parameter takes the type of its target column, if any.
+   * Converts one expression of a select list for type inference. If the expression is just a
+   * parameter, as in {@code INSERT INTO t SELECT ?}, it gets the type of the column that it is
+   * stored in.
    */
   private SqlNode stored(SqlNode node, int index, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {

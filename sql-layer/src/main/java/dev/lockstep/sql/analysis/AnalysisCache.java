@@ -23,7 +23,8 @@ final class AnalysisCache {
   static final long CHARACTERS_MAX = 16L << 20;
 
   /**
-   * The statement length above which the privilege cache is cleared before the statement is added.
+   * The length above which a statement counts as long. The cache of required privileges is cleared
+   * before a long statement is added.
    */
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
@@ -31,8 +32,8 @@ final class AnalysisCache {
   private static final int TABLE_USES_MAX = 512;
 
   /**
-   * The estimated size, in characters of SQL, of each term in a cached {@link StatementRanges}. The
-   * cache measures its size in characters.
+   * The cache space charged for each unit of {@code StatementRanges.size()}. The cache measures
+   * space in characters of SQL.
    */
   private static final int TERM_CHARACTERS = 64;
 

@@ -73,7 +73,8 @@ final class AnalysisConnection implements AutoCloseable {
   }
 
   /**
-   * Sets the cancellation that is polled to decide whether to interrupt work on this connection.
+   * Sets the cancellation signal of the current request. The connection polls the signal, and
+   * interrupts its work once the request is cancelled.
    */
   void use(Cancellation newPatience) {
     patience.use(newPatience);

@@ -167,8 +167,8 @@ record LockingQuery(
   }
 
   /**
-   * Whether the query compiles. A query to which a table's key columns were added does not compile
-   * if the table's name actually refers to a common table expression.
+   * Whether the query compiles. The caller has added a table's key columns to the query.
+   * Compilation therefore fails if the supposed table is really a common table expression.
    */
   private static boolean compiles(String sql, Connection connection) throws SQLException {
     try {

@@ -60,7 +60,10 @@ final class SchemaCopy implements AutoCloseable {
     return of(source, "TRUE", List.of(), true);
   }
 
-  /** Creates a copy whose statements are interrupted on cancellation. */
+  /**
+   * Copies the schema of {@code source}. Statements on the copy are interrupted when the request is
+   * cancelled.
+   */
   static SchemaCopy of(Connection source, Cancellation patience) throws SQLException {
     SchemaCopy copy = of(source);
     try {

@@ -118,8 +118,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Whether the text contains DDL, judged by keywords alone, so that an unauthorized user can be
-   * rejected before analysis.
+   * Whether the SQL contains DDL. Looks only at keywords, so that an unauthorized user can be
+   * rejected before the SQL is analysed.
    */
   public static boolean defines(String sql) {
     for (String piece : StatementSplitter.split(sql)) {
@@ -132,7 +132,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns the statement's key and sequence usage if already known, or null. Safe on event loops.
+   * Returns which generated keys and sequence values the statement needs, or null if that is not
+   * known yet. Safe to call on an event loop.
    */
   public RowAccess rowAccessIfKnown(AnalyzedStatement statement) {
     boolean ofRowsAlone =
@@ -145,7 +146,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns and caches the statement's key and sequence usage. May block on disk I/O.
+   * Determines which generated keys and sequence values the statement needs, and caches the result.
+   * May block on disk I/O.
    *
    * @throws SQLException a fault of this node
    */
@@ -246,8 +248,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns an all-columns key range for each given row, as the connection sees it. May block on
-   * disk I/O.
+   * Looks up rows of a table by key. Returns a key range for each row found, covering all of the
+   * row's columns. May block on disk I/O.
    *
    * @param keys rowids, or primary keys if the table has no rowid; keys that match no row are
    *     skipped
@@ -258,8 +260,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns an all-columns key range for each row that a FOR UPDATE query identified by its key
-   * value.
+   * Looks up the rows that a FOR UPDATE query selected, given their key values. Returns a key range
+   * for each row found, covering all of the row's columns.
    */
   public List<KeyRange> rowRanges(RowLock.Key key, Collection<?> values, ScriptConnection on)
       throws SQLException {

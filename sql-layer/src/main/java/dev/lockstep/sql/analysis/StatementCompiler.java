@@ -123,8 +123,10 @@ public final class StatementCompiler {
   }
 
   /**
-   * Whether this compiler's cached schema information is still valid after the DDL. ALTER and DROP
-   * free root pages for reuse, and a new table can become a shadow table just by its name.
+   * Whether this compiler's cached schema information is still valid after the DDL statement. It is
+   * invalid after ALTER or DROP, which let SQLite reuse the page numbers that identify tables. It
+   * is also invalid if a new table is named like a virtual table's storage, such as {@code
+   * docs_idx} for the virtual table {@code docs}.
    */
   boolean knows(StatementShape definition) {
     if (!TextRules.onlyAdds(definition)) {
@@ -360,8 +362,9 @@ public final class StatementCompiler {
   }
 
   /**
-   * Returns an EXPLAIN that reproduces a schema-dependent error, or null. PRAGMAs are excluded,
-   * since compiling them can have effects.
+   * Returns an EXPLAIN statement that fails with the same error, or null if the error does not
+   * depend on the schema. Also returns null for a PRAGMA, because compiling a PRAGMA can have side
+   * effects.
    */
   private static String probe(StatementShape shape, SqlError error) {
     return switch (shape.kind()) {
@@ -419,7 +422,8 @@ public final class StatementCompiler {
 
   private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
     Program program = Program.explain(connection, shape.sql());
-    // RENAME searches the TEMP schema, and DROP TABLE removes the triggers of feeds from it.
+    // Refuse use of the TEMP schema, except by ALTER and DROP. SQLite itself searches that schema
+    // during a RENAME, and DROP TABLE removes the TEMP triggers that fill change feeds.
     if (program.usesTemp() && !shape.word(0).equals("ALTER") && !shape.word(0).equals("DROP")) {
       throw TextRules.temporary();
     }
@@ -468,7 +472,10 @@ public final class StatementCompiler {
     return facts(shape, writes, nodeValues, program, target);
   }
 
-  /** Whether the text names a feed's internal table. SQLite accepts even a string as a name. */
+  /**
+   * Whether the statement mentions an internal table that stores a change feed. String literals
+   * count too, because SQLite accepts a string as a table name.
+   */
   private static boolean namesFeedStorage(StatementShape shape) {
     return shape.tokens().stream()
         .anyMatch(token -> Feed.isStorage(SqlNames.lower(token.unquoted(shape.sql()))));

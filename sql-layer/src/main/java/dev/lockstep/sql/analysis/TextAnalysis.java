@@ -86,7 +86,11 @@ public final class TextAnalysis {
   }
 
   /**
-   * Analyses the remaining statements on a schema copy. The last one already analysed must be DDL.
+   * Analyses the statements that follow a DDL statement in the same SQL string. The DDL is executed
+   * on a copy of the schema, so that later statements see its effects.
+   *
+   * @param byPiece the results so far, which must end with the DDL statement; new results are
+   *     appended
    */
   private static void analyzeOnCopy(
       List<String> pieces,

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Separates a {@link WaitClause} from its query. WAIT remains a valid name, because SQLite never
- * allows a number or a parameter directly after a name.
+ * Parses the {@link WaitClause} at the end of a query, such as {@code WAIT 5 SECONDS}. A column or
+ * table may still be named WAIT. That is unambiguous, because SQLite never allows a number or a
+ * parameter directly after a name.
  */
 final class WaitParser {
   private static final int PARAMETER_NUMBER_MAX = 32_766;
@@ -47,7 +48,8 @@ final class WaitParser {
 
   private static boolean isAmount(StatementShape shape, int index) {
     SqlToken.Type type = shape.tokens().get(index).type();
-    // The tokenizer reads the cast in wait::int as a parameter.
+    // Exclude "wait::int", a cast of a column named wait. The tokenizer mistakes that cast for a
+    // named parameter.
     return type == SqlToken.Type.NUMBER
         || (type == SqlToken.Type.VARIABLE && !shape.text(index).startsWith("::"));
   }
@@ -62,7 +64,7 @@ final class WaitParser {
     };
   }
 
-  /** Analyses the query like any other, and attaches the clause to the result. */
+  /** Analyses the query without its WAIT clause, then attaches the parsed clause to the result. */
   AnalyzedStatement analyze(StatementCompiler compiler) throws StatementException, SQLException {
     String sql = shape.sql().substring(0, shape.tokens().get(start - 1).end());
     for (SqlToken token : SqlTokens.withCasts(sql)) {
@@ -114,7 +116,11 @@ final class WaitParser {
     };
   }
 
-  /** Numbers the next parameter of the text as SQLite does. */
+  /**
+   * Returns the number that SQLite would assign to the statement's next parameter.
+   *
+   * @param name the parameter as written, such as {@code ?}, {@code ?3} or {@code :id}
+   */
   private int parameterNumber(String name) throws StatementException {
     int number;
     if (name.equals("?")) {

@@ -23,7 +23,10 @@ public record CalendarInterval(long months, long micros) {
               + "(?::(?<seconds>[0-5]?\\d(?:\\.\\d+)?))?"
               + "|(?<count>\\d+(?:\\.\\d+)?)\\s*(?<unit>[a-z]+))");
 
-  /** Reads PostgreSQL's usual forms, such as {@code 1 month 2 days 03:00:00}. */
+  /**
+   * Parses an interval in one of PostgreSQL's usual formats, such as {@code 1 month 2 days
+   * 03:00:00}.
+   */
   public static CalendarInterval parse(String text) throws InvalidValueException {
     if (text.length() > CHARACTERS_MAX || text.trim().isEmpty()) {
       throw malformed();

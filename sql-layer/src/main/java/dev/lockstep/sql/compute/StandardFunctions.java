@@ -47,8 +47,8 @@ public final class StandardFunctions {
     strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));
     strict.add("lockstep_date_trunc", 2, a -> DateFields.truncate(text(a[0]), text(a[1])));
     strict.add("lockstep_time_text", 1, a -> withoutTrailingZeros(text(a[0])));
-    // LetterCase loads its tables here, so that running out of memory while loading cannot become
-    // the error of a statement.
+    // Using LetterCase here loads its Unicode tables in advance. If a statement triggered the
+    // loading and memory ran out, the failure would be reported as an error in that statement.
     for (LetterCase letterCase : LetterCase.values()) {
       strict.add(
           "lockstep_" + SqlNames.lower(letterCase.name()), 1, a -> letterCase.apply(text(a[0])));

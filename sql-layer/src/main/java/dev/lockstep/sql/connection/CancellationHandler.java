@@ -30,7 +30,7 @@ public final class CancellationHandler extends ProgressHandler {
     clearHandler(connection);
   }
 
-  /** Sets the cancellation to poll from now on. */
+  /** Sets the cancellation signal that this handler polls to decide whether to interrupt SQLite. */
   public void use(Cancellation newPatience) {
     patience = newPatience;
   }

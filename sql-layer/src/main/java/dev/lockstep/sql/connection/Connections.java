@@ -31,8 +31,8 @@ public final class Connections {
   private static final int SQL_BYTES_MAX = 2 << 20;
 
   /**
-   * The lock timeout. In WAL mode only recovery and the end of a checkpoint block others, and
-   * briefly.
+   * How long a connection waits for an SQLite file lock. In WAL mode, such waits are brief and
+   * occur only during recovery or at the end of a checkpoint.
    */
   private static final int BUSY_TIMEOUT_MILLIS = 2_000;
 
@@ -83,7 +83,7 @@ public final class Connections {
     return limited(new JDBC4Connection("jdbc:sqlite:" + name, name, properties(common())));
   }
 
-  /** Opens a private in-memory database for analysis. */
+  /** Opens an in-memory database for analysis. */
   public static SQLiteConnection memory() throws SQLException {
     return limited(new JDBC4Connection("jdbc:sqlite::memory:", ":memory:", properties(common())));
   }
@@ -113,8 +113,8 @@ public final class Connections {
   }
 
   /**
-   * Stops sqlite-jdbc from trying its own BEGIN and COMMIT after each statement by clearing its
-   * autocommit flag. SQLite itself still autocommits statements outside a transaction.
+   * Clears sqlite-jdbc's autocommit flag, so that the driver does not try its own BEGIN and COMMIT
+   * after each statement. SQLite itself still autocommits statements outside a transaction.
    */
   private static SQLiteConnection withoutOwnCommits(SQLiteConnection connection) {
     connection.getConnectionConfig().setAutoCommit(false);

@@ -83,8 +83,8 @@ public final class GreatestRowid {
       risk = ofPlain(sql);
       known.put(sql, risk);
     } else if (!risk.analyzed() && !risk.places().isEmpty()) {
-      // The statement is running a second time, so it is worth replacing the rough result, taken
-      // from the SQL alone, with an analysis of the bytecode.
+      // The cached risk is only a rough estimate from the SQL string. Now that the statement runs a
+      // second time, analysing its bytecode is worth the cost.
       risk = analyze(sql);
       known.put(sql, risk);
     }

@@ -19,7 +19,9 @@ import java.util.Map;
 public final class InsertedRowids {
   private static final int KNOWN_TEXTS_MAX = 512;
 
-  /** OPFLAG_NCHANGE: the row counts for {@code changes()}. */
+  /**
+   * SQLite's OPFLAG_NCHANGE: the row that the instruction writes is counted by {@code changes()}.
+   */
   private static final int COUNTS = 0x01;
 
   /** SQLite's OPFLAG_LASTROWID: the Insert opcode sets {@code last_insert_rowid()}. */
@@ -77,7 +79,8 @@ public final class InsertedRowids {
   }
 
   /**
-   * Whether {@link #followsChanges} is known to hold and SQLite generates all the inserted rowids.
+   * Whether the statement is known to be a plain INSERT for which SQLite generates every rowid. If
+   * so, {@link #followsChanges} is true as well.
    */
   public boolean appends(String sql) {
     return known.get(sql) == Known.APPENDS;

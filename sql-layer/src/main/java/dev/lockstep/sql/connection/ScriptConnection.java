@@ -10,8 +10,8 @@ import java.util.function.LongToIntFunction;
  */
 public interface ScriptConnection {
   /**
-   * The {@link #setZone} argument for a client whose time zone is not UTC, if the statement was not
-   * expected to use {@code localtime}. Throws if the statement asks for a UTC offset after all.
+   * A placeholder time zone for {@link #setZone} that throws when asked for a UTC offset. It is
+   * used when the client is not in UTC, but the statement is not expected to use {@code localtime}.
    */
   LongToIntFunction UNKNOWN_ZONE =
       second -> {
@@ -38,7 +38,10 @@ public interface ScriptConnection {
    */
   void setZone(LongToIntFunction offsets) throws SQLException;
 
-  /** Sets whether VM operations are charged to the command; see {@link SqliteWriter#operations}. */
+  /**
+   * Sets whether the bytecode instructions that SQLite executes count towards the current command's
+   * limit; see {@link SqliteWriter#operations}.
+   */
   default void countOperations(boolean counted) {}
 
   /**

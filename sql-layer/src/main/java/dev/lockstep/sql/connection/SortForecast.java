@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
  * of write calls that Linux counts for the thread. Confined to the sorting thread.
  */
 final class SortForecast {
-  /** VM operations between progress callbacks: fewer than it takes to add two rows to a sort. */
+  /**
+   * The number of SQLite VM operations between progress callbacks. It is chosen so that a sort
+   * cannot add two rows without a callback.
+   */
   static final int OPERATIONS_BETWEEN_LOOKS = 8;
 
   /**

@@ -128,9 +128,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Takes a snapshot like {@link #begin}, but holds it by leaving a query open, which saves the two
-   * statements that start and end a transaction. As a result, an {@link #interrupt} stays in effect
-   * until {@link #end}, even after {@link #resume}.
+   * Takes a snapshot like {@link #begin}, but without a transaction, which saves two statements. A
+   * query is left open to hold the snapshot instead. While that query is open, {@link #resume}
+   * cannot clear an {@link #interrupt}; only {@link #end} can.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {

@@ -42,7 +42,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    */
   private static final String ROWID_TABLE = "sqlite_lockstep_rowid";
 
-  /** Inserts filler rows with the rowids {@code ?1} to {@code ?2}. */
+  /**
+   * The SQL that inserts dummy rows with the rowids {@code ?1} to {@code ?2}. Deleting these rows
+   * then sets SQLite's {@code changes()} to a chosen count.
+   */
   private static final String INSERT_FILLER =
       "WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n WHERE i < ?2) INSERT INTO "
           + ROWID_TABLE
@@ -303,9 +306,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Registers the SQL function {@code nextval()}. Call once the log's format version has reached
-   * {@link NextValueFunction#FORMAT}, and no earlier: an older transaction that got "no such
-   * function" commits only if it gets the same error when replayed. Idempotent.
+   * Registers the SQL function {@code nextval()}. Idempotent.
+   *
+   * <p>Call only once the log's format version has reached {@link NextValueFunction#FORMAT}. An
+   * older transaction may have received the error "no such function". It can commit only if its
+   * replay gives the same error.
    */
   public void offerSequences() throws SQLException {
     if (!offersSequences) {
@@ -347,8 +352,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Sets the reserved sequence values that {@code nextval()} returns first; initially there are
-   * none.
+   * Supplies sequence values that were reserved in advance. {@code nextval()} uses them up before
+   * it updates a sequence's table. Initially there are none.
    */
   public void setNumbers(ReservedNumbers numbers) {
     context.setNumbers(numbers);

@@ -95,7 +95,10 @@ final class StatementCache implements AutoCloseable {
     return statement;
   }
 
-  /** Empties the cache now, and at each ROLLBACK until the next {@link #clear}. */
+  /**
+   * Prepares for a DDL statement by emptying the cache. Until the next {@link #clear}, each
+   * ROLLBACK empties the cache again, because it may undo the DDL.
+   */
   void expectDefinition() {
     closeKept();
     defined = true;

@@ -24,7 +24,10 @@ public final class SqlErrors {
    */
   public static final String NO_HEAP = "no room in the heap: " + UUID.randomUUID();
 
-  /** The unforgeable error message of a function that notices an interrupt before SQLite does. */
+  /**
+   * The error message with which a Java SQL function reports that its statement was interrupted.
+   * The random part keeps users from forging the message.
+   */
   public static final String INTERRUPTED = "interrupted: " + UUID.randomUUID();
 
   /**

@@ -77,9 +77,9 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * Returns an EXPLAIN query that fails with this same error until the schema is changed to fix the
-   * cause, such as a missing table. Returns null if the error is unrelated to the schema, or if the
-   * failed statement follows DDL in the same SQL string.
+   * Returns an EXPLAIN query that reproduces this error for as long as its cause, such as a missing
+   * table, remains in the schema. Returns null if the error is unrelated to the schema. Also
+   * returns null if the failed statement follows DDL in the same SQL string.
    */
   public String probe() {
     return probe;

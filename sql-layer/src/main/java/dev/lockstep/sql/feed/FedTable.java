@@ -42,7 +42,7 @@ record FedTable(
    */
   record Field(String name, String type, int key, boolean notNull, boolean generated) {}
 
-  /** Returns the tables that the feeds cover, by name. */
+  /** Returns the tables whose changes the given feeds record, keyed by table name. */
   static Map<String, FedTable> read(Connection connection, List<Feed> feeds) throws SQLException {
     Map<String, FedTable> tables = new TreeMap<>();
     if (feeds.isEmpty()) {

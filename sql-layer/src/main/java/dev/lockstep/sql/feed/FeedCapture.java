@@ -67,7 +67,10 @@ public final class FeedCapture {
     return feeds;
   }
 
-  /** Returns the last position of each feed, by the feed's lower-case name. */
+  /**
+   * Returns the position of the newest entry in each change feed, keyed by the feed's lower-case
+   * name.
+   */
   public Map<String, Long> endPositions() throws SQLException {
     if (feeds().isEmpty()) {
       return Map.of();
@@ -115,8 +118,9 @@ public final class FeedCapture {
   }
 
   /**
-   * Refuses a schema in which a sequence's trigger replaces rows of a fed table. {@code nextval()}
-   * runs that trigger in a nested statement, which {@link #beginReplace} never sees.
+   * Throws if a trigger on a sequence table uses REPLACE on a table that has a change feed. The
+   * feed would miss the replaced rows: {@code nextval()} fires the trigger from a nested statement,
+   * which does not pass through {@link #beginReplace}.
    */
   public void checkSequenceTriggers() throws SQLException, StatementException {
     String triggered =

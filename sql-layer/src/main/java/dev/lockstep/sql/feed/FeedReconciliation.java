@@ -30,7 +30,10 @@ public final class FeedReconciliation {
   private final Map<String, FedTable> tablesBefore;
   private final boolean editsSchema;
 
-  /** The table whose triggers were removed for an ALTER TABLE, or null. */
+  /**
+   * The name of the table that the current ALTER TABLE changes, or null. Its change capture
+   * triggers are dropped while the statement runs.
+   */
   private String altered;
 
   private FeedReconciliation(SqliteWriter writer, FeedCapture capture, boolean editsSchema)

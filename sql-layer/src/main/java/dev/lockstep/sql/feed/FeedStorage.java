@@ -216,8 +216,10 @@ public final class FeedStorage {
   }
 
   /**
-   * If the oldest changes are dated after {@code now}, finds by binary search a change that follows
-   * them and is not. Returns its position, or 0.
+   * Skips the changes at the start of the feed whose timestamps lie in the future. Uses binary
+   * search to find a later change whose timestamp is not after {@code now}.
+   *
+   * @return that change's position; 0 if none is found, or if there is nothing to skip
    */
   private long skipFutureChanges(String now) throws SQLException {
     long future = number("min(position)") + 1;

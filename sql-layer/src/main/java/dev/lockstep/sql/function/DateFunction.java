@@ -114,7 +114,8 @@ public enum DateFunction {
   }
 
   /**
-   * Whether a text or blob equals the word as a C string: up to the first NUL, ignoring ASCII case.
+   * Whether an SQL string or blob equals {@code lowerCase}, ignoring ASCII case. As in C, the value
+   * ends at its first NUL character.
    */
   static boolean isText(Object value, String lowerCase) {
     if (value instanceof String text) {

@@ -12,19 +12,22 @@ import org.sqlite.Function;
  * are reserved. Their results are stored, so they must never change.
  */
 public final class FeedFunctions {
-  /** Returns the transaction's id. Called once for each captured change, which it counts. */
+  /**
+   * The name of the SQL function that returns the current transaction's ID. A feed calls the
+   * function once per recorded change, so the function also counts those changes.
+   */
   public static final String TRANSACTION = "sqlite_lockstep_tx";
 
-  /** Returns the command's clock as a timestamp in UTC. */
+  /** The name of the SQL function that returns the replicated command's time as a UTC timestamp. */
   public static final String TIME = "sqlite_lockstep_time";
 
-  /** Returns a real as a JSON number. */
+  /** The name of the SQL function that formats a REAL value as a JSON number. */
   public static final String REAL = "sqlite_lockstep_real";
 
   /** Every decimal of this many digits survives the conversion to a double and back. */
   private static final int EXACT_DIGITS = 15;
 
-  /** This many digits identify every double. */
+  /** The number of significant decimal digits that is enough to tell any two doubles apart. */
   private static final int DIGITS_MAX = 17;
 
   private FeedFunctions() {}
@@ -74,7 +77,8 @@ public final class FeedFunctions {
   }
 
   private static BigDecimal decimal(double value) {
-    // Amounts of money take this path, which needs no arithmetic on large numbers.
+    // Fast path for values with at most four decimal places, such as amounts of money. It avoids
+    // BigDecimal arithmetic.
     long scaled = Math.round(value * 1e4);
     if (Math.abs(value) < 1e11 && (double) scaled / 1e4 == value) {
       return BigDecimal.valueOf(scaled, 4);

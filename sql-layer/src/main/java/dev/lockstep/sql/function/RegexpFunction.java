@@ -53,7 +53,10 @@ final class RegexpFunction extends JavaFunction {
     }
   }
 
-  /** Ends the match of a long text when the statement is cancelled. */
+  /**
+   * Wraps the input of a regular expression so that a long match can be cancelled. {@code charAt}
+   * checks periodically whether the SQL statement was interrupted, and throws if so.
+   */
   private record InterruptibleText(String text, StatementContext context) implements CharSequence {
     @Override
     public char charAt(int index) {

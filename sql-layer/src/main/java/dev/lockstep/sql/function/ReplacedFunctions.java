@@ -128,8 +128,9 @@ public final class ReplacedFunctions implements AutoCloseable {
   }
 
   /**
-   * Makes refused functions fail at run time, for calls that analysis cannot see: in a CHECK
-   * evaluated by ALTER TABLE or an integrity check, or in a trigger created after the analysis.
+   * Replaces each forbidden SQL function with one that fails when called. This catches calls that
+   * statement analysis cannot see. Such a call may be in a trigger created after the analysis, or
+   * in a CHECK constraint that ALTER TABLE or an integrity check evaluates.
    */
   private static void registerRefused(Connection connection, Session session) throws SQLException {
     for (RefusedFunction function : RefusedFunction.values()) {

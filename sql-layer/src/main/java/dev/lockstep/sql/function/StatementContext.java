@@ -167,7 +167,10 @@ public final class StatementContext {
     capturedChanges++;
   }
 
-  /** Returns how many rows feeds have added to SQLite's {@code total_changes()}. */
+  /**
+   * Returns the number of rows written to change feeds on this connection. SQLite includes these
+   * rows in {@code total_changes()}.
+   */
   public long capturedChanges() {
     return capturedChanges;
   }

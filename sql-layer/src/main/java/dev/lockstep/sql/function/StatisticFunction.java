@@ -128,8 +128,10 @@ final class StatisticFunction extends Function.Window {
   }
 
   /**
-   * Adds or removes a row's share of the squares and products. The count and sums must include the
-   * row.
+   * Updates the running sums of squares and cross products for one row. {@code count}, {@code sumX}
+   * and {@code sumY} must include that row.
+   *
+   * @param sign 1 to add the row, or -1 to remove it
    */
   private void addProducts(double x, double y, int sign) {
     double distanceX = x * count - sumX;

@@ -38,8 +38,9 @@ public final class ValueFunctions {
   }
 
   /**
-   * Whether the SQL visibly calls one of these functions. Before {@link #FORMAT}, undetected calls
-   * fail at run time.
+   * Whether the SQL appears to call a function that this class registers. The check looks only at
+   * tokens, so it can miss a call. A missed call fails at run time if the log format is older than
+   * {@link #FORMAT}.
    */
   public static boolean areCalledBy(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);

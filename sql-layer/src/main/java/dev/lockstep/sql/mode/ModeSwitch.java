@@ -55,7 +55,8 @@ public final class ModeSwitch {
 
   private List<String> plan() throws StatementException, SQLException {
     List<StoredDefinition> triggers = StoredDefinition.ofTypes(connection, "trigger");
-    // All triggers are created again, because they fire in the order of their creation.
+    // Drop and recreate all triggers, even unchanged ones. Their firing order depends on their
+    // creation order, which must be preserved.
     triggers.forEach(trigger -> changes.add(trigger.drop()));
     List<StoredDefinition> definitions = new ArrayList<>(StoredDefinition.tables(connection));
     definitions.addAll(StoredDefinition.ofTypes(connection, "index", "view"));

@@ -24,7 +24,10 @@ public final class SqlMode {
    */
   public static final String MARKER_VIEW = "lockstep_standard_mode";
 
-  /** The internal table, whose existence means the standard mode. */
+  /**
+   * The name of the internal table that marks the SQL mode. A database is in the standard mode if
+   * this table exists.
+   */
   public static final String TABLE = "sqlite_lockstep_mode";
 
   /**
@@ -40,7 +43,8 @@ public final class SqlMode {
   private SqlMode() {}
 
   /**
-   * Marks a file as being in the standard mode, for tables that are copied from such a database.
+   * Marks a database as being in the standard mode, without converting its tables. Use when the
+   * tables are copied from a database that is already in that mode.
    */
   public static void markStandard(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -54,7 +58,9 @@ public final class SqlMode {
     return exists(connection, TABLE);
   }
 
-  /** Whether a plain file comes from a database in the standard mode. */
+  /**
+   * Whether the file has the view that marks it as an export of a database in the standard mode.
+   */
   public static boolean hasMarkerView(Connection connection) throws SQLException {
     return exists(connection, MARKER_VIEW);
   }

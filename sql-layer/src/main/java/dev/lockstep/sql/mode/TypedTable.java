@@ -198,7 +198,7 @@ final class TypedTable {
     edited.replace(expression, value.sql());
   }
 
-  /** Whether two texts differ at most in the quotes around their names. */
+  /** Whether two SQL expressions have the same tokens, ignoring the quotes around identifiers. */
   static boolean isSameExpression(String one, String other) {
     return withPlainNames(Words.of(one)).equals(withPlainNames(Words.of(other)));
   }

@@ -35,7 +35,10 @@ final class CostEstimator {
                   + " lockstep_date_trunc lockstep_digits")
               .split(" "));
 
-  /** Maps each cursor of the bytecode program being read to the root page of its table or index. */
+  /**
+   * Maps each bytecode cursor number to the table or index that the cursor has open. A table or
+   * index is identified by its root page number.
+   */
   private final Map<Integer, Integer> cursorRoots = new HashMap<>();
 
   /** The columns read and the registers copied so far by the current bytecode program. */
@@ -44,8 +47,8 @@ final class CostEstimator {
   private final Set<Integer> scannedRoots = new HashSet<>();
 
   /**
-   * The root page of a table for each row of that table that the statement holds in memory. Reading
-   * the same column again adds another entry.
+   * One entry for each row that the statement holds in memory. The entry identifies the row's table
+   * by its root page number. Reading the same column again adds another entry.
    */
   private final List<Integer> heldRoots = new ArrayList<>();
 

@@ -10,22 +10,22 @@ import java.util.Set;
  */
 public record PairwiseCalls(Set<Call> calls) {
   /**
-   * The bit in a {@link Call}'s source mask for an argument that comes from a table row and may
-   * therefore be long.
+   * A flag in the bit masks of a {@link Call}. It means that the function's argument comes from a
+   * table row, and may therefore be long.
    */
   static final long OF_A_ROW = 1L << 63;
 
   static final long ANY_PARAMETER = Long.MAX_VALUE;
 
   /**
-   * The highest bit for parameters in a {@link Call}'s source mask. All parameters from this index
-   * on share the bit.
+   * The highest bit that stands for a statement parameter in the bit masks of a {@link Call}.
+   * Earlier parameters have one bit each; all remaining parameters share this bit.
    */
   private static final int LAST_BIT = 62;
 
   /**
-   * If either argument is at most this long, the call is no slower than other functions on long
-   * values.
+   * The maximum length of a string or blob that counts as short. A call such as {@code instr(a, b)}
+   * counts as slow only if both arguments are longer.
    */
   private static final int SHORT = 1_000;
 

@@ -80,7 +80,10 @@ public final class Program {
   private boolean namesPlace;
   private boolean sorts;
 
-  /** The number of programs listed so far. The statement's own precedes those of its triggers. */
+  /**
+   * The number of bytecode programs read so far from the EXPLAIN output. The first is the statement
+   * itself; its triggers follow.
+   */
   private int programs;
 
   /**
@@ -105,7 +108,7 @@ public final class Program {
   }
 
   /**
-   * Whether one of the queries uses SQLite's merge sort, which an ORDER BY with a LIMIT does not.
+   * Whether any of the queries uses SQLite's merge sort. An ORDER BY with a LIMIT does not use it.
    */
   public static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
     for (String text : texts) {

@@ -40,7 +40,10 @@ public record RowidRisk(
    * @param rowid an SQL expression for the rowid
    */
   public record Place(String name, String shown, String rowid) {
-    /** The AUTOINCREMENT counters, converted to integers as SQLite converts them. */
+    /**
+     * The table of AUTOINCREMENT counters, {@code sqlite_sequence}. Its {@code seq} column, cast to
+     * an integer, takes the place of the rowid.
+     */
     public static final Place SEQUENCE =
         new Place(RowidProgram.SEQUENCES, RowidProgram.SEQUENCES, "CAST(seq AS INTEGER)");
 

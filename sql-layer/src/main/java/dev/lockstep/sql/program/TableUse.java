@@ -72,7 +72,11 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
         hiddenReads ? null : reads, hiddenWrites ? null : withFeeds(writes, connection), false);
   }
 
-  /** Adds the feeds of written tables. Their triggers exist only on the writing connection. */
+  /**
+   * Returns the written tables plus the tables that store their change feeds. The bytecode does not
+   * show the writes to feeds, because the triggers that fill feeds exist only on the writer
+   * connection.
+   */
   private static Set<String> withFeeds(Set<String> written, Connection connection)
       throws SQLException {
     if (written.isEmpty()) {
@@ -87,7 +91,10 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
     return Set.copyOf(tables);
   }
 
-  /** Returns the tables of all feeds, which a new index may give a {@code schema} row. */
+  /**
+   * Returns the names of the tables that store change feeds. CREATE INDEX may write to them, to
+   * record the schema change.
+   */
   private static Set<String> allFeeds(Connection connection) throws SQLException {
     return Feeds.read(connection).stream()
         .map(Feed::storage)

@@ -17,7 +17,10 @@ import java.util.Set;
  * <p>Source: sqlite.org/opcode.html.
  */
 final class ValueFlow {
-  /** Functions that compare all of their first argument with all of their second one. */
+  /**
+   * The SQL functions whose running time can grow with the product of the lengths of their first
+   * two arguments.
+   */
   private static final Set<String> PAIRWISE =
       Set.of(
           "instr",
@@ -76,8 +79,9 @@ final class ValueFlow {
   private final Map<Integer, Long> sources = new HashMap<>();
 
   /**
-   * The registers whose next write belongs to another branch of a CASE or similar expression. That
-   * write adds to the register's possible sources instead of replacing them.
+   * The bytecode registers that hold the result of one branch of a CASE or similar expression. The
+   * next write to such a register belongs to another branch, so the register may end up with either
+   * value.
    */
   private final Set<Integer> branching = new HashSet<>();
 

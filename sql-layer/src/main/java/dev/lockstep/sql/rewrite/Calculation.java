@@ -50,9 +50,9 @@ record Calculation(
   private static final int SCALE_MAX = 300;
 
   /**
-   * The maximum number of arguments that a lockstep_number() call may have and still be merged into
-   * the call for the enclosing operator. Merging two such calls must not exceed the argument limits
-   * of SQLite and of lockstep_number().
+   * The maximum number of arguments in a lockstep_number() call that may still be merged with
+   * another call. For example, {@code a * b + c * d} merges the calls for the two products. The
+   * limit keeps the merged call within the argument limits of SQLite and of lockstep_number().
    */
   private static final int ARGUMENTS_MAX = 45;
 

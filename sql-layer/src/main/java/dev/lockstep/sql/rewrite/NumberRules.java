@@ -180,9 +180,9 @@ final class NumberRules {
           type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
     }
-    // Marking the sum as not repeatable makes write() use lockstep_number(), which is shorter than
-    // an overflow check in plain SQL and runs only once per group. Plain SQL is preferred only
-    // where other programs must evaluate it, as in a view.
+    // In a view or table definition, prefer plain SQL, which other programs can evaluate.
+    // Elsewhere, pass repeatable = false so that write() uses lockstep_number(). That call is
+    // shorter than an overflow check in plain SQL, and runs only once per group.
     boolean repeatable = context.isPortable() && units.isRepeatable();
     return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
   }

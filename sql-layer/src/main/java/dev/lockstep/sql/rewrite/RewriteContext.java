@@ -42,8 +42,9 @@ final class RewriteContext {
   private final Set<Integer> unconvertedParameters;
 
   /**
-   * For each parameter number, maps each place where the parameter occurs in the SQL to the type
-   * conversion needed there, or to null if none is needed.
+   * The type conversion needed at each occurrence of each parameter. The outer key is the
+   * parameter's number, and the inner key is its position in the SQL. A null value means no
+   * conversion.
    */
   private final Map<Integer, Map<Span, ParameterCoercion>> parameters = new TreeMap<>();
 

@@ -10,13 +10,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Evaluates a {@link Scan} into key ranges, given parameter values and any looked-up column values.
+ * Turns a {@link Scan}, whose bounds are symbolic, into concrete key ranges. For example, {@code id
+ * = ?} becomes the range {@code id = 7} once the parameter's value is known.
  */
 final class Binding {
   /** For batches larger than this, each scan's ranges are merged into one enclosing range. */
   static final int ROWS_MAX = 128;
 
-  /** The most ranges per scan and parameter row. Beyond this, a value list becomes one interval. */
+  /**
+   * The maximum number of key ranges that one table scan yields per execution. A list of values
+   * that would exceed it, as in a long IN clause, becomes one range from its lowest to its highest
+   * value.
+   */
   private static final int RANGES_MAX = 256;
 
   private static final List<Object> NO_CELL = List.of(SqliteValues.UNKNOWN);
@@ -159,8 +164,9 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
-    // An unknown value widens the range. Also mark the range as open (unresolved), unless the value
-    // comes from a parameter or literal, in which case the wide range must still be locked.
+    // An unknown value widens the range, and normally marks it as open (wider than the rows really
+    // read). If the value is a parameter or literal, do not mark the range: it must still be
+    // locked.
     open |=
         value == SqliteValues.UNKNOWN
             && cell == SqliteValues.UNKNOWN

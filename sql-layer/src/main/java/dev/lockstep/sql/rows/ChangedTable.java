@@ -74,8 +74,13 @@ final class ChangedTable {
   }
 
   /**
-   * Whether the range gives a single value for every indexed column. The rowid is exempt if SQLite
-   * generates it, or if the table has no INTEGER PRIMARY KEY and a unique key identifies the row.
+   * Whether the range gives a single value for every indexed column. The rowid needs no value in
+   * two cases:
+   *
+   * <ul>
+   *   <li>SQLite generates the rowid.
+   *   <li>The table has no INTEGER PRIMARY KEY, and a unique key identifies the row.
+   * </ul>
    */
   private boolean isExact(KeyRange range) {
     for (int axis = 0; axis < table.axes.size(); axis++) {

@@ -52,8 +52,8 @@ final class ControlFlow {
   }
 
   /**
-   * Returns the instructions with the given opcode and P1 operand that are in the same bytecode
-   * program (main statement or trigger) as {@code beside}.
+   * Returns the bytecode instructions with the given opcode and first operand (P1). Searches only
+   * the main statement or trigger that contains the instruction {@code beside}.
    */
   List<Instruction> all(String opcode, int p1, Instruction beside) {
     return byOperand.getOrDefault(new Operand(beside.start(), opcode, p1), List.of());
@@ -106,7 +106,10 @@ final class ControlFlow {
     }
   }
 
-  /** Returns, for each path leading to {@code op}, the last instruction that satisfies the test. */
+  /**
+   * Walks backwards from the instruction {@code op} along every execution path, and returns the
+   * nearest instruction on each path that satisfies the test.
+   */
   List<Instruction> reaching(Instruction op, Predicate<Instruction> test) {
     List<Instruction> found = new ArrayList<>();
     search++;

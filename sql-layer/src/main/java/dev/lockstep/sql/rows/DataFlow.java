@@ -24,8 +24,9 @@ final class DataFlow {
   private static final int NESTING_MAX = 3;
 
   /**
-   * A use of a register by an instruction, with the type conversions (SQLite affinities) that are
-   * later applied to the register's value.
+   * A place where a bytecode instruction reads a register (a variable of SQLite's virtual machine).
+   *
+   * @param affinities the type conversions that are later applied to the value, one letter each
    */
   private record Use(int register, Instruction op, String affinities) {}
 
@@ -36,8 +37,8 @@ final class DataFlow {
   private final List<Integer> subprograms;
 
   /**
-   * The instructions that open cursors, keyed by the start index of their bytecode program and the
-   * cursor number.
+   * The bytecode instructions that open each of SQLite's internal table and index cursors. A key is
+   * a pair: the index at which the statement's or trigger's bytecode starts, and the cursor number.
    */
   private final Map<List<Integer>, List<Instruction>> opensByCursor;
 
@@ -56,8 +57,8 @@ final class DataFlow {
   }
 
   /**
-   * Returns the b-tree that the cursor has open at the given instruction, or null for a temporary
-   * or virtual table.
+   * Returns the table or index that a bytecode cursor has open when the instruction {@code op}
+   * runs. Returns null for a temporary or virtual table.
    */
   Tree tree(int cursor, Instruction op) throws SQLException {
     List<Instruction> opens = opensByCursor.getOrDefault(List.of(op.start(), cursor), List.of());
@@ -74,7 +75,12 @@ final class DataFlow {
     return schema.tree(root);
   }
 
-  /** Returns the instructions that may have positioned the cursor on its current row. */
+  /**
+   * Returns the instructions that may have selected the row that {@code op} works on.
+   *
+   * @param cursor the number of a bytecode cursor, which is SQLite's internal pointer to a row of a
+   *     table or index
+   */
   List<Instruction> seeks(int cursor, Instruction op) {
     List<Instruction> seeks = new ArrayList<>();
     for (Instruction move : control.reaching(op, earlier -> moves(earlier, cursor))) {
@@ -105,7 +111,12 @@ final class DataFlow {
     return made && found.get(0).p3() == register ? found.get(0) : null;
   }
 
-  /** Returns the possible values of a record's field; unknown if {@code record} is null. */
+  /**
+   * Returns the values that one field of a row or index entry may have.
+   *
+   * @param record the MakeRecord bytecode instruction that builds the row or entry; if null, the
+   *     value is unknown
+   */
   List<Term> field(Instruction record, int field) throws SQLException {
     return record == null || field >= record.p2()
         ? List.of(Term.UNKNOWN)
@@ -147,7 +158,7 @@ final class DataFlow {
     return first <= SqliteValues.BLOB || later.indexOf(first) == 0 ? later : first + later;
   }
 
-  /** The search for the values of one register. */
+  /** A backward search through the bytecode that collects the values one register may hold. */
   private final class Search {
     final Instruction user;
     final Set<Term> terms = new LinkedHashSet<>();
@@ -213,7 +224,8 @@ final class DataFlow {
     }
 
     /**
-     * Follows min() and max(), whose result is one of their inputs. Other aggregates are unknown.
+     * Traces the result of an aggregate function back to its source. The result of min() or max()
+     * is one of the inputs. The result of any other aggregate is recorded as unknown.
      */
     private void aggregate(Instruction op, int register, String later) {
       if (!op.calls("min") && !op.calls("max")) {
@@ -296,7 +308,10 @@ final class DataFlow {
         : Term.UNKNOWN;
   }
 
-  /** Whether the terms denote a single value that is constant during an execution. */
+  /**
+   * Whether the list of possible values has exactly one element, which cannot change while the
+   * statement runs: a parameter, a literal, or a sum of those.
+   */
   static boolean isConstant(List<Term> terms) {
     Term origin = terms.isEmpty() ? null : terms.get(0).origin();
     return terms.size() == 1

@@ -21,7 +21,13 @@ final class InsertText {
    */
   record Value(int token, boolean isNull, String sequence) {}
 
-  /** The SQL before and after an inserted parameter, and that parameter's 0-based index. */
+  /**
+   * An INSERT statement, split at the position where a new parameter will be added.
+   *
+   * @param before the SQL before the new parameter
+   * @param behind the SQL after the new parameter
+   * @param parameter the new parameter's 0-based index
+   */
   record Gap(String before, String behind, int parameter) {}
 
   private final String sql;
@@ -37,7 +43,10 @@ final class InsertText {
   /** Whether the statement has conflict handling: REPLACE, INSERT OR or ON CONFLICT. */
   boolean resolvesConflicts;
 
-  /** The indexes of the tokens that end the column list and the last row (or DEFAULT VALUES). */
+  /**
+   * The index of the SQL token that ends the INSERT's column list. Likewise, {@code endOfRows} is
+   * the index of the token that ends the VALUES clause.
+   */
   private int endOfColumns;
 
   private int endOfRows;

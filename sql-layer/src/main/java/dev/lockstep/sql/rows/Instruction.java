@@ -114,7 +114,10 @@ record Instruction(
         && p4.startsWith(function + "(");
   }
 
-  /** Returns the jump target as an index into the whole listing. */
+  /**
+   * Returns the index of the instruction that this instruction jumps to, counted from the start of
+   * the EXPLAIN output.
+   */
   int target() {
     return start + p2;
   }

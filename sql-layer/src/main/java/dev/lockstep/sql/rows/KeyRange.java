@@ -90,8 +90,9 @@ public final class KeyRange {
   }
 
   /**
-   * Whether this read range is wider than the rows really read, because its key comes from other
-   * rows or from functions and could not be resolved. Returns false for a real full table scan.
+   * Whether this range had to be widened because the statement's search key could not be
+   * determined. That can happen when the key comes from another row or from a function. Returns
+   * false for a statement that really scans the whole table.
    */
   public boolean isOpen() {
     return open;

@@ -45,8 +45,8 @@ final class Lookups {
 
   List<KeyRange> ranges(Scan scan) throws SQLException {
     if (!resolved.containsKey(scan)) {
-      // Store the unresolved ranges first, to stop the recursion if the scan depends on itself, as
-      // in a recursive query.
+      // Cache the ranges before narrowing them. This stops the recursion if the scan depends on
+      // itself, as in a recursive query.
       resolved.put(scan, Binding.bind(scan, parameters, Map.of()));
       for (Term.Cell cell : scan.cells()) {
         List<Object> values = cells.containsKey(cell) ? null : lookUp(cell);

@@ -38,8 +38,8 @@ final class RangeFinder {
   private final List<RowWrite> writes = new ArrayList<>();
 
   /**
-   * The Column instructions whose value an UPDATE merely writes back unchanged. These do not count
-   * as reads.
+   * The bytecode instructions that load a column only so that an UPDATE can write it back
+   * unchanged. They do not count as reading the column.
    */
   private final Set<Instruction> copies = new HashSet<>();
 
@@ -47,8 +47,8 @@ final class RangeFinder {
   private final Map<Table, Long> updated = new HashMap<>();
 
   /**
-   * The latest Delete instruction that belongs to an UPDATE which SQLite executes as a delete
-   * followed by an insert.
+   * The Delete instruction of the UPDATE being analysed, or null. SQLite executes some updates as a
+   * delete followed by an insert.
    */
   private Instruction removal;
 
@@ -83,7 +83,10 @@ final class RangeFinder {
     return new StatementRanges(List.copyOf(scans.scans.values()), writes, sources(), updated);
   }
 
-  /** Returns the b-tree of cursor P1, or null unless it belongs to a user table. */
+  /**
+   * Returns the table or index that the bytecode instruction works on. Returns null for a temporary
+   * table, a virtual table and {@code sqlite_sequence}.
+   */
   private Tree treeOf(Instruction op) throws SQLException {
     Tree tree = data.tree(op.p1(), op);
     return tree == null || tree.table().name.equals(StatementRanges.COUNTERS) ? null : tree;
@@ -222,7 +225,10 @@ final class RangeFinder {
     writes.add(new RowWrite(Kind.INSERT, row, hooked, newRowids));
   }
 
-  /** Whether the instruction writes the cursor's current row back under the same key. */
+  /**
+   * Whether the bytecode instruction {@code store} updates an existing row without changing the key
+   * under which the row is stored.
+   */
   private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
     if (tree.isKeyedByRowid()) {
       // SQLite emits MustBeInt when an UPDATE sets the rowid, so without MustBeInt the rowid is
@@ -286,8 +292,9 @@ final class RangeFinder {
   }
 
   /**
-   * Returns, for each seek instruction, the scans that cover the rows it will find. Includes only
-   * seeks whose rows can be queried before the statement runs. The keys are instruction indexes.
+   * Maps the index of each seek (a bytecode instruction that searches for rows) to the scans that
+   * describe the rows it will find. Omits a seek if its rows cannot be queried before the statement
+   * runs.
    */
   private Map<Integer, List<Scan>> sources() {
     for (Scan scan : scans.scans.values()) {

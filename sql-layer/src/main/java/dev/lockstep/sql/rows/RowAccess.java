@@ -6,9 +6,10 @@ import java.util.Map;
  * The generated keys and sequence values that an INSERT … VALUES needs. Valid for one schema
  * version.
  *
- * @param keyedInsert the statement with its key as a parameter, or null if that is not possible
- * @param numbers the values used per execution, by sequence, as far as the text and column defaults
- *     show; an execution may use more
+ * @param keyedInsert the INSERT, rewritten to take its generated key as a parameter; null if that
+ *     is not possible
+ * @param numbers how many values one execution takes from each sequence. Only calls visible in the
+ *     SQL and in column defaults are counted, so an execution may take more
  */
 public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, boolean returnsRows) {
   /** The value for a statement that was not analysed. */
@@ -19,8 +20,8 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, bool
   }
 
   /**
-   * Returns the {@link KeyedInsert} if it can store the row under exactly a key that was assigned
-   * in advance, which transactions require. Returns null otherwise.
+   * Returns the INSERT rewritten to take its key as a parameter, for use in a transaction. Returns
+   * null if the statement cannot safely store its row under exactly the key passed.
    */
   public KeyedInsert exactInsert() {
     return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;

@@ -55,7 +55,10 @@ final class Scan {
   /** Whether the scan's key includes an indexed expression, which key ranges cannot represent. */
   boolean open;
 
-  /** Whether reading this scan's rows in advance gives the rows that the statement will find. */
+  /**
+   * Whether this scan's rows can be queried before the statement runs, with the same result that
+   * the statement will get.
+   */
   boolean canBeLookedUp = true;
 
   Scan(Table table, long columns) {

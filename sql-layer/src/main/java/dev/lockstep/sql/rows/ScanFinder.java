@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the rows that each seek of a compiled statement can reach. */
+/**
+ * Determines which rows each seek in a statement's SQLite bytecode can find. A seek is an
+ * instruction that searches a table or index.
+ */
 final class ScanFinder {
   /** SQLite's OE_Abort code in operand P2 of the Halt opcode, which aborts the statement. */
   private static final int ABORT = 2;
@@ -37,8 +40,8 @@ final class ScanFinder {
   final Map<Integer, Scan> scans = new LinkedHashMap<>();
 
   /**
-   * Maps each seek instruction that only refetches a row to the seeks that first found the row. All
-   * numbers are instruction indexes.
+   * Tracks rows that the bytecode fetches twice. A key is the index of the instruction that fetches
+   * a row again. Its value holds the indexes of the instructions that first found the row.
    */
   private final Map<Integer, Set<Integer>> refetches = new HashMap<>();
 
@@ -65,7 +68,11 @@ final class ScanFinder {
     }
   }
 
-  /** Returns the scans that may have found the cursor's current row. */
+  /**
+   * Returns the scans that may have found the row that the instruction {@code op} works on.
+   *
+   * @param cursor the number of the bytecode cursor that points to the row
+   */
   List<Scan> scansAt(int cursor, Instruction op) {
     return data.seeks(cursor, op).stream()
         .flatMap(seek -> scansOf(seek.at()).stream())
@@ -99,8 +106,9 @@ final class ScanFinder {
   }
 
   /**
-   * Replaces references to columns known to equal a constant with that constant, such as a deleted
-   * parent's key in a cascade.
+   * Replaces a column reference in the scan's search key with a constant, if the column is known to
+   * equal that constant. For example, when {@code DELETE FROM parent WHERE id = 7} cascades, {@code
+   * parent.id} becomes 7.
    *
    * @param updated the columns that the statement sets, by table
    */
@@ -193,7 +201,10 @@ final class ScanFinder {
     return key.isEmpty() ? List.of(List.of(Term.UNKNOWN)) : key;
   }
 
-  /** Whether the key is the rowid or primary key of a row of this table that was found before. */
+  /**
+   * Whether the instruction only fetches a row again that an earlier instruction found. That is the
+   * case if the search key is the earlier row's rowid or primary key.
+   */
   private boolean isRefetch(Instruction seek, Tree tree, List<List<Term>> key) throws SQLException {
     if (!tree.isKeyedByRowid() && (!seek.is("NotFound") || key.size() != tree.uniqueFields())) {
       return false;
@@ -252,7 +263,8 @@ final class ScanFinder {
   }
 
   /**
-   * Finds the bounds of a rowid loop. The end bound is tested by the loop's first two instructions.
+   * Adds to the scan the first and last rowid of a bytecode loop over a table. The last rowid comes
+   * from the loop's first two instructions, which test for the end of the range.
    */
   private void rowidRange(Instruction seek, Scan scan) throws SQLException {
     List<Term> first =
@@ -330,7 +342,8 @@ final class ScanFinder {
   private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
     Instruction firstPass = firstOfTwoPasses(seek);
     if (firstPass != null) {
-      // The key ends with the NULL that separates the passes. Both share the fields before it.
+      // SQLite scans the index twice, once for NULLs and once for other values. The key's last
+      // field is that NULL, so only the earlier fields constrain both passes.
       for (int field = 0; field < keyLength(firstPass) - 1; field++) {
         addEqual(
             scan,
@@ -375,9 +388,10 @@ final class ScanFinder {
   }
 
   /**
-   * For NULLS FIRST or NULLS LAST against the index order, SQLite scans in two passes. It emits the
-   * first seek, a jump over the second seek, and a test of the pass. Returns the first seek if the
-   * given one belongs to such a pair, and otherwise null.
+   * Returns the instruction that starts the first pass of a two-pass index scan, or null if {@code
+   * seek} is not part of such a scan. SQLite needs two passes when NULLS FIRST or NULLS LAST
+   * differs from the index order. Its bytecode is then: first seek, jump, second seek, test of
+   * which pass is running.
    */
   private Instruction firstOfTwoPasses(Instruction seek) {
     for (int at : new int[] {seek.at(), seek.at() - 2}) {

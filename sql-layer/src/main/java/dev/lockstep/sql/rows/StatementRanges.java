@@ -47,8 +47,9 @@ public final class StatementRanges {
   final List<RowWrite> writes;
 
   /**
-   * Maps the index of a seek instruction to the scans whose rows can be queried in advance, to
-   * learn which column values the seek will find.
+   * Maps the index of each seek (a bytecode instruction that searches for rows) to the scans that
+   * describe its rows. Those rows can be queried before the statement runs, for example to learn a
+   * join's keys.
    */
   private final Map<Integer, List<Scan>> sources;
 
@@ -298,8 +299,8 @@ public final class StatementRanges {
   }
 
   /**
-   * For a single-table query, returns one all-columns range for each row with one of the given
-   * keys.
+   * Looks up rows by key in the one table that this query reads. Returns a range for each row
+   * found, covering all of the row's columns.
    *
    * @param columns the key columns as SQL; null for the rowid, or the primary key if there is no
    *     rowid
@@ -325,7 +326,10 @@ public final class StatementRanges {
     return rows;
   }
 
-  /** Returns the number of terms, as a measure of this object's memory use. */
+  /**
+   * Returns a rough measure of this object's memory use: the number of scans and writes, plus the
+   * number of values in their conditions.
+   */
   public int size() {
     return Stream.concat(scans.stream(), writes.stream().map(RowWrite::rows))
         .mapToInt(scan -> 1 + (int) scan.terms().count())
@@ -333,8 +337,8 @@ public final class StatementRanges {
   }
 
   /**
-   * Returns the scans whose rows can be read in advance to get the cell's column values, or an
-   * empty list if that is not possible.
+   * Returns the scans that supply the values of a column reference, such as a join key. Returns an
+   * empty list if those values cannot be queried before the statement runs.
    */
   List<Scan> sourcesOf(Term.Cell cell) {
     List<Scan> found = sources.getOrDefault(cell.seek(), List.of());

@@ -43,7 +43,11 @@ sealed interface Term {
     }
   }
 
-  /** A column of a row found by the seek instruction at index {@code seek}. */
+  /**
+   * A value that is read from a column of a stored row.
+   *
+   * @param seek the index of the bytecode instruction that finds the row
+   */
   record Cell(int seek, int column) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {

@@ -62,7 +62,8 @@ public final class DateRules {
   }
 
   /**
-   * Returns the first date function called outside a DEFAULT whose call passes the test, or null.
+   * Searches a DDL statement for a date function call that satisfies {@code test}, skipping DEFAULT
+   * clauses. Returns the function of the first such call, or null.
    */
   private static DateFunction firstStored(StatementShape shape, Test test) {
     int[] ends = shape.endsOfParentheses();
@@ -125,7 +126,10 @@ public final class DateRules {
     return function.isImplicitlyNow(empty ? 0 : argument + 1);
   }
 
-  /** Whether any modifier is {@code localtime}, {@code utc} or not a literal. */
+  /**
+   * Whether a date function call may depend on the time zone. It may if a modifier argument is
+   * {@code 'localtime'} or {@code 'utc'}, or is not a literal.
+   */
   private static boolean mayTakePlace(
       StatementShape shape, DateFunction function, int start, int[] ends) {
     int argument = 0;

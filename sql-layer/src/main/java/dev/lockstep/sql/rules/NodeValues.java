@@ -13,8 +13,8 @@ public enum NodeValues {
   ALONE,
 
   /**
-   * The query reads no table, but calls a function whose result may differ between nodes and which
-   * the writer connection therefore refuses.
+   * The query reads no table, but calls a function whose result may differ between nodes. The
+   * writer connection refuses such functions.
    */
   FUNCTION,
 

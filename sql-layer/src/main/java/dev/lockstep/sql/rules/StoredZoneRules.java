@@ -38,7 +38,8 @@ public final class StoredZoneRules {
   }
 
   /**
-   * Returns {@code offsets}, or a function that throws if the schema allows only UTC.
+   * Returns the time zone that a client's statements may use. This is normally {@code offsets}, the
+   * client's own zone. If the schema allows only UTC, the returned function throws when called.
    *
    * @param version the schema version
    * @param committed whether the schema is committed; uncommitted schemas can share a version

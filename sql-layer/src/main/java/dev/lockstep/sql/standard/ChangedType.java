@@ -47,8 +47,9 @@ final class ChangedType {
       throws UntranslatableException, SQLException {
     ColumnType type = ColumnType.ofColumn(declaration, true);
     boolean wasRowid = column.name().equals(table.rowidAlias());
-    // A rowid column keeps its declaration: it already has 64 bits, and any type name but INTEGER
-    // would end its automatic numbering.
+    // When an INTEGER PRIMARY KEY is changed to another integer type, keep its declaration. It
+    // already has 64 bits, and SQLite generates its values only if the type name is exactly
+    // INTEGER.
     String changed =
         wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
     boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());

@@ -74,7 +74,11 @@ final class DroppedConstraint {
     return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
   }
 
-  /** Returns the names that PostgreSQL and the driver's metadata generate for an unnamed key. */
+  /**
+   * Returns the names by which a user may refer to an unnamed key constraint. These are the names
+   * that PostgreSQL and the JDBC driver's metadata generate, such as {@code orders_pkey} and {@code
+   * PK_orders}.
+   */
   private Stream<String> impliedNames(Clause key) {
     String name = present.name();
     String withColumns = name + "_" + String.join("_", key.columns());

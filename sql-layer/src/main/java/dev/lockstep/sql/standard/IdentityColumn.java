@@ -58,7 +58,8 @@ final class IdentityColumn {
         String table = words.unquoted(open - 1);
         List<String> statements =
             new IdentityColumn(words, item, identity).translate(items, table, schema);
-        // IF NOT EXISTS must not change the counter of an existing table.
+        // If CREATE TABLE IF NOT EXISTS finds an existing table, skip the follow-up statements.
+        // They must not change that table's identity counter.
         return statements != null && name > 2 && schema.isUsed(table)
             ? statements.subList(0, 1)
             : statements;

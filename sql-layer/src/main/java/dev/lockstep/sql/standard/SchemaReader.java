@@ -77,7 +77,10 @@ public final class SchemaReader {
     }
   }
 
-  /** Converts an error caused by the statement itself, and rethrows any other failure. */
+  /**
+   * Converts SQLite's exception to an InvalidStatementException if the statement is at fault.
+   * Rethrows any other failure, such as an I/O error.
+   */
   private static InvalidStatementException refusal(SQLException e) throws SQLException {
     SqlFailure failure = SqlErrors.classify(e);
     if (!failure.isStatementError()) {

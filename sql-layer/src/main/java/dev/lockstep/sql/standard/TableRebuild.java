@@ -26,10 +26,16 @@ final class TableRebuild {
   private final TableElements changed;
   private final SchemaReader schema;
 
-  /** The expression that fills each copied column. */
+  /**
+   * Maps each column of the rebuilt table to the SQL expression that computes its value from the
+   * old row.
+   */
   private final Map<String, String> values = new TreeMap<>(SqlNames.ORDER);
 
-  /** The tables whose foreign keys the new values may violate. */
+  /**
+   * The tables whose foreign keys must be checked after the rebuild, because converted column
+   * values may violate them.
+   */
   private final Set<String> children = new TreeSet<>(SqlNames.ORDER);
 
   TableRebuild(TableDefinition present, String changedSql, SchemaReader schema)
@@ -46,7 +52,10 @@ final class TableRebuild {
     }
   }
 
-  /** Fills a column with an expression over the old row, unless the column is generated. */
+  /**
+   * Sets the SQL expression that computes a column's new value from the old row. Does nothing for a
+   * generated column.
+   */
   TableRebuild convert(String column, String expression) {
     values.replace(column, expression);
     return this;

@@ -119,7 +119,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return begin >= end ? "" : sql.substring(tokens.get(begin).start(), tokens.get(end - 1).end());
   }
 
-  /** Whether these words follow each other somewhere in a range. */
+  /** Whether the given words occur consecutively within the range of tokens. */
   boolean contains(Range range, String... words) {
     return IntStream.range(range.begin(), range.end()).anyMatch(index -> are(index, words));
   }

@@ -255,7 +255,10 @@ public record AnalyzedStatement(
         null);
   }
 
-  /** Creates one of the follow-up statements that translated DDL expands to. */
+  /**
+   * Creates the analysis of a DDL statement that Lockstep generated, such as one step of a
+   * translated ALTER TABLE. Does not compile the SQL.
+   */
   public static AnalyzedStatement ofDefinition(String sql) {
     return new AnalyzedStatement(
         sql,
@@ -272,7 +275,11 @@ public record AnalyzedStatement(
         null);
   }
 
-  /** Creates a statement on users or privileges from the SQL that stores the change. */
+  /**
+   * Creates the analysis of a statement such as CREATE USER or GRANT.
+   *
+   * @param sql the generated SQL that writes the change to an internal table
+   */
   public static AnalyzedStatement changingAccess(String sql, AccessChange change) {
     return new AnalyzedStatement(
         sql,
@@ -339,8 +346,9 @@ public record AnalyzedStatement(
   }
 
   /**
-   * Returns the RETURNING list. Uses backticks, since SQLite treats an unknown double-quoted name
-   * as a string, and aliases, since SQLite would label every name of the rowid "rowid".
+   * Returns the column list for a RETURNING clause. Names are quoted with backticks, because SQLite
+   * treats an unknown double-quoted name as a string. Each column gets an alias, because SQLite
+   * would otherwise label every name of the rowid as "rowid".
    */
   private static String names(List<ColumnInfo> columns) {
     return columns.stream()

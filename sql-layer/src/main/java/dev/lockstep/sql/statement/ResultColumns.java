@@ -31,7 +31,10 @@ public final class ResultColumns {
             });
   }
 
-  /** Declares a feed's position as BIGINT. As a rowid, it has to be an INTEGER in the schema. */
+  /**
+   * Creates the description of a result column. A change feed's {@code position} column is reported
+   * as BIGINT. The schema has to declare that column as INTEGER, because it is the rowid.
+   */
   private static ColumnInfo column(String label, String table, String type) {
     return new ColumnInfo(
         label, table, Feed.isStorage(table) && type.equals("INTEGER") ? "BIGINT" : type);

@@ -14,7 +14,7 @@ public record WaitClause(
     Argument amount, TimeUnit unit, boolean forChange, Argument fingerprint, int parameterCount) {
 
   /**
-   * A literal or a parameter.
+   * A value in the WAIT clause, written either as a literal or as a bind parameter.
    *
    * @param parameter the parameter's number, or 0 for a literal
    */

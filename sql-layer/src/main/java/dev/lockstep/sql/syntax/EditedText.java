@@ -48,7 +48,10 @@ public final class EditedText {
     return replacements.isEmpty() ? original : current(new Span(0, original.length()));
   }
 
-  /** Adds a blank where two tokens would otherwise merge, as in {@code WHERE(a)*b}. */
+  /**
+   * Appends a piece of SQL. Inserts a space first if two tokens would otherwise merge, as when
+   * {@code (a)*b} is replaced in {@code WHERE(a)*b}.
+   */
   private static void append(StringBuilder text, String part) {
     if (!text.isEmpty()
         && !part.isEmpty()

@@ -57,7 +57,10 @@ public record Expression(
     CONCATENATION,
     /** A JSON extraction operator: {@code ->} or {@code ->>}. */
     JSON_PATH,
-    /** Compares the first operand with the others: {@code = < IS BETWEEN IN} and their kin. */
+    /**
+     * A comparison of the first operand with the other operands, such as {@code =}, IS, BETWEEN or
+     * IN.
+     */
     COMPARISON,
     /** LIKE or NOT LIKE, with text, pattern and perhaps an escape character. */
     LIKE,
@@ -105,12 +108,15 @@ public record Expression(
     return operands.get(index);
   }
 
-  /** The expression inside any parentheses. */
+  /** Returns this expression without enclosing parentheses: {@code a} for {@code ((a))}. */
   public Expression ungrouped() {
     return form == Form.GROUP ? operand(0).ungrouped() : this;
   }
 
-  /** The expression inside any parentheses and COLLATE clauses. */
+  /**
+   * Returns this expression without enclosing parentheses and COLLATE clauses: {@code a} for {@code
+   * (a COLLATE NOCASE)}.
+   */
   public Expression bare() {
     return form == Form.GROUP || form == Form.COLLATE ? operand(0).bare() : this;
   }

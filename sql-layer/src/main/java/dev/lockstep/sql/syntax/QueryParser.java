@@ -36,7 +36,7 @@ final class QueryParser {
     this.expressions = new ExpressionParser(tokens, this);
   }
 
-  /** The names in all FROM clauses so far, in lower case. */
+  /** Returns the lower-case table names in all FROM clauses parsed so far. */
   Set<String> sources() {
     return sources;
   }

@@ -38,7 +38,8 @@ public record QueryTree(
   public record Output(Expression expression, String alias) {}
 
   /**
-   * An entry of FROM, and how it joins the entries before it. Alias and ON may be null.
+   * A table or subquery in a FROM clause, together with how it is joined to the preceding ones.
+   * {@code alias} and the ON condition may be null.
    *
    * @param words the keywords before JOIN, such as NATURAL and LEFT
    */
@@ -72,8 +73,9 @@ public record QueryTree(
   public record Nested(List<Join> joins) implements Source {}
 
   /**
-   * Returns whether the result expressions can be edited in place: there is no {@code *}, and no
-   * other part of the query depends on them.
+   * Returns whether the expressions in the select list can be rewritten without affecting the rest
+   * of the query. That holds for VALUES, and for a single SELECT without {@code *}, aliases,
+   * DISTINCT, GROUP BY or ORDER BY.
    */
   public boolean hasIndependentResults() {
     Select first = selects.get(0);

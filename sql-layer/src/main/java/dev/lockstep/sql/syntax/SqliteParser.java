@@ -45,7 +45,7 @@ public final class SqliteParser {
     return expression;
   }
 
-  /** The names in all FROM clauses of what was parsed, in lower case. */
+  /** Returns the lower-case table names in all FROM clauses parsed so far. */
   public Set<String> sources() {
     return queries.sources();
   }

@@ -66,7 +66,8 @@ public final class StandardSyntax {
   private final int[] partners;
 
   /**
-   * Maps the index of the last token of each replaced construct to the index of its first token.
+   * The token ranges that have already been rewritten, such as that of {@code x::date}. Maps the
+   * index of a range's last token to the index of its first token.
    */
   private final Map<Integer, Integer> constructs = new HashMap<>();
 

@@ -2,7 +2,10 @@ package dev.lockstep.sql.syntax;
 
 import java.util.List;
 
-/** A statement that contains expressions. */
+/**
+ * The syntax tree of an SQL statement. Only kinds of statement that contain expressions have a
+ * tree.
+ */
 public sealed interface StatementTree {
   /** SELECT or VALUES. */
   record Read(QueryTree query) implements StatementTree {}

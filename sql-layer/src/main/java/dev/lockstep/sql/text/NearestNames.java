@@ -46,7 +46,10 @@ public final class NearestNames {
     return nearest.size() > NAMES_MAX ? List.of() : List.copyOf(nearest);
   }
 
-  /** Returns the single most similar name, unless more than a third of it differs. */
+  /**
+   * Returns the name most similar to the misspelt name {@code wrong}, or empty if none is close. A
+   * name is close if at most a third of its characters, or just one character, must be edited.
+   */
   public static Optional<String> best(String wrong, Collection<String> names) {
     if (wrong.length() > CHARS_MAX) {
       return Optional.empty();

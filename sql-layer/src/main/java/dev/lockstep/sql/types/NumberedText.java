@@ -118,8 +118,9 @@ public record NumberedText(String text, List<SqlToken> tokens) {
   }
 
   /**
-   * Returns the index of the first top-level token that is one of the words or an unmatched closing
-   * parenthesis, or {@code to} if there is none.
+   * Searches the tokens from {@code from} to {@code to} for one of the words, skipping anything in
+   * parentheses. Also stops at an unmatched closing parenthesis. Returns the index at which the
+   * search stopped, or {@code to} if nothing was found.
    */
   public int find(int from, int to, String... words) {
     for (int i = from; i < to; i++) {

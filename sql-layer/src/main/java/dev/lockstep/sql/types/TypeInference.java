@@ -23,7 +23,10 @@ public final class TypeInference {
           .findFirst()
           .orElse(null);
 
-  /** Makes a database of the same schema in which a view may be created. */
+  /**
+   * Supplies a scratch copy of the database's schema. Type inference creates a view there to learn
+   * a query's column types from SQLite.
+   */
   @FunctionalInterface
   public interface SchemaSource {
     /** Returns a connection to the schema copy, which the caller must not close. */

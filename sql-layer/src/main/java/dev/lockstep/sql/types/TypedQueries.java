@@ -291,8 +291,8 @@ public final class TypedQueries {
   }
 
   /**
-   * Adds a SELECT of the collected assignments with the given WHERE clause, from which their
-   * parameter types can be inferred.
+   * Adds a SELECT that is used to infer the parameter types of a SET list and its WHERE clause. The
+   * select list consists of the assignments parsed so far.
    */
   private void assigned(String condition) {
     boolean conditionMatters = condition.indexOf('?') >= 0;

@@ -89,7 +89,9 @@ public final class Coercion {
     }
   }
 
-  /** Whether a stored value is already what {@link #assign} would make of it. */
+  /**
+   * Whether a stored value is valid for the type, so that {@link #assign} would leave it unchanged.
+   */
   public static boolean fits(Object value, ColumnType type) {
     try {
       return value == null || value.equals(convert(value, type));
@@ -218,8 +220,9 @@ public final class Coercion {
   }
 
   /**
-   * Removes the trailing blanks of a {@code CHAR(n)}, so that equal values have one spelling. A
-   * {@code CHAR(1)} always has its character, because mappers read it into a {@code char}.
+   * Removes trailing spaces from a {@code CHAR(n)} value, so that equal values are stored
+   * identically. A blank {@code CHAR(1)} value keeps one space, because object mappers read it into
+   * a Java {@code char}.
    */
   private static Object unpadded(Object value, ColumnType type) {
     if (type.variant() != ColumnType.Variant.FIXED_LENGTH || !(value instanceof String text)) {

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public record ColumnType(Kind kind, int size, int scale, Variant variant) {
   /**
-   * Tells apart the types of a family that store their values alike, but convert them differently.
+   * Distinguishes SQL types that are stored in the same way but converted differently, such as CHAR
+   * and VARCHAR.
    */
   public enum Variant {
     PLAIN,
@@ -149,8 +150,9 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
   }
 
   /**
-   * Whether this is a decimal whose values are whole numbers of a unit such as a cent, with at most
-   * 15 digits. SQLite can compute with those as integers.
+   * Whether this is a decimal type that SQLite can compute with as scaled integers. For example, a
+   * {@code DECIMAL(10,2)} value is a whole number of cents. Values of such a type have at most 15
+   * digits.
    */
   public boolean hasWholeUnits() {
     return kind == Kind.DECIMAL && scale >= 1 && scale <= WHOLE_UNITS_SCALE_MAX;

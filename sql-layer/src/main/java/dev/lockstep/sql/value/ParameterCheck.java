@@ -4,18 +4,24 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.List;
 
 /**
- * A condition on bound values whose types a statement does not reveal. PostgreSQL plans a statement
- * for the types of its values, whereas a node rewrites it once for all values. Values that would
- * need another rewriting are refused.
+ * A check on parameter values whose types cannot be inferred from the SQL. PostgreSQL plans a
+ * statement for the types of the values that are bound. Lockstep rewrites a statement only once,
+ * for all values. This check rejects values for which the rewritten SQL would be wrong.
  *
  * @param numbers the numbers of the parameters, from 1
  */
 public record ParameterCheck(Rule rule, List<Integer> numbers) {
   /** What the values must satisfy. */
   public enum Rule {
-    /** Dates and timestamps are not mixed, because {@code ? = ?} compares them as texts. */
+    /**
+     * The parameters must not mix dates and timestamps, because {@code ? = ?} would compare them as
+     * strings.
+     */
     ONE_DATE_TYPE,
-    /** No value is a decimal, because {@code coalesce(qty, ?) / 2} divides qty as an integer. */
+    /**
+     * The parameters must not be decimals, because {@code coalesce(qty, ?) / 2} would still use
+     * integer division for {@code qty}.
+     */
     NO_DECIMAL
   }
 

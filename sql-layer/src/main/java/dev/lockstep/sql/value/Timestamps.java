@@ -53,8 +53,9 @@ public final class Timestamps {
   }
 
   /**
-   * Whether a text is a valid timestamp in the stored spelling, with at most this many digits after
-   * the point. Most bound values are, and this test is much cheaper than parsing them.
+   * Whether the string is a valid timestamp that is already in the storage format, with at most
+   * {@code scale} fractional digits. Most bound values pass this test, which is much cheaper than
+   * parsing.
    */
   static boolean isStored(String text, int scale) {
     int fraction = text.length() - STORED_SHAPE.indexOf('.') - 1;
@@ -68,12 +69,15 @@ public final class Timestamps {
     return hasStoredShape(text) && Integer.parseInt(text, 11, 13, 10) < 24;
   }
 
-  /** Whether a text is a valid date in the stored spelling. */
+  /** Whether the string is a valid date in the storage format, {@code YYYY-MM-DD}. */
   static boolean isStoredDate(String text) {
     return text.length() == STORED_SHAPE.indexOf(' ') && hasStoredShape(text);
   }
 
-  /** Whether a text follows {@link #STORED_SHAPE} to its own end, and begins with a valid date. */
+  /**
+   * Whether the string matches a prefix of the template {@link #STORED_SHAPE}, and begins with a
+   * valid date.
+   */
   private static boolean hasStoredShape(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
