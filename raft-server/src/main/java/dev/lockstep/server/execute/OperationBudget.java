@@ -114,9 +114,9 @@ public final class OperationBudget {
    * happens when a command runs in a batch on cached statements: the count may be too high, or up
    * to a tenth too low. A command that exceeds the reduced limit is rerun alone for an exact count.
    *
-   * <p>A transaction gets only half of its budget. A replica may skip queries whose data has not
-   * changed, which lowers its count by up to a tenth of the budget; without the wider margin,
-   * replicas could disagree on the result.
+   * <p>A transaction gets only half of its budget. A replica of an older version may skip queries
+   * whose data has not changed, which lowers its count by up to a tenth of the budget; without the
+   * wider margin, replicas could disagree on the result.
    */
   public static long unchecked(Command command) {
     long budget = of(command);

@@ -13,10 +13,7 @@ import org.sqlite.SQLiteErrorCode;
 public final class StatementRefused extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * The SQLSTATE for a result that is too large. No other error in a statement's execution uses
-   * this code.
-   */
+  /** The SQLSTATE for a result that is too large. */
   public static final String TOO_LARGE = SqlState.PROGRAM_LIMIT_EXCEEDED.code();
 
   private static final String ROWS_TAKE = "the returned rows take more than ";

@@ -23,6 +23,7 @@ import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Iterator;
@@ -292,11 +293,17 @@ public final class StatementRunner {
           run.script.clockMillis(), run.script.seed(), run.script.nextStatement());
       checkCount(statement, parameters);
       connection.countOperations(true);
+      connection.deferCaptureErrors(command.kind() == Kind.CHANGE);
       try {
         execute(statement, parameters, returned);
+        InvalidValueException refusal = connection.captureError();
+        if (refusal != null) {
+          throw new StatementRefused(refusal.sqlState(), refusal.getMessage());
+        }
       } catch (SQLException e) {
         throw connection.causeOf(e);
       } finally {
+        connection.deferCaptureErrors(false);
         connection.countOperations(false);
       }
       if (RowEncoder.bytesOf(parameters) > LARGE_BYTES) {

@@ -197,6 +197,41 @@ final class FeedCaptureTest {
     assertThat(changes()).endsWith("update 3 3", "update 2 9");
   }
 
+  /** The order of SQLite's TEMP triggers depends on their number and on memory addresses. */
+  @Test
+  void errorOfReturningWinsOverThatOfTheCaptureOnEveryReplica() throws SQLException {
+    run("ALTER FEED f ON ALL TABLES");
+    for (int i = 0; i < 20; i++) {
+      String table = "n" + i;
+      run(
+          "CREATE TABLE %s(id INTEGER PRIMARY KEY, p REFERENCES %s ON UPDATE CASCADE)"
+              .formatted(table, table));
+      run("INSERT INTO " + table + " VALUES (1, 1)");
+      String update = "UPDATE " + table + " SET id = 9 RETURNING ";
+
+      assertThat(cluster.execute(session, update + "json('x' || id)"))
+          .isInstanceOfSatisfying(
+              Failed.class, failed -> assertThat(failed.message()).contains("malformed JSON"));
+      run("INSERT INTO other VALUES (1)");
+      assertRefused("0AL01", update + "id");
+      assertThat(cluster.follower.query("SELECT id FROM " + table)).containsExactly("1");
+    }
+  }
+
+  @Test
+  void transactionContinuesWithoutAWriteThatTheCaptureRefuses() throws Exception {
+    run("CREATE TABLE n(id INTEGER PRIMARY KEY, p REFERENCES n ON UPDATE CASCADE)");
+    run("ALTER FEED f ON n", "INSERT INTO n VALUES (1, 1)");
+    TestTransaction transaction = cluster.begin(session);
+
+    assertThat(transaction.step("UPDATE n SET id = 9")).isInstanceOf(Failed.class);
+    transaction.step("INSERT INTO n VALUES (2, 1)");
+    transaction.commit();
+    cluster.deliverAll();
+
+    assertThat(changes()).endsWith("insert 1", "insert 2");
+  }
+
   @Test
   void widestTableIsCapturedButNotAChangeAbove16MiB() throws SQLException {
     List<String> columns = IntStream.range(1, 2_000).mapToObj(i -> "c" + i).toList();

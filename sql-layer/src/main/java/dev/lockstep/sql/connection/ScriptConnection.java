@@ -1,5 +1,6 @@
 package dev.lockstep.sql.connection;
 
+import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.function.LongToIntFunction;
@@ -50,6 +51,18 @@ public interface ScriptConnection {
    */
   default SQLException causeOf(SQLException failure) {
     return failure;
+  }
+
+  /**
+   * Sets whether the triggers of feeds keep their first error for {@link #captureError} instead of
+   * raising it, and clears that error. SQLite orders those triggers and a RETURNING clause by a
+   * memory address. If both raised errors, replicas could report different ones.
+   */
+  default void deferCaptureErrors(boolean defer) {}
+
+  /** Returns the deferred error of a feed's trigger, or null. The caller must undo the write. */
+  default InvalidValueException captureError() {
+    return null;
   }
 
   /**

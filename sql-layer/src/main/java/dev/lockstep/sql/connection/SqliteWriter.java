@@ -12,6 +12,7 @@ import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rules.StoredZoneRules;
+import dev.lockstep.sql.value.InvalidValueException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -166,6 +167,18 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   public SQLException causeOf(SQLException failure) {
     SQLException fault = context.takeFault();
     return fault == null ? failure : fault;
+  }
+
+  @Override
+  public void deferCaptureErrors(boolean defer) {
+    context.deferCaptureErrors(defer);
+  }
+
+  @Override
+  public InvalidValueException captureError() {
+    return context.captureError() == null
+        ? null
+        : InvalidValueException.decode(context.captureError());
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.feed;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.function.FeedFunctions;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.text.SqlNames;
@@ -46,12 +47,12 @@ final class CaptureTriggers {
   }
 
   /**
-   * Returns an SQL expression that raises the given error when evaluated. Even OR IGNORE does not
-   * suppress the error.
+   * Returns an SQL expression that fails the statement with the given error. Even OR IGNORE does
+   * not suppress the error.
    */
   static String error(SqlState state, String message) {
     String encoded = new InvalidValueException(state.code(), message).encoded();
-    return "lockstep_error(" + Words.string(encoded) + ")";
+    return FeedFunctions.REFUSE + "(" + Words.string(encoded) + ")";
   }
 
   private static String name(String operation, String table) {

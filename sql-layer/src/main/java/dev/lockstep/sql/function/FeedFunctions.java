@@ -24,6 +24,9 @@ public final class FeedFunctions {
   /** The name of the SQL function that formats a REAL value as a JSON number. */
   public static final String REAL = "sqlite_lockstep_real";
 
+  /** The name of the SQL function that fails a statement whose change cannot be recorded. */
+  public static final String REFUSE = "sqlite_lockstep_refuse";
+
   /** Every decimal of this many digits survives the conversion to a double and back. */
   private static final int EXACT_DIGITS = 15;
 
@@ -55,6 +58,16 @@ public final class FeedFunctions {
             result(json(value_double(0)));
           }
         };
+    JavaFunction refuse =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            if (!context.defer(value_text(0))) {
+              error(value_text(0));
+            }
+          }
+        };
+    Function.create(connection, REFUSE, refuse, 1, 0);
     Function.create(connection, TRANSACTION, transaction, 0, 0);
     Function.create(connection, TIME, time, 0, 0);
     Function.create(connection, REAL, real, 1, 0);

@@ -30,6 +30,8 @@ public final class StatementContext {
   private long clockMillis;
   private long seed;
   private long capturedChanges;
+  private boolean defersCaptureErrors;
+  private String captureError;
   private String isoNow;
   private long lastInsertRowid;
   private long changes;
@@ -161,6 +163,25 @@ public final class StatementContext {
   /** Returns a hash of the clock and seed, which all statements of a transaction share. */
   long transactionId() {
     return (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
+  }
+
+  /** See {@code ScriptConnection.deferCaptureErrors}. */
+  public void deferCaptureErrors(boolean defer) {
+    defersCaptureErrors = defer;
+    captureError = null;
+  }
+
+  /** Keeps the first error of a feed's trigger. Returns false if the caller must raise it now. */
+  boolean defer(String error) {
+    if (defersCaptureErrors && captureError == null) {
+      captureError = error;
+    }
+    return defersCaptureErrors;
+  }
+
+  /** Returns the deferred error with its SQLSTATE, encoded as one string; null if there is none. */
+  public String captureError() {
+    return captureError;
   }
 
   void countCapturedChange() {
