@@ -6,6 +6,7 @@ import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.jdbc.metadata.SqlToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ public record ExecutionRequest(
 
   private static final Pattern WAIT_CLAUSE =
       Pattern.compile(
-          "\\bWAIT\\s+\\S+\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
+          "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
 
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
@@ -148,7 +149,19 @@ public record ExecutionRequest(
   }
 
   boolean hasWaitClause() {
-    return onlyReads() && WAIT_CLAUSE.matcher(text()).find();
+    return onlyReads() && WAIT_CLAUSE.matcher(withoutQuotesAndComments(text())).find();
+  }
+
+  /** Replaces comments by a space, and each string or quoted name by an empty string literal. */
+  private static String withoutQuotesAndComments(String sql) {
+    StringBuilder code = new StringBuilder();
+    int end = 0;
+    for (SqlToken token : SqlToken.of(sql)) {
+      boolean quoted = token.kind() == SqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
+      code.append(token.start() > end ? " " : "").append(quoted ? "''" : token.text());
+      end = token.end();
+    }
+    return code.toString();
   }
 
   /**
@@ -173,7 +186,7 @@ public record ExecutionRequest(
     return false;
   }
 
-  /** Returns a copy with different SQL and no parameters. */
+  /** Returns a copy of a single-call request with different SQL and the same parameters. */
   public ExecutionRequest with(String sql) {
     return new ExecutionRequest(
         readOnly,
@@ -182,7 +195,7 @@ public record ExecutionRequest(
         fetchSize,
         maxRows,
         timeoutMillis,
-        List.of(new StatementCall(sql)));
+        List.of(new StatementCall(sql, calls.get(0).parameterRows())));
   }
 
   /** Returns a read-only copy. */

@@ -25,6 +25,15 @@ final class Retry {
    */
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
+  /**
+   * How long such a query must have blocked to show that its node was healthy. A shorter attempt may
+   * just be a slow failure, such as that of a silent or cut-off node.
+   */
+  private static final long HEALTHY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
+
+  /** How many shorter attempts in a row may restart the failover timeout. */
+  private static final int RESTARTS_MAX = 10;
+
   private final Operation operation;
   private final long failoverNanos;
   private final int timeoutMillis;
@@ -38,6 +47,7 @@ final class Retry {
   private long questionDeadline;
 
   private long pause = PAUSE_NANOS_MIN;
+  private int restartsLeft = RESTARTS_MAX;
   private Exception lastFailure;
 
   /** Starts the clock. {@code timeoutMillis} is the statement timeout, or 0 for none. */
@@ -115,9 +125,14 @@ final class Retry {
    * Called after an attempt to run the operation. Restarts the failover timeout if a long-polling
    * query (WAIT clause) has blocked on a node for at least a second. Such blocking is normal, and
    * must not use up the time allowed for the next failover.
+   * {@link #RESTARTS_MAX} keeps slow failures from being retried for ever.
    */
   void attemptEnded(long attemptNanos) {
-    if (lastFailure != null && attemptNanos >= PARKED_NANOS_MIN && operation.waits()) {
+    if (lastFailure == null || attemptNanos < PARKED_NANOS_MIN || !operation.waits()) {
+ return;
+}
+restartsLeft = attemptNanos >= HEALTHY_NANOS_MIN ? RESTARTS_MAX : restartsLeft - 1;
+if (restartsLeft >= 0) {
       failoverDeadline = System.nanoTime() + failoverNanos;
     }
   }

@@ -36,18 +36,7 @@ final class RetryTest {
 
   @Test
   void queryThatWaitedAtANodeHasTheWholeTimeForItsNextFailover() {
-    ExecutionRequest request =
-        new ExecutionRequest(
-            false,
-            Expectation.ROWS,
-            GeneratedKeys.NONE,
-            0,
-            0,
-            0,
-            List.of(new StatementCall("select 1 from job wait ? seconds")));
-    Retry waiting =
-        new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
-    waiting.failed(new IOException("lost"));
+    Retry waiting = waitingQueryAfterAFailure();
     long deadline = waiting.searchDeadline();
     await().atMost(PATIENCE).until(() -> System.nanoTime() - deadline > 0);
 
@@ -56,6 +45,56 @@ final class RetryTest {
 
     waiting.attemptEnded(Duration.ofMinutes(1).toNanos());
     assertThat(waiting.searchDeadline() - deadline).isPositive();
+  }
+
+  @Test
+  void waitingQueryWhoseAttemptsKeepFailingSlowlyRunsOutOfTime() {
+    Retry waiting = waitingQueryAfterAFailure();
+    for (int i = 0; i < 10; i++) {
+      assertThat(restartsTimeout(waiting, Duration.ofSeconds(6))).isTrue();
+    }
+    assertThat(restartsTimeout(waiting, Duration.ofSeconds(6))).isFalse();
+  }
+
+  @Test
+  void longWaitsSurviveManyFailovers() {
+    Retry waiting = waitingQueryAfterAFailure();
+    for (int i = 0; i < 30; i++) {
+      assertThat(restartsTimeout(waiting, Duration.ofMinutes(2))).isTrue();
+      assertThat(restartsTimeout(waiting, Duration.ofSeconds(6))).isTrue();
+    }
+  }
+
+  @Test
+  void waitInQuotesOrCommentsIsNoClause() {
+    assertThat(List.of("SELECT 'please wait 5 minutes'", "SELECT 'it''s a wait 5 minutes'",
+        "SELECT 1 -- wait 5 minutes", "SELECT /* wait 5 minutes */ 1",
+        "SELECT 1 AS \"wait 5 minutes\"", "SELECT 1 AS [wait 5 minutes]",
+        "SELECT 1 AS `wait 5 minutes`", "SELECT wait AS seconds FROM job"))
+        .noneMatch(sql -> request(sql).hasWaitClause());
+    assertThat(List.of("SELECT '--' WAIT 0.5 SECONDS", "SELECT 1 -- it's\nWAIT :n HOURS FOR CHANGE",
+        "SELECT 1 WAIT /* at most */ ?1 MINUTE"))
+        .allMatch(sql -> request(sql).hasWaitClause());
+  }
+
+  private static boolean restartsTimeout(Retry waiting, Duration attempt) {
+    long deadline = waiting.searchDeadline();
+    long now = System.nanoTime();
+    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> System.nanoTime() != now);
+    waiting.attemptEnded(attempt.toNanos());
+    return waiting.searchDeadline() != deadline;
+  }
+
+  private static Retry waitingQueryAfterAFailure() {
+    ExecutionRequest request = request("select 1 from job wait ? seconds");
+    Retry waiting =
+        new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
+    waiting.failed(new IOException("lost"));
+    return waiting;
+  }
+
+  private static ExecutionRequest request(String sql) {
+    return new ExecutionRequest(false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall(sql)));
   }
 
   @Test
