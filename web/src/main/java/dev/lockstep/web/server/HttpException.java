@@ -1,6 +1,7 @@
 package dev.lockstep.web.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import java.util.List;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,9 @@ import java.util.Objects;
 /** Ends a request with an error status and a JSON body that has a message and a code. */
 public final class HttpException extends Exception implements JsonContent {
   private static final long serialVersionUID = 1L;
+
+  /** The SQLSTATE prefixes of failures that a retry may cure: a lost connection, a lost cursor, a rollback, a lack of resources and a shutdown. */
+  private static final List<String> TRANSIENT_STATES = List.of("08", "24", "40", "53", "57P");
 
   private final int status;
   private final String code;
@@ -68,7 +72,7 @@ public final class HttpException extends Exception implements JsonContent {
   public static HttpException ofSqlState(String sqlState, String message) {
     String state = Objects.requireNonNullElse(sqlState, "HY000");
     HttpException kind;
-    if (state.startsWith("08") || state.startsWith("53") || state.startsWith("57P")) {
+    if (TRANSIENT_STATES.stream().anyMatch(state::startsWith)) {
       kind = unavailable(message);
     } else if (state.startsWith("28")) {
       kind = unauthorized(message);
