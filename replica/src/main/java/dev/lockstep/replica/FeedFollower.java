@@ -2,6 +2,7 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangesMissedException;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
+import java.util.function.LongSupplier;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,6 +57,7 @@ final class FeedFollower {
   private final ReplicaProvider.Source source;
   private final ServedCopy copy;
   private final Confirmations confirmations;
+  private final LongSupplier auditClock;
   private final Thread thread = new Thread(this::run, "lockstep-replica");
 
   private volatile FeedSubscription subscription;
@@ -64,19 +66,21 @@ final class FeedFollower {
   private long backoffMillis;
   private long warnedNanos;
   private long failedNanos = System.nanoTime();
-  private long auditedNanos = System.nanoTime();
+  private long auditedNanos;
 
   FeedFollower(
       ReplicaDirectory directory,
       String feed,
       ReplicaProvider.Source source,
       ServedCopy copy,
-      Confirmations confirmations) {
+      Confirmations confirmations, LongSupplier auditClock) {
     this.directory = directory;
     this.feed = feed;
     this.source = source;
     this.copy = copy;
     this.confirmations = confirmations;
+ this.auditClock = auditClock;
+ this.auditedNanos = auditClock.getAsLong();
   }
 
   void start() {
@@ -130,11 +134,13 @@ final class FeedFollower {
         return 0;
       }
       boolean audit = isAuditDue();
-      if (audit) {
-        auditedNanos = System.nanoTime();
-      }
       current.start(audit);
       while (current.catchUp()) {
+        if (audit) {
+          // The audit is complete only now, because catching up compares the row counts.
+          auditedNanos = auditClock.getAsLong();
+          audit = false;
+        }
         if (problem != null) {
           problem = null;
           LOG.info("the replica in {} follows feed {} again", directory, feed);
@@ -152,7 +158,7 @@ final class FeedFollower {
   }
 
   private boolean isAuditDue() {
-    return System.nanoTime() - auditedNanos > AUDIT_INTERVAL.toNanos();
+    return auditClock.getAsLong() - auditedNanos > AUDIT_INTERVAL.toNanos();
   }
 
   /**

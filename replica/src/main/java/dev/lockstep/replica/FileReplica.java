@@ -35,7 +35,7 @@ final class FileReplica implements LocalReplica {
     this.feed = feed;
     ReplicaDirectory files = new ReplicaDirectory(directory);
     this.copy = new ServedCopy(files);
-    this.follower = new FeedFollower(files, feed, source, copy, confirmations);
+    this.follower = new FeedFollower(files, feed, source, copy, confirmations, System::nanoTime);
     for (RemoteReason reason : RemoteReason.values()) {
       remoteReads.put(reason, new LongAdder());
     }

@@ -9,6 +9,7 @@ import static dev.lockstep.replica.Replicas.rows;
 import static dev.lockstep.replica.Replicas.status;
 import static dev.lockstep.replica.Replicas.url;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.spi.RemoteReason;
@@ -16,6 +17,10 @@ import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.jdbc.spi.ReplicaProvider;
+import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -72,6 +77,68 @@ final class RecoveryIT extends ShopFixture {
     changeFile("UPDATE product SET name = 'wrong' WHERE id = 1");
 
     assertNewCopyHas("tea", "toast");
+  }
+
+  @Test
+  void halfWrittenFileCausesANewCopy() throws Exception {
+    addProducts(10_000);
+    readyReplica().close();
+    String origin = fileRows("SELECT origin FROM sqlite_lockstep_origin").get(0);
+    FeedSchema schema = FeedSchema.read(node, "catalog");
+    // Listing the tables twice makes the copy fail after it has committed a part of the rows.
+    FeedSchema failing = new FeedSchema(schema.standardMode(), Stream.concat(schema.tables().stream(), schema.tables().stream()).toList(), schema.indexes(), schema.withTriggers());
+    Path path = directory.resolve("replica.db");
+    Files.delete(path);
+    try (ReplicaFile file = ReplicaFile.open(path)) {
+      long end = ChangeFeed.endPosition(node, "catalog");
+      assertThatThrownBy(() -> file.copy(node, failing, origin, end)).hasMessageContaining("already exists");
+    }
+    assertThat(fileRows("SELECT id FROM product")).hasSizeBetween(1, 9_999);
+    try (ReplicaFile file = ReplicaFile.open(path)) {
+      assertThat(file.isCopyOf(origin)).isFalse();
+    }
+
+    try (Connection replica = connect(replicaUrl)) {
+      assertThat(localRows(replica, "SELECT count(*) FROM product")).containsExactly("10000");
+      assertThat(status(replica).copies()).isEqualTo(1);
+    }
+  }
+
+  private List<String> fileRows(String sql) throws SQLException {
+    try (Connection file = connect("jdbc:sqlite:" + directory.resolve("replica.db"))) {
+      return rows(file, sql);
+    }
+  }
+
+  @Test
+  void auditThatLosesItsConnectionIsRepeated() throws SQLException {
+    record FixedUpstream(Connection connection, String identity, long logIndex, long definitionIndex)
+        implements ReplicaProvider.Upstream {}
+    AtomicLong clock = new AtomicLong();
+    AtomicBoolean lost = new AtomicBoolean();
+    ReplicaProvider.Source source = () -> {
+      Connection connection = connect(plainUrl());
+      connection.setReadOnly(true);
+      if (clock.get() > 0 && !lost.getAndSet(true)) {
+        connection.close();
+      }
+      return new FixedUpstream(connection, "test", 0, 0);
+    };
+    ReplicaDirectory files = new ReplicaDirectory(directory);
+    ServedCopy copy = new ServedCopy(files);
+    FeedFollower follower = new FeedFollower(files, "catalog", source, copy, new Confirmations(), clock::get);
+    follower.start();
+    try {
+      patiently().until(() -> copy.readers() != null);
+      changeFile("UPDATE product SET name = 'wrong'");
+
+      clock.set(Duration.ofHours(2).toNanos());
+
+      patiently().until(() -> lost.get() && copy.copies() > 1 && copy.readers() != null);
+      assertThat(fileRows(NAMES)).containsExactly("tea", "toast");
+    } finally {
+      follower.stop();
+    }
   }
 
   @Test
@@ -197,7 +264,7 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
-  void directoryOfAnotherProcessIsTakenOverWhenThatIsKilledWhileCopying() throws Exception {
+  void directoryOfAnotherProcessIsTakenOverWhenThatIsKilled() throws Exception {
     addProducts(30_000);
     Process other =
         Replicas.startProcess(RecoveryIT.class, directory.resolveSibling("output.txt"), replicaUrl);
