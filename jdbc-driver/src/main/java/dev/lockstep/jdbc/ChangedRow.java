@@ -44,7 +44,7 @@ public final class ChangedRow {
    */
   public Object get(String column) throws SQLException {
     Object value = find(column);
-    if (value == RowJson.OMITTED) {
+    if (value == ChangedRowParser.OMITTED) {
       throw SqlState.VALUE_OMITTED.exception(
           "the value of " + column + " is too large for a feed: read it from the table");
     }
@@ -66,12 +66,12 @@ public final class ChangedRow {
 
   /** Returns whether the feed lacks the column's value, because the value exceeds 1 MiB. */
   public boolean isOmitted(String column) throws SQLException {
-    return find(column) == RowJson.OMITTED;
+    return find(column) == ChangedRowParser.OMITTED;
   }
 
   /** Returns whether the value of any column {@linkplain #isOmitted is omitted}. */
   public boolean hasOmittedValues() throws SQLException {
-    return values().containsValue(RowJson.OMITTED);
+    return values().containsValue(ChangedRowParser.OMITTED);
   }
 
   private Object find(String column) throws SQLException {
@@ -91,7 +91,7 @@ public final class ChangedRow {
   private Map<String, Object> values() throws SQLException {
     Map<String, Object> parsed = values;
     if (parsed == null) {
-      parsed = RowJson.parse(json);
+      parsed = ChangedRowParser.parse(json);
       values = parsed;
     }
     return parsed;

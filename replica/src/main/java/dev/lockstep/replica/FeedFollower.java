@@ -2,11 +2,11 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangesMissedException;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
-import java.util.function.LongSupplier;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,14 +73,15 @@ final class FeedFollower {
       String feed,
       ReplicaProvider.Source source,
       ServedCopy copy,
-      Confirmations confirmations, LongSupplier auditClock) {
+      Confirmations confirmations,
+      LongSupplier auditClock) {
     this.directory = directory;
     this.feed = feed;
     this.source = source;
     this.copy = copy;
     this.confirmations = confirmations;
- this.auditClock = auditClock;
- this.auditedNanos = auditClock.getAsLong();
+    this.auditClock = auditClock;
+    this.auditedNanos = auditClock.getAsLong();
   }
 
   void start() {

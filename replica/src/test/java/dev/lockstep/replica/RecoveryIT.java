@@ -13,20 +13,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.jdbc.spi.ReplicaProvider;
 import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.jdbc.spi.ReplicaProvider;
-import java.util.stream.Stream;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,12 +86,18 @@ final class RecoveryIT extends ShopFixture {
     String origin = fileRows("SELECT origin FROM sqlite_lockstep_origin").get(0);
     FeedSchema schema = FeedSchema.read(node, "catalog");
     // Listing the tables twice makes the copy fail after it has committed a part of the rows.
-    FeedSchema failing = new FeedSchema(schema.standardMode(), Stream.concat(schema.tables().stream(), schema.tables().stream()).toList(), schema.indexes(), schema.withTriggers());
+    FeedSchema failing =
+        new FeedSchema(
+            schema.standardMode(),
+            Stream.concat(schema.tables().stream(), schema.tables().stream()).toList(),
+            schema.indexes(),
+            schema.withTriggers());
     Path path = directory.resolve("replica.db");
     Files.delete(path);
     try (ReplicaFile file = ReplicaFile.open(path)) {
       long end = ChangeFeed.endPosition(node, "catalog");
-      assertThatThrownBy(() -> file.copy(node, failing, origin, end)).hasMessageContaining("already exists");
+      assertThatThrownBy(() -> file.copy(node, failing, origin, end))
+          .hasMessageContaining("already exists");
     }
     assertThat(fileRows("SELECT id FROM product")).hasSizeBetween(1, 9_999);
     try (ReplicaFile file = ReplicaFile.open(path)) {
@@ -112,21 +118,24 @@ final class RecoveryIT extends ShopFixture {
 
   @Test
   void auditThatLosesItsConnectionIsRepeated() throws SQLException {
-    record FixedUpstream(Connection connection, String identity, long logIndex, long definitionIndex)
+    record FixedUpstream(
+        Connection connection, String identity, long logIndex, long definitionIndex)
         implements ReplicaProvider.Upstream {}
     AtomicLong clock = new AtomicLong();
     AtomicBoolean lost = new AtomicBoolean();
-    ReplicaProvider.Source source = () -> {
-      Connection connection = connect(plainUrl());
-      connection.setReadOnly(true);
-      if (clock.get() > 0 && !lost.getAndSet(true)) {
-        connection.close();
-      }
-      return new FixedUpstream(connection, "test", 0, 0);
-    };
+    ReplicaProvider.Source source =
+        () -> {
+          Connection connection = connect(plainUrl());
+          connection.setReadOnly(true);
+          if (clock.get() > 0 && !lost.getAndSet(true)) {
+            connection.close();
+          }
+          return new FixedUpstream(connection, "test", 0, 0);
+        };
     ReplicaDirectory files = new ReplicaDirectory(directory);
     ServedCopy copy = new ServedCopy(files);
-    FeedFollower follower = new FeedFollower(files, "catalog", source, copy, new Confirmations(), clock::get);
+    FeedFollower follower =
+        new FeedFollower(files, "catalog", source, copy, new Confirmations(), clock::get);
     follower.start();
     try {
       patiently().until(() -> copy.readers() != null);

@@ -1,12 +1,12 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.metadata.SqlToken;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionOptions;
-import dev.lockstep.jdbc.metadata.SqlToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -41,7 +41,8 @@ public record ExecutionRequest(
 
   private static final Pattern WAIT_CLAUSE =
       Pattern.compile(
-          "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)", Pattern.CASE_INSENSITIVE);
+          "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)",
+          Pattern.CASE_INSENSITIVE);
 
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
@@ -157,7 +158,8 @@ public record ExecutionRequest(
     StringBuilder code = new StringBuilder();
     int end = 0;
     for (SqlToken token : SqlToken.of(sql)) {
-      boolean quoted = token.kind() == SqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
+      boolean quoted =
+          token.kind() == SqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
       code.append(token.start() > end ? " " : "").append(quoted ? "''" : token.text());
       end = token.end();
     }

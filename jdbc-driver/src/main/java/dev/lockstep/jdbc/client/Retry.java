@@ -26,8 +26,8 @@ final class Retry {
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long such a query must have blocked to show that its node was healthy. A shorter attempt may
-   * just be a slow failure, such as that of a silent or cut-off node.
+   * How long such a query must have blocked to show that its node was healthy. A shorter attempt
+   * may just be a slow failure, such as that of a silent or cut-off node.
    */
   private static final long HEALTHY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
@@ -124,15 +124,15 @@ final class Retry {
   /**
    * Called after an attempt to run the operation. Restarts the failover timeout if a long-polling
    * query (WAIT clause) has blocked on a node for at least a second. Such blocking is normal, and
-   * must not use up the time allowed for the next failover.
-   * {@link #RESTARTS_MAX} keeps slow failures from being retried for ever.
+   * must not use up the time allowed for the next failover. {@link #RESTARTS_MAX} keeps slow
+   * failures from being retried for ever.
    */
   void attemptEnded(long attemptNanos) {
     if (lastFailure == null || attemptNanos < PARKED_NANOS_MIN || !operation.waits()) {
- return;
-}
-restartsLeft = attemptNanos >= HEALTHY_NANOS_MIN ? RESTARTS_MAX : restartsLeft - 1;
-if (restartsLeft >= 0) {
+      return;
+    }
+    restartsLeft = attemptNanos >= HEALTHY_NANOS_MIN ? RESTARTS_MAX : restartsLeft - 1;
+    if (restartsLeft >= 0) {
       failoverDeadline = System.nanoTime() + failoverNanos;
     }
   }

@@ -67,20 +67,32 @@ final class RetryTest {
 
   @Test
   void waitInQuotesOrCommentsIsNoClause() {
-    assertThat(List.of("SELECT 'please wait 5 minutes'", "SELECT 'it''s a wait 5 minutes'",
-        "SELECT 1 -- wait 5 minutes", "SELECT /* wait 5 minutes */ 1",
-        "SELECT 1 AS \"wait 5 minutes\"", "SELECT 1 AS [wait 5 minutes]",
-        "SELECT 1 AS `wait 5 minutes`", "SELECT wait AS seconds FROM job"))
+    assertThat(
+            List.of(
+                "SELECT 'please wait 5 minutes'",
+                "SELECT 'it''s a wait 5 minutes'",
+                "SELECT 1 -- wait 5 minutes",
+                "SELECT /* wait 5 minutes */ 1",
+                "SELECT 1 AS \"wait 5 minutes\"",
+                "SELECT 1 AS [wait 5 minutes]",
+                "SELECT 1 AS `wait 5 minutes`",
+                "SELECT wait AS seconds FROM job"))
         .noneMatch(sql -> request(sql).hasWaitClause());
-    assertThat(List.of("SELECT '--' WAIT 0.5 SECONDS", "SELECT 1 -- it's\nWAIT :n HOURS FOR CHANGE",
-        "SELECT 1 WAIT /* at most */ ?1 MINUTE"))
+    assertThat(
+            List.of(
+                "SELECT '--' WAIT 0.5 SECONDS",
+                "SELECT 1 -- it's\nWAIT :n HOURS FOR CHANGE",
+                "SELECT 1 WAIT /* at most */ ?1 MINUTE"))
         .allMatch(sql -> request(sql).hasWaitClause());
   }
 
   private static boolean restartsTimeout(Retry waiting, Duration attempt) {
     long deadline = waiting.searchDeadline();
     long now = System.nanoTime();
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> System.nanoTime() != now);
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> System.nanoTime() != now);
     waiting.attemptEnded(attempt.toNanos());
     return waiting.searchDeadline() != deadline;
   }
@@ -94,7 +106,8 @@ final class RetryTest {
   }
 
   private static ExecutionRequest request(String sql) {
-    return new ExecutionRequest(false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall(sql)));
+    return new ExecutionRequest(
+        false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(new StatementCall(sql)));
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class EventRoutes implements WebService {
     // Last-Event-ID takes precedence over the "after" parameter, because a reconnecting client
     // repeats its original URL with an outdated position.
     String after = lastEventId(exchange).or(() -> exchange.parameter("after")).orElse("end");
-    serve(exchange, FeedSubscription.opener(exchange.path().substring(FEEDS.length()), after));
+    serve(exchange, ChangeSubscription.opener(exchange.path().substring(FEEDS.length()), after));
   }
 
   private void query(WebExchange exchange) throws HttpException, IOException, SQLException {

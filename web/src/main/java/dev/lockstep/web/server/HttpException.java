@@ -1,17 +1,20 @@
 package dev.lockstep.web.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.util.List;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
 
 /** Ends a request with an error status and a JSON body that has a message and a code. */
 public final class HttpException extends Exception implements JsonContent {
   private static final long serialVersionUID = 1L;
 
-  /** The SQLSTATE prefixes of failures that a retry may cure: a lost connection, a lost cursor, a rollback, a lack of resources and a shutdown. */
+  /**
+   * The SQLSTATE prefixes of failures that a retry may cure: a lost connection, a lost cursor, a
+   * rollback, a lack of resources and a shutdown.
+   */
   private static final List<String> TRANSIENT_STATES = List.of("08", "24", "40", "53", "57P");
 
   private final int status;

@@ -8,7 +8,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class HttpExceptionTest {
   @ParameterizedTest
-  @CsvSource({"40001, 503, UNAVAILABLE", "24000, 503, UNAVAILABLE", "08006, 503, UNAVAILABLE", "42601, 400, BAD_REQUEST"})
+  @CsvSource({
+    "40001, 503, UNAVAILABLE",
+    "24000, 503, UNAVAILABLE",
+    "08006, 503, UNAVAILABLE",
+    "42601, 400, BAD_REQUEST"
+  })
   void onlyTransientFailuresInviteARetry(String sqlState, int status, String code) {
     HttpException error = HttpException.ofSqlState(sqlState, "failed");
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
-import java.sql.PreparedStatement;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -106,12 +106,15 @@ final class RebuiltParentIT {
   @Test
   void preparedStatementBetweenPragmasKeepsItsParameters() throws SQLException {
     try (Connection closed = connection;
-        PreparedStatement insert = closed.prepareStatement(
-            "PRAGMA foreign_keys=OFF; INSERT INTO album VALUES (30, ?); PRAGMA foreign_keys=ON")) {
+        PreparedStatement insert =
+            closed.prepareStatement(
+                "PRAGMA foreign_keys=OFF; INSERT INTO album VALUES (30, ?); PRAGMA"
+                    + " foreign_keys=ON")) {
       insert.setInt(1, 99);
       insert.execute();
 
-      assertThat(new SqlSession(closed).query("SELECT artist FROM album WHERE id = 30")).isEqualTo("99");
+      assertThat(new SqlSession(closed).query("SELECT artist FROM album WHERE id = 30"))
+          .isEqualTo("99");
     }
   }
 

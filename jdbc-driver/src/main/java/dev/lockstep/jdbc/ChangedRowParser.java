@@ -11,14 +11,14 @@ import java.util.Map;
  * whitespace. Each column value is null, a number, a string, {@code {"hex":…}} for a BLOB, or
  * {@code {"omitted":…}} for a value that was too large.
  */
-final class RowJson {
+final class ChangedRowParser {
   /** The placeholder for a column value that the change feed left out because it was too large. */
   static final Object OMITTED = new Object();
 
   private final String json;
   private int position;
 
-  private RowJson(String json) {
+  private ChangedRowParser(String json) {
     this.json = json;
   }
 
@@ -27,7 +27,7 @@ final class RowJson {
    * JSON.
    */
   static Map<String, Object> parse(String json) throws SQLException {
-    RowJson parser = new RowJson(json);
+    ChangedRowParser parser = new ChangedRowParser(json);
     try {
       return parser.row();
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

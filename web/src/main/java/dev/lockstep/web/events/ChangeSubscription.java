@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Sends an event for each change of a feed, with the change's position as its id. */
-final class FeedSubscription implements Subscription {
+final class ChangeSubscription implements Subscription {
   private static final int PAGE_SIZE_MAX = 1_000;
 
   /**
@@ -28,7 +28,7 @@ final class FeedSubscription implements Subscription {
   private boolean readySent;
   private int pageSize = 1;
 
-  private FeedSubscription(ChangeFeed feed) {
+  private ChangeSubscription(ChangeFeed feed) {
     this.feed = feed;
   }
 
@@ -39,7 +39,8 @@ final class FeedSubscription implements Subscription {
    */
   static Opener opener(String feed, String after) {
     return connection ->
-        new FeedSubscription(ChangeFeed.open(connection, feed, position(connection, feed, after)));
+        new ChangeSubscription(
+            ChangeFeed.open(connection, feed, position(connection, feed, after)));
   }
 
   private static long position(Connection connection, String feed, String after)
