@@ -198,6 +198,10 @@ final class CallRules {
   }
 
   private Operand nullIf(Expression node, Operand value, Operand other) throws StatementException {
+    if (value.type().isFixedLength() && other.adapts()) {
+      comparisons.compare("=", List.of(value, other));
+      return context.keep(node, value.type());
+    }
     OperandType common = orderedType(List.of(value, other));
     Operand result = context.keep(node, value.is(common.kind()) ? value.type() : common);
     return value.is(Kind.DATE) && common.is(Kind.TIMESTAMP)

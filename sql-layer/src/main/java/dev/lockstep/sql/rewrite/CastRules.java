@@ -34,9 +34,7 @@ final class CastRules {
       throws StatementException {
     Object literal = operand.literal();
     if (literal != null) {
-      if (column != null || use == Use.CAST) {
-        refuseIgnoredOffset(literal, type);
-      }
+      refuseIgnoredOffset(literal, type);
       try {
         Object value = use.convert(literal, type, column);
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
@@ -104,11 +102,33 @@ final class CastRules {
     // conversion functions. Where possible, skip the conversion and let the column's CHECK
     // constraint reject invalid values.
     boolean inTable = context.destination == Destination.TABLE;
-    if (fits(value.type(), type, type.isNumber() ? checked : inTable)
+    if (inTable && type.isFixedLength() && !isUnpadded(value, type)) {
+      return unpadded(value, target, column);
+    } else if (fits(value.type(), type, type.isNumber() ? checked : inTable)
         || (inTable && type.isNumber() && value.type().isUntyped())) {
       return value.with(Objects.requireNonNullElse(value.constant(), value.sql()), type);
     }
     return value.with(convert(value, target, Use.ASSIGN, column), type);
+  }
+
+  private static boolean isUnpadded(Operand value, OperandType target) {
+    String constant = value.constant();
+    return value.type().equals(target)
+        || (constant != null && !constant.endsWith(" '") && !constant.equals("''"));
+  }
+
+  /** Drops the trailing blanks of a value for a CHAR column, in plain SQLite where possible. */
+  private Operand unpadded(Operand value, ColumnType target, String column)
+      throws StatementException {
+    String sql = "rtrim(" + value.sql() + ")";
+    if (target.size() == 1) {
+      // A blank CHAR(1) is stored as one space.
+      sql =
+          value.isRepeatable()
+              ? "CASE %1$s WHEN '' THEN ' ' ELSE %1$s END".formatted(sql)
+              : convert(value, target, Use.ASSIGN, column);
+    }
+    return value.marked(sql, OperandType.of(target));
   }
 
   Operand cast(Expression node, Operand operand) throws StatementException {

@@ -43,12 +43,21 @@ final class ComparisonRules {
       if (!isCompatible(operand, anchor.type())) {
         throw TypeErrors.noOperator(anchor, operator, operand);
       }
+      if (operand.is(Form.PARAMETER)
+          && anchor.is(Kind.TEXT)
+          && (anchor.is(Form.JSON_PATH) || isOrdering(operator))) {
+        context.requireText(operand);
+      }
       // Leave the column unconverted in comparisons like text_column > datetime('now'). Wrapping
       // the column in a conversion function would prevent SQLite from using its index.
       boolean stays = operand.is(Kind.TEXT) && operand.column() != null && anchor.column() == null;
       converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
     }
     return converted;
+  }
+
+  private static boolean isOrdering(String operator) {
+    return List.of("<", "<=", ">", ">=").contains(operator) || operator.endsWith("BETWEEN");
   }
 
   /**
@@ -133,7 +142,7 @@ final class ComparisonRules {
   OperandType unify(List<Operand> alternatives) throws StatementException {
     OperandType common = commonType(alternatives);
     if (common.isUntyped()) {
-      return common;
+      return common.is(Kind.TEXT) ? unifyTexts(alternatives, common) : common;
     }
     OperandType result = common;
     for (Operand operand : alternatives) {
@@ -154,6 +163,32 @@ final class ComparisonRules {
         }
         result = withUnknownValue(result, operand);
       }
+    }
+    return result;
+  }
+
+  /**
+   * Gives literals the type CHAR if all other alternatives have it, and returns the common type.
+   */
+  private OperandType unifyTexts(List<Operand> alternatives, OperandType common)
+      throws StatementException {
+    OperandType typed =
+        commonType(alternatives.stream().filter(operand -> !operand.is(Form.STRING)).toList());
+    if (!typed.isFixedLength()) {
+      return common;
+    }
+    List<Operand> literals =
+        alternatives.stream().filter(operand -> operand.is(Form.STRING)).toList();
+    OperandType result = typed;
+    for (Operand literal : literals) {
+      result = result.or(OperandType.fixedLength(((String) literal.literal()).length()));
+    }
+    if (typed.size() == 1 && result.size() > 1) {
+      // A blank CHAR(1) is stored as one space, which no value of a longer CHAR equals.
+      return common;
+    }
+    for (Operand literal : literals) {
+      context.put(adapt(literal, result, null));
     }
     return result;
   }

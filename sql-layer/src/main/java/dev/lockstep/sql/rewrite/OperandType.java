@@ -130,6 +130,15 @@ record OperandType(
     return new OperandType(kind, size, scale, magnitude, SqlNames.same("NOCASE", name), variant);
   }
 
+  /** Returns the type CHAR(length). */
+  static OperandType fixedLength(int length) {
+    return of(new ColumnType(ColumnType.Kind.TEXT, length, UNLIMITED, Variant.FIXED_LENGTH));
+  }
+
+  boolean isFixedLength() {
+    return variant == Variant.FIXED_LENGTH;
+  }
+
   OperandType plain() {
     return new OperandType(kind, size, scale, magnitude, ignoresCase, Variant.PLAIN);
   }

@@ -125,6 +125,11 @@ final class RewriteContext {
     }
   }
 
+  /** Adds a bind-time check that rejects a number for a parameter that is compared with a text. */
+  void requireText(Operand parameter) {
+    checks.add(new ParameterCheck(Rule.NO_NUMBER, List.copyOf(parametersOf(parameter))));
+  }
+
   void noteAlternativeToInteger(Operand alternative) {
     integerAlternatives.addAll(parametersOf(alternative));
   }

@@ -1,6 +1,8 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ColumnType.Variant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,12 +15,17 @@ import java.util.regex.Pattern;
 final class TypeMarker {
   private static final Pattern NAME =
       Pattern.compile(
-          "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD)"
-              + "(?:_TEXT)?(?:\\((\\d{1,3})(?:, ?(\\d{1,3}))?\\))?");
+          "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD"
+              + "|CHAR|TIMESTAMPTZ)"
+              + "(?:_TEXT)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:, ?(\\d{1,3}))?\\))?");
 
   private TypeMarker() {}
 
   static String around(String sql, OperandType type) {
+    if (type.isFixedLength()) {
+      return "CAST(" + sql + " AS LOCKSTEP_CHAR_TEXT(" + type.size() + "))";
+    }
+    String name = type.variant() == Variant.WITH_ZONE ? "TIMESTAMPTZ" : type.kind().name();
     // Types that are stored as strings get the suffix _TEXT. Without TEXT in the type name,
     // SQLite's CAST would convert the value to a number.
     String suffix =
@@ -31,7 +38,7 @@ final class TypeMarker {
           case UUID, PERIOD, DATE, TIME, TIMESTAMP ->
               type.scale() < 0 ? "_TEXT" : "_TEXT(" + type.scale() + ")";
         };
-    return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + type.kind() + suffix + ")";
+    return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + name + suffix + ")";
   }
 
   /**
@@ -43,9 +50,14 @@ final class TypeMarker {
     if (!name.matches()) {
       return null;
     }
-    Kind kind = Kind.valueOf(name.group(1));
     int first = name.group(2) == null ? OperandType.UNLIMITED : Integer.parseInt(name.group(2));
     int scale = name.group(3) == null ? 0 : Integer.parseInt(name.group(3));
+    if (name.group(1).equals("CHAR")) {
+      return first > 0 ? OperandType.fixedLength(first) : null;
+    } else if (name.group(1).equals("TIMESTAMPTZ")) {
+      return OperandType.of(ColumnType.of("TIMESTAMPTZ")).withScale(first);
+    }
+    Kind kind = Kind.valueOf(name.group(1));
     return switch (kind) {
       case BOOLEAN -> OperandType.BOOLEAN;
       case INTEGER -> first == Long.SIZE ? OperandType.BIGINT : OperandType.INTEGER;

@@ -19,6 +19,10 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
      */
     ONE_DATE_TYPE,
     /**
+     * The parameters must not be numbers, because they are compared as texts: '10' precedes '5'.
+     */
+    NO_NUMBER,
+    /**
      * The parameters must not be decimals, because {@code coalesce(qty, ?) / 2} would still use
      * integer division for {@code qty}.
      */
@@ -33,6 +37,13 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
       Object value = row[number - 1];
       if (rule == Rule.NO_DECIMAL && value instanceof Double) {
         throw refusal(number, "is a decimal in place of an integer that may be divided", "NUMERIC");
+      } else if (rule == Rule.NO_NUMBER && value instanceof Number) {
+        throw new InvalidValueException(
+            SqlState.DATATYPE_MISMATCH.code(),
+            "parameter "
+                + number
+                + " is a number or boolean that is compared with a text; cast the text, or bind a"
+                + " string");
       } else if (rule == Rule.ONE_DATE_TYPE && value instanceof String text) {
         hasDate |= Timestamps.isStoredDate(text);
         hasTimestamp |= Timestamps.isStored(text, ColumnType.SECOND_SCALE_MAX);

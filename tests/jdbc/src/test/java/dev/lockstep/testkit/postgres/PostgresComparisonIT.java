@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +65,90 @@ final class PostgresComparisonIT {
 
       assertThat(run.differences).isEmpty();
       assertThat(run.equalResults).as("nine statements of ten").isGreaterThan(schemas * 54);
+    }
+  }
+
+  @Test
+  void expressionsKeepTheRulesOfTheirTypes(@TempDir Path data) throws Exception {
+    String schema =
+        """
+        CREATE TABLE visit (s TEXT, code CHAR(3), seen TIMESTAMP, doc JSON,
+          prefix CHAR(3) GENERATED ALWAYS AS (substr(s, 1, 3)) STORED,
+          gap CHAR(1) GENERATED ALWAYS AS (substr(s, 3, 1)) STORED,
+          preset CHAR(3) DEFAULT (substr('ab cd', 1, 3)));
+        INSERT INTO visit (s, code, seen, doc)
+          VALUES ('ab cd', 'ab ', '2026-01-31 00:00', '{"n":10}');
+        ALTER TABLE visit ADD COLUMN absent CHAR(3);
+        CREATE VIEW visit_cast AS SELECT s::char(3) AS cut, seen::timestamptz AS zoned FROM visit\
+        """;
+    try (PostgresServer server = PostgresServer.start(data);
+        Connection postgres = server.connect();
+        Connection lockstep = connect();
+        Statement onPostgres = postgres.createStatement();
+        Statement onLockstep = lockstep.createStatement()) {
+      onPostgres.execute("SET TIME ZONE 'UTC'");
+      for (String sql : schema.split(";", -1)) {
+        onPostgres.execute(sql);
+        onLockstep.execute(sql);
+      }
+      SoftAssertions softly = new SoftAssertions();
+      for (String condition :
+          List.of(
+              "prefix = 'ab' AND prefix = 'ab '",
+              "gap = ' '",
+              "preset = 'ab'",
+              "nullif(code, 'ab ') IS NULL",
+              "coalesce(code, 'x') = 'ab '",
+              "coalesce(absent, 'longer ') = 'longer'",
+              "coalesce(gap, 'none') = ' '",
+              "cut = 'ab '",
+              "zoned = '2026-01-31 02:00+02'",
+              "max(zoned) = '2026-01-31 02:00+02'")) {
+        softly
+            .assertThat(evaluate(postgres, condition))
+            .as("PostgreSQL: " + condition)
+            .isEqualTo("true");
+        softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo("true");
+      }
+      for (String condition :
+          List.of(
+              "max(seen) = '2026-01-31 02:00+02'",
+              "coalesce(nullif(seen, seen), '2026-01-31 02:00+02') = seen")) {
+        softly
+            .assertThat(evaluate(postgres, condition))
+            .as("PostgreSQL: " + condition)
+            .isEqualTo("false");
+        softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo("0AL01");
+      }
+      for (String condition :
+          List.of("doc ->> 'n' > ?", "doc ->> 'n' = ?", "s BETWEEN ? AND 'z'")) {
+        softly
+            .assertThat(evaluate(postgres, condition, 5))
+            .as("PostgreSQL: " + condition)
+            .isEqualTo("42883");
+        softly.assertThat(evaluate(lockstep, condition, 5)).as(condition).isEqualTo("42804");
+        softly
+            .assertThat(evaluate(lockstep, condition, "5"))
+            .isEqualTo(evaluate(postgres, condition, "5"));
+      }
+      softly.assertThat(evaluate(lockstep, "nullif(code, ?) IS NULL", "ab ")).isEqualTo("true");
+      softly.assertAll();
+    }
+  }
+
+  /** Returns the value of a condition for the only visit, or the SQLSTATE of the failure. */
+  private static String evaluate(Connection connection, String condition, Object... values) {
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT " + condition + " FROM visit, visit_cast")) {
+      for (int i = 0; i < values.length; i++) {
+        query.setObject(i + 1, values[i]);
+      }
+      try (ResultSet row = query.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        return String.valueOf(row.getBoolean(1));
+      }
+    } catch (SQLException e) {
+      return e.getSQLState();
     }
   }
 
