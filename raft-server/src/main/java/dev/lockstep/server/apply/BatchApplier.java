@@ -377,7 +377,7 @@ final class BatchApplier {
   /**
    * Runs VACUUM before the SQLite transaction that records the entry as applied. A crash in between
    * makes VACUUM run again, which is harmless: it only renumbers rows without an explicit key, in
-   * order, so a second run changes nothing.
+   * order, so a second run changes nothing but the node's own schema version.
    */
   private void vacuum(PendingCommand pending) throws SQLException {
     ExecuteCommand command = (ExecuteCommand) pending.command();

@@ -22,13 +22,20 @@ final class FileContent {
   private FileContent() {}
 
   static List<String> of(Path file) throws SQLException {
+    return of(file, 0);
+  }
+
+  /** Returns the content, without what VACUUMs that ran twice have added to the schema version. */
+  static List<String> of(Path file, int repeatedVacuums) throws SQLException {
     try (SqliteReader reader = SqliteReader.open(file);
         Statement statement = reader.connection().createStatement()) {
       reader.begin();
       List<String> lines = new ArrayList<>();
-      for (String number : List.of("user_version", "application_id", "schema_version")) {
+      for (String number : List.of("user_version", "application_id")) {
         lines.add(number + " " + rows(statement, "PRAGMA " + number));
       }
+      long schemaVersion = Long.parseLong(rows(statement, "PRAGMA schema_version").get(0));
+      lines.add("schema_version " + (schemaVersion - repeatedVacuums));
       add(
           lines,
           "sqlite_schema",

@@ -45,6 +45,9 @@ final class GeneratedFollower {
 
   private ActiveTransaction open;
 
+  /** How many power failures have set this replica back to just before a VACUUM. */
+  private int interruptedVacuums;
+
   /** What happens to the replica while it applies the log. */
   enum Fate {
     /** The log is cut into batches. */
@@ -149,6 +152,15 @@ final class GeneratedFollower {
     close();
     delete(former);
     replica = open(new FileOperations());
+    if (power && nextEntryIsVacuum()) {
+      interruptedVacuums++;
+    }
+  }
+
+  private boolean nextEntryIsVacuum() {
+    byte[] next = log.entries().get((int) replica.appliedIndex()).command();
+    return Command.decode(next) instanceof ExecuteCommand execute
+        && execute.statements().get(0).kind() == StatementCommand.Kind.VACUUM;
   }
 
   private void install() throws IOException, SQLException {
@@ -276,8 +288,8 @@ final class GeneratedFollower {
 
   private void compare(GeneratedLog.Mark mark) throws SQLException {
     endProvisional();
-    List<String> content = FileContent.of(replica.currentFile());
-    if (!content.equals(mark.content())) {
+    if (!equalsLeader(mark)) {
+      List<String> content = FileContent.of(replica.currentFile());
       List<String> more = new ArrayList<>(content);
       more.removeAll(mark.content());
       List<String> less = new ArrayList<>(mark.content());
@@ -290,6 +302,19 @@ final class GeneratedFollower {
       List<String> complaints = FileContent.complaints(replica.currentFile());
       check(complaints.isEmpty(), "integrity: " + complaints);
     }
+  }
+
+  /**
+   * Whether the content is the leader's. A VACUUM commits before its entry is recorded, so an
+   * interrupted one may have run twice. That raises the node's own schema version by one.
+   */
+  private boolean equalsLeader(GeneratedLog.Mark mark) throws SQLException {
+    for (int repeated = 0; repeated <= interruptedVacuums; repeated++) {
+      if (FileContent.of(replica.currentFile(), repeated).equals(mark.content())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static void check(boolean holds, String message) {
