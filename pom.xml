@@ -132,9 +132,9 @@
     <spotless.check.skip>true</spotless.check.skip>
     <!-- JVMs that run a module's test classes side by side. Modules whose tests mostly wait have more. -->
     <test.jvms>1</test.jvms>
-    <!-- Tests with this tag run in .ci/run, or when .ci/test names them. -->
+    <!-- Tests with this tag run with -Pall, or when .ci/test names them. -->
     <excludedGroups>slow</excludedGroups>
-    <!-- Generated cases, which take nothing but processor time: .ci/run has more of them. -->
+    <!-- Generated cases, which take nothing but processor time: -Pall has more of them. -->
     <lockstep.generator.cases>400</lockstep.generator.cases>
     <lockstep.simulation.seeds>25</lockstep.simulation.seeds>
     <lockstep.transactions.seeds>15</lockstep.transactions.seeds>
@@ -829,6 +829,19 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <!--
+      Runs all tests: also the slow ones, and more generated cases. Modules have profiles of the same name, which add
+      the tests of further libraries and of their other supported versions.
+    -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <excludedGroups>nothing</excludedGroups>
+        <lockstep.generator.cases>2000</lockstep.generator.cases>
+        <lockstep.simulation.seeds>100</lockstep.simulation.seeds>
+        <lockstep.transactions.seeds>60</lockstep.transactions.seeds>
+      </properties>
     </profile>
     <!-- What Maven Central wants beside the jars; docs/RELEASING.md. -->
     <profile>

@@ -35,7 +35,7 @@
 
   <profiles>
     <profile>
-      <id>library-versions</id>
+      <id>all</id>
       <modules>
         <module>kafka</module>
         <module>libraries</module>

@@ -81,7 +81,7 @@
 
   <profiles>
     <profile>
-      <id>library-versions</id>
+      <id>all</id>
       <properties>
         <skipITs>${skipTests}</skipITs>
       </properties>

@@ -12,7 +12,7 @@
 
   <artifactId>lockstep-library-tests</artifactId>
   <name>Lockstep: tests of libraries</name>
-  <description>Libraries that keep something in a database, with their own schemas. Built in the profile library-versions.</description>
+  <description>Libraries that keep something in a database, with their own schemas. Built only with -Pall.</description>
 
   <properties>
     <test.jvms>1</test.jvms>

@@ -109,7 +109,7 @@
   <profiles>
     <!-- The tests of Hibernate once more, with the other version that is supported. -->
     <profile>
-      <id>library-versions</id>
+      <id>all</id>
       <build>
         <plugins>
           <plugin>

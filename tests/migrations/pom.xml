@@ -62,7 +62,7 @@
   <profiles>
     <!-- The tests of Flyway once more: the plug-in is one jar for four lines of it. -->
     <profile>
-      <id>library-versions</id>
+      <id>all</id>
       <build>
         <plugins>
           <plugin>

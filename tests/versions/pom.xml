@@ -75,7 +75,7 @@
 
   <profiles>
     <profile>
-      <id>library-versions</id>
+      <id>all</id>
       <dependencies>
         <dependency>
           <groupId>dev.lockstep</groupId>

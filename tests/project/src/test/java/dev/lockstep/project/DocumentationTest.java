@@ -86,7 +86,12 @@ final class DocumentationTest {
 
   @Test
   void theTwoCommandsOfTheQuickStartAreThere() throws IOException {
-    assertThat(commands()).contains("./lockstep dev --nodes 3 --sample", "./mvnw verify");
+    assertThat(commands()).contains("./lockstep dev --nodes 3 --sample", "./mvnw verify -Pall");
+  }
+
+  @Test
+  void continuousIntegrationRunsTheTestCommandOfTheQuickStart() {
+    assertThat(ROOT.resolve(".ci/run")).content().contains("command=(./mvnw verify -Pall ");
   }
 
   /** A reader pastes them: the versions are those that the project is tested with. */
