@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft.internals;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
 import io.netty.util.concurrent.FastThreadLocal;
+import java.lang.ref.WeakReference;
 
 /**
  * Limits the bytes in flight to one follower. SOFAJRaft limits only the number of requests, and
@@ -13,7 +14,8 @@ import io.netty.util.concurrent.FastThreadLocal;
  * response, because SOFAJRaft then uses the limit for a different check.
  */
 public final class SendWindow extends RaftOptions {
-  private static final FastThreadLocal<Connection> LAST = new FastThreadLocal<>();
+  /** The reference is weak because SOFAJRaft's pool threads outlive a closed node. */
+  private static final FastThreadLocal<WeakReference<Connection>> LAST = new FastThreadLocal<>();
 
   /** A connection that carries entries to one member. */
   public interface Connection {
@@ -23,7 +25,7 @@ public final class SendWindow extends RaftOptions {
 
   /** Records that the current thread has just sent entries on the connection. */
   public static void sent(Connection connection) {
-    LAST.set(connection);
+    LAST.set(new WeakReference<>(connection));
   }
 
   public static void forget() {
@@ -32,7 +34,8 @@ public final class SendWindow extends RaftOptions {
 
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    Connection last = LAST.get();
+    WeakReference<Connection> reference = LAST.get();
+    Connection last = reference == null ? null : reference.get();
     return last != null && last.isFull() ? 0 : super.getMaxReplicatorInflightMsgs();
   }
 }
