@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A TCP proxy that delays what clients send. Unlike {@link Distance}, it slows only the calls that
- * really use the network.
+ * A TCP proxy that delays what clients send. Unlike {@link SimulatedLatency}, it slows only the
+ * calls that really use the network.
  */
 final class DelayingProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

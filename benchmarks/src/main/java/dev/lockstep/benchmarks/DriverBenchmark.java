@@ -1,6 +1,7 @@
 package dev.lockstep.benchmarks;
 
 import com.sun.management.ThreadMXBean;
+import dev.lockstep.benchmarks.workload.BenchmarkTables;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.sql.Connection;

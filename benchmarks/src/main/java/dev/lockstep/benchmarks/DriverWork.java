@@ -1,5 +1,6 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.BenchmarkTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

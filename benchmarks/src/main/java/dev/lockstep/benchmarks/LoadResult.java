@@ -1,5 +1,6 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.Workload;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

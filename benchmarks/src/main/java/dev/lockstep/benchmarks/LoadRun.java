@@ -1,5 +1,11 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.BenchmarkTables;
+import dev.lockstep.benchmarks.workload.OrderOperation;
+import dev.lockstep.benchmarks.workload.Scale;
+import dev.lockstep.benchmarks.workload.SerialOperation;
+import dev.lockstep.benchmarks.workload.TimedOperation;
+import dev.lockstep.benchmarks.workload.Workload;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

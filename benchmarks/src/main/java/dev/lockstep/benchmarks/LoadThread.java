@@ -1,5 +1,6 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.TimedOperation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.SplittableRandom;

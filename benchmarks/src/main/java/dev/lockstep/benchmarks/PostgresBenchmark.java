@@ -1,5 +1,7 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.Scale;
+import dev.lockstep.benchmarks.workload.Workload;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -180,7 +182,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
   private LoadResult run(Cell cell, Scale scale, String url, double warmUp) throws Exception {
     LoadRun run =
         new LoadRun(
-            () -> Distance.add(DriverManager.getConnection(url), cell.roundTripMicros()),
+            () -> SimulatedLatency.add(DriverManager.getConnection(url), cell.roundTripMicros()),
             cell.workload(),
             cell.clients(),
             scale,

@@ -1,5 +1,6 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.benchmarks.workload.BenchmarkTables;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import java.util.ArrayList;

@@ -121,7 +121,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
       fill(cluster);
       System.out.printf(
           "filled to %d MiB in %d s%n",
-          NodeWatch.bytes(cluster.directory(0).resolve("state"), ".db") >> 20,
+          ResourceSampler.bytes(cluster.directory(0).resolve("state"), ".db") >> 20,
           TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
     }
     try (BenchmarkCluster cluster = cluster("--snapshot-log-mib", "0")) {
@@ -158,7 +158,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   private void measure(String what, BenchmarkCluster cluster, int limit, BooleanSupplier done)
       throws Exception {
     DiskRate disk = DiskRate.measure(data);
-    NodeWatch watch = new NodeWatch(cluster);
+    ResourceSampler watch = new ResourceSampler(cluster);
     long begun = System.nanoTime();
     Histogram micros;
     try (watch) {

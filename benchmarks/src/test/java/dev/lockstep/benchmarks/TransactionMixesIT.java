@@ -3,6 +3,12 @@ package dev.lockstep.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.benchmarks.workload.BenchmarkTables;
+import dev.lockstep.benchmarks.workload.Scale;
+import dev.lockstep.benchmarks.workload.Terminal;
+import dev.lockstep.benchmarks.workload.TimedOperation;
+import dev.lockstep.benchmarks.workload.TpccConsistency;
+import dev.lockstep.benchmarks.workload.Workload;
 import dev.lockstep.testkit.junit.LockstepExtension;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -122,7 +122,7 @@ final class NodeRegistry {
       if (directory == null) {
         temporary = Files.createTempDirectory("lockstep-memory-");
       }
-      NodeConfig config = Home.in(directory == null ? temporary : directory);
+      NodeConfig config = EmbeddedDirectory.in(directory == null ? temporary : directory);
       Running running = new Running(LockstepNode.start(config), config, temporary);
       LOG.info("the embedded node of {} runs", place);
       return running;

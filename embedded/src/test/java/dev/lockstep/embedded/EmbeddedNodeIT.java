@@ -136,7 +136,7 @@ class EmbeddedNodeIT {
   }
 
   private static Member member(String id) throws IOException {
-    return new Member(id, "localhost", Home.freePort(), Home.freePort());
+    return new Member(id, "localhost", EmbeddedDirectory.freePort(), EmbeddedDirectory.freePort());
   }
 
   @Test
@@ -155,7 +155,7 @@ class EmbeddedNodeIT {
 
   /** As any other account of the machine would reach it. */
   private static String byPort(Path data) throws IOException {
-    return "jdbc:lockstep://127.0.0.1:" + Home.in(data).self().clientPort() + "/shop";
+    return "jdbc:lockstep://127.0.0.1:" + EmbeddedDirectory.in(data).self().clientPort() + "/shop";
   }
 
   @Test
@@ -182,7 +182,11 @@ class EmbeddedNodeIT {
   @Test
   void otherNodesDoNotReachANewNode() throws Exception {
     execute(url(), "CREATE TABLE t (a)");
-    assertThat(Home.in(directory.resolve("data")).security().peerAccess(PeerFilter.ALL).secret())
+    assertThat(
+            EmbeddedDirectory.in(directory.resolve("data"))
+                .security()
+                .peerAccess(PeerFilter.ALL)
+                .secret())
         .isNotNull();
   }
 

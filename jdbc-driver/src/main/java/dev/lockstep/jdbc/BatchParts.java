@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
@@ -94,7 +94,7 @@ final class BatchParts {
 
   private static boolean mayDefine(String sql) {
     boolean first = true;
-    for (SqlToken token : SqlToken.of(sql)) {
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
       if (first && DEFINING_VERBS.contains(token.keyword())) {
         return true;
       }
@@ -179,7 +179,7 @@ final class BatchParts {
     for (int i = 0; i < rows.size(); i++) {
       int rowBytes = bytesOf(rows.get(i));
       if (rowBytes > entryBytesMax - callBytes) {
-        throw SqlState.TOO_LARGE.exception(
+        throw DriverSqlState.TOO_LARGE.exception(
             "entry "
                 + (entriesBefore + i + 1)
                 + " is larger than a message, which takes "

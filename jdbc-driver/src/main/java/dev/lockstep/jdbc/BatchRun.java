@@ -1,8 +1,8 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.Execution;
-import dev.lockstep.jdbc.client.NodeFailure;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -79,7 +79,7 @@ final class BatchRun {
       String fate = fate(calls, e);
       boolean all =
           connection.settings().get(ConnectionProperty.BATCH_COUNTS)
-              && !SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState());
+              && !DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState());
       Arrays.fill(counts, counted, counts.length, Statement.EXECUTE_FAILED);
       BatchUpdateException failure =
           new BatchUpdateException(
@@ -99,7 +99,7 @@ final class BatchRun {
    */
   private String fate(List<StatementCall> calls, SQLException failure) {
     String stored = "the first " + counted + " of " + counts.length + " entries are stored";
-    if (SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState())) {
+    if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState())) {
       return counted == 0
           ? "it is not known whether the batch is stored"
           : stored + ", and perhaps more";

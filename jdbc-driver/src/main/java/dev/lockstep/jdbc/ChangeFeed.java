@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.RowBatch;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -77,18 +77,18 @@ public final class ChangeFeed implements AutoCloseable {
       }
       return row.getLong(1);
     } catch (SQLException e) {
-      throw SqlState.UNKNOWN_COLUMN.code().equals(e.getSQLState()) ? notAFeed(feed, e) : e;
+      throw DriverSqlState.UNKNOWN_COLUMN.code().equals(e.getSQLState()) ? notAFeed(feed, e) : e;
     }
   }
 
   private static SQLException notAFeed(String name, SQLException cause) {
-    return SqlState.WRONG_OBJECT_TYPE.exception(
+    return DriverSqlState.WRONG_OBJECT_TYPE.exception(
         name + " is not a feed: name one from lockstep.feeds, or use CREATE FEED", cause);
   }
 
   private static String quoted(String feed) throws SQLException {
     if (feed == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the feed's name is null");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the feed's name is null");
     }
     return SqlText.quotedName(feed);
   }
@@ -221,7 +221,7 @@ public final class ChangeFeed implements AutoCloseable {
       case "schema" -> Change.Operation.SCHEMA;
       case "start" -> throw missed(name, position, at);
       default ->
-          throw SqlState.NOT_SUPPORTED.exception(
+          throw DriverSqlState.NOT_SUPPORTED.exception(
               "the feed " + name + " has the unknown operation " + op + ": use a newer driver");
     };
   }
@@ -250,7 +250,7 @@ public final class ChangeFeed implements AutoCloseable {
   /** Sets the maximum number of changes that {@link #poll} returns. The default is 1,000. */
   public void setPageSize(int changes) throws SQLException {
     if (changes < 1) {
-      throw SqlState.INVALID_ARGUMENT.exception("a page cannot have " + changes + " changes");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("a page cannot have " + changes + " changes");
     }
     pageSize = changes;
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;
@@ -45,7 +45,7 @@ public final class ChangedRow {
   public Object get(String column) throws SQLException {
     Object value = find(column);
     if (value == ChangedRowParser.OMITTED) {
-      throw SqlState.VALUE_OMITTED.exception(
+      throw DriverSqlState.VALUE_OMITTED.exception(
           "the value of " + column + " is too large for a feed: read it from the table");
     }
     return value instanceof byte[] blob ? blob.clone() : value;
@@ -84,7 +84,7 @@ public final class ChangedRow {
         return entry.getValue();
       }
     }
-    throw SqlState.UNKNOWN_COLUMN.exception(
+    throw DriverSqlState.UNKNOWN_COLUMN.exception(
         "there is no column '" + column + "' among " + all.keySet());
   }
 

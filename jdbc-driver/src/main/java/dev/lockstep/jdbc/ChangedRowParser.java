@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ final class ChangedRowParser {
     try {
       return parser.row();
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw SqlState.INVALID_CAST.exception(
+      throw DriverSqlState.INVALID_CAST.exception(
           "the JSON is not a row of a feed, near character " + parser.position, e);
     }
   }

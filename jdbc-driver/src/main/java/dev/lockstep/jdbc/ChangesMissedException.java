@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLNonTransientException;
 
 /**
@@ -12,6 +12,6 @@ public final class ChangesMissedException extends SQLNonTransientException {
   private static final long serialVersionUID = 1L;
 
   ChangesMissedException(String message) {
-    super(message, SqlState.CHANGES_MISSED.code());
+    super(message, DriverSqlState.CHANGES_MISSED.code());
   }
 }

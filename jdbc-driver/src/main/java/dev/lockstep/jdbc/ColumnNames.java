@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ final class ColumnNames {
    */
   static String[] of(String sql, int statement, int count) {
     String[] names = new String[count];
-    List<List<SqlToken>> items = items(statement(SqlToken.of(sql), statement));
+    List<List<DriverSqlToken>> items = items(statement(DriverSqlToken.of(sql), statement));
     // A * expands to an unknown number of columns. Match the select items before the * to the first
     // result columns, and the items after it to the last.
     int star = 0;
@@ -39,7 +39,7 @@ final class ColumnNames {
       names[i] = name(items.get(i));
     }
     for (int i = 1; !plain && i < items.size() - star && i <= count - star; i++) {
-      List<SqlToken> item = items.get(items.size() - i);
+      List<DriverSqlToken> item = items.get(items.size() - i);
       if (isStar(item)) {
         break;
       }
@@ -48,7 +48,7 @@ final class ColumnNames {
     return names;
   }
 
-  private static List<SqlToken> statement(List<SqlToken> tokens, int number) {
+  private static List<DriverSqlToken> statement(List<DriverSqlToken> tokens, int number) {
     int start = 0;
     int passed = 0;
     for (int i = 0; i < tokens.size(); i++) {
@@ -63,8 +63,8 @@ final class ColumnNames {
   }
 
   /** Splits the SELECT or RETURNING list into its items. */
-  private static List<List<SqlToken>> items(List<SqlToken> tokens) {
-    List<List<SqlToken>> items = new ArrayList<>();
+  private static List<List<DriverSqlToken>> items(List<DriverSqlToken> tokens) {
+    List<List<DriverSqlToken>> items = new ArrayList<>();
     int start = startOfList(tokens);
     int depth = 0;
     for (int i = start; i <= tokens.size() && start > 0; i++) {
@@ -86,7 +86,7 @@ final class ColumnNames {
    * Returns whether the token at {@code index} is a keyword that ends the select list, such as
    * FROM. The FROM in {@code IS DISTINCT FROM} does not end the list.
    */
-  private static boolean isEnd(List<SqlToken> tokens, int index) {
+  private static boolean isEnd(List<DriverSqlToken> tokens, int index) {
     return ENDS.contains(tokens.get(index).keyword()) && !tokens.get(index - 1).is("DISTINCT");
   }
 
@@ -95,11 +95,11 @@ final class ColumnNames {
    * the statement has that clause, and otherwise the first top-level SELECT. Returns 0 if there is
    * no list.
    */
-  private static int startOfList(List<SqlToken> tokens) {
+  private static int startOfList(List<DriverSqlToken> tokens) {
     int select = 0;
     int depth = 0;
     for (int i = 0; i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
+      DriverSqlToken token = tokens.get(i);
       depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
       if (depth == 0 && token.is("RETURNING")) {
         return i + 1;
@@ -114,13 +114,13 @@ final class ColumnNames {
     return select;
   }
 
-  private static boolean isStar(List<SqlToken> item) {
+  private static boolean isStar(List<DriverSqlToken> item) {
     int last = item.size() - 1;
     return last >= 0 && item.get(last).is("*") && (last == 0 || item.get(last - 1).is("."));
   }
 
   /** Returns {@code column} for an item like {@code [table.]column [AS] alias}, otherwise null. */
-  private static String name(List<SqlToken> item) {
+  private static String name(List<DriverSqlToken> item) {
     int last = 0;
     while (last + 2 < item.size() && item.get(last).isName() && item.get(last + 1).is(".")) {
       last += 2;

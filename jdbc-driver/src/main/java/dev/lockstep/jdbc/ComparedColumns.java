@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Set;
  * > (?, ?)}. Numbered and named parameters are not supported.
  */
 final class ComparedColumns {
-  private final List<SqlToken> tokens;
+  private final List<DriverSqlToken> tokens;
 
   /** All identifiers in the statement, case-folded by {@link SqlText#folded}. */
   private final Set<String> names = new HashSet<>();
@@ -20,12 +20,12 @@ final class ComparedColumns {
   /** For each parameter, the column that it is compared with, or null. */
   private final List<String> columns = new ArrayList<>();
 
-  private ComparedColumns(List<SqlToken> tokens) {
+  private ComparedColumns(List<DriverSqlToken> tokens) {
     this.tokens = tokens;
   }
 
   static ComparedColumns of(String sql) {
-    ComparedColumns compared = new ComparedColumns(SqlToken.of(sql));
+    ComparedColumns compared = new ComparedColumns(DriverSqlToken.of(sql));
     compared.read();
     return compared;
   }
@@ -50,7 +50,7 @@ final class ComparedColumns {
     int assignments = -1;
     boolean numbered = false;
     for (int i = 0; i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
+      DriverSqlToken token = tokens.get(i);
       depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
       if (token.is("SET")) {
         assignments = depth;
@@ -72,11 +72,11 @@ final class ComparedColumns {
   }
 
   private boolean isNumberedOrNamed(int i) {
-    SqlToken token = tokens.get(i);
+    DriverSqlToken token = tokens.get(i);
     boolean mark = token.is("?") || token.is(":") || token.is("@");
     boolean joined = mark && i + 1 < tokens.size() && tokens.get(i + 1).start() == token.end();
     return token.keyword().startsWith("$")
-        || joined && tokens.get(i + 1).kind() != SqlToken.Kind.SYMBOL;
+        || joined && tokens.get(i + 1).kind() != DriverSqlToken.Kind.SYMBOL;
   }
 
   private String column(int parameter) {

@@ -1,10 +1,10 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.ReadConsistency;
-import dev.lockstep.jdbc.client.ReadTarget;
-import dev.lockstep.jdbc.client.SslMode;
+import dev.lockstep.jdbc.link.ReadConsistency;
+import dev.lockstep.jdbc.link.ReadTarget;
+import dev.lockstep.jdbc.link.SslMode;
 import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.TransactionMode;
+import dev.lockstep.protocol.WireTransactionMode;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -152,13 +152,13 @@ final class ConnectionProperty<T> {
           flag(),
           "Whether preferFollower takes a random follower, or the first one that can be reached.");
 
-  static final ConnectionProperty<TransactionMode> TRANSACTION_MODE =
+  static final ConnectionProperty<WireTransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
           "transactionMode",
           "queued",
           choice(
-              Map.entry("queued", TransactionMode.QUEUED),
-              Map.entry("optimistic", TransactionMode.OPTIMISTIC)),
+              Map.entry("queued", WireTransactionMode.QUEUED),
+              Map.entry("optimistic", WireTransactionMode.OPTIMISTIC)),
           "queued: transactions wait for the rows of others. optimistic: they never wait,"
               + " and fail with 40001 if they touch the same rows.");
 

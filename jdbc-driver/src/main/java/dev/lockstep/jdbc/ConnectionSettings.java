@@ -1,19 +1,19 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.ClientOptions;
-import dev.lockstep.jdbc.client.Credentials;
-import dev.lockstep.jdbc.client.NodeAddress;
-import dev.lockstep.jdbc.client.ReadConsistency;
-import dev.lockstep.jdbc.client.SqlState;
-import dev.lockstep.jdbc.client.SslMode;
-import dev.lockstep.jdbc.client.TlsClient;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.Credentials;
+import dev.lockstep.jdbc.link.NodeAddress;
+import dev.lockstep.jdbc.link.ReadConsistency;
+import dev.lockstep.jdbc.link.SslMode;
+import dev.lockstep.jdbc.link.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.ScramPassword;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SqlModes;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.protocol.scram.ScramPassword;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -85,7 +85,7 @@ final class ConnectionSettings {
       return;
     }
     if (property == null) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "there is no property '"
               + name
               + "'; was "
@@ -96,7 +96,7 @@ final class ConnectionSettings {
       values.put(property.name(), property.parse(value));
       texts.put(property.name(), value);
     } catch (IllegalArgumentException e) {
-      throw SqlState.INVALID_ARGUMENT.exception(e.getMessage(), e);
+      throw DriverSqlState.INVALID_ARGUMENT.exception(e.getMessage(), e);
     }
   }
 
@@ -202,7 +202,7 @@ final class ConnectionSettings {
         get(ConnectionProperty.LOAD_BALANCE_HOSTS),
         readConsistency(),
         get(ConnectionProperty.MAX_STALENESS),
-        new TransactionOptions(
+        new TransactionParameters(
             get(ConnectionProperty.TRANSACTION_MODE),
             get(ConnectionProperty.TRANSACTION_TIMEOUT),
             get(ConnectionProperty.TRANSACTION_IDLE_TIMEOUT),
@@ -240,7 +240,7 @@ final class ConnectionSettings {
 
   private int resultBytesMax() {
     int bytes = get(ConnectionProperty.TRANSACTION_RESULT_SIZE_MAX);
-    return bytes == 0 ? TransactionOptions.ANY_SIZE : bytes;
+    return bytes == 0 ? TransactionParameters.ANY_SIZE : bytes;
   }
 
   private Credentials credentials(ScramPassword nodeSecret) throws SQLException {
@@ -258,7 +258,7 @@ final class ConnectionSettings {
   private static String checkLength(String what, String name) throws SQLException {
     // The limit is in bytes, and a Java char takes at most three bytes in UTF-8.
     if (name.length() > Limits.NAME_BYTES_MAX / 3) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "the name of the " + what + " has " + name.length() + " characters");
     }
     return name;

@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.NodeAddress;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.NodeAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -191,7 +191,7 @@ final class ConnectionUrl {
             ConnectionProperty.resemblesOne(name)
                 ? "property '" + name + "'"
                 : "such property as the one after " + before;
-        throw SqlState.INVALID_ARGUMENT.exception(
+        throw DriverSqlState.INVALID_ARGUMENT.exception(
             "there is no "
                 + unknown
                 + "; was "
@@ -237,7 +237,7 @@ final class ConnectionUrl {
   }
 
   private static SQLException malformed(String what) {
-    return SqlState.CONNECTION_NOT_ESTABLISHED.exception(
+    return DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
         "malformed URL: "
             + what
             + "; expected is jdbc:lockstep://host[:port],…/database?name=value");

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.Values;
 import java.math.BigDecimal;
@@ -275,7 +275,7 @@ final class Conversions {
   private static Moment toMoment(Cell cell, MomentFormat moments) throws SQLException {
     Moment moment = moments.read(cell);
     if (moment == null) {
-      throw SqlState.INVALID_DATE.exception(
+      throw DriverSqlState.INVALID_DATE.exception(
           "column " + cell.name() + " holds " + cell.shown() + ", which is not a date or time");
     }
     return moment;
@@ -360,7 +360,7 @@ final class Conversions {
       return toEnum(cell, type);
     }
     if (conversion == null) {
-      throw SqlState.INVALID_CAST.exception(
+      throw DriverSqlState.INVALID_CAST.exception(
           "column " + cell.name() + " cannot be read as " + (type == null ? null : type.getName()));
     }
     return cell.isNull() ? null : type.cast(conversion.convert(cell, moments));
@@ -406,12 +406,12 @@ final class Conversions {
   }
 
   private static SQLException notConvertible(Cell cell, String wanted) {
-    return SqlState.INVALID_CAST.exception(
+    return DriverSqlState.INVALID_CAST.exception(
         "column " + cell.name() + " holds " + cell.shown() + ", which is not " + wanted);
   }
 
   private static SQLException outOfRange(Cell cell, String range) {
-    return SqlState.NUMBER_OUT_OF_RANGE.exception(
+    return DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
         "column " + cell.name() + " holds " + cell.shown() + ", which is out of range: " + range);
   }
 }

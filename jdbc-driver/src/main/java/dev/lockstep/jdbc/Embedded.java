@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
-import dev.lockstep.protocol.ScramPassword;
+import dev.lockstep.protocol.scram.ScramPassword;
 import java.sql.SQLException;
 
 /** Locates the service provider that runs embedded nodes in this process. */

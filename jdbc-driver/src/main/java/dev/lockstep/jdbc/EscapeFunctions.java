@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -216,17 +216,17 @@ final class EscapeFunctions {
     if (function == null) {
       String reason = REFUSED.get(upper);
       throw reason == null
-          ? SqlState.UNKNOWN_FUNCTION.exception(
+          ? DriverSqlState.UNKNOWN_FUNCTION.exception(
               "{fn "
                   + name
                   + "} is not a JDBC function; leave out the braces to call a function of SQLite")
-          : SqlState.NOT_SUPPORTED.exception("{fn " + name + "} is not supported: " + reason);
+          : DriverSqlState.NOT_SUPPORTED.exception("{fn " + name + "} is not supported: " + reason);
     }
     List<String> arguments =
         switch (upper) {
-          case "POSITION" -> TopLevel.around(text == null ? "" : text, "IN");
-          case "EXTRACT" -> TopLevel.around(text == null ? "" : text, "FROM");
-          default -> TopLevel.arguments(text == null ? "" : text);
+          case "POSITION" -> TopLevelSplitter.around(text == null ? "" : text, "IN");
+          case "EXTRACT" -> TopLevelSplitter.around(text == null ? "" : text, "FROM");
+          default -> TopLevelSplitter.arguments(text == null ? "" : text);
         };
     return switch (upper) {
       case "DATABASE" -> none(name, arguments, Escapes.quoted(context.database()));
@@ -348,7 +348,7 @@ final class EscapeFunctions {
       case "TIME" -> filled("time($1)", value);
       case "TIMESTAMP" -> filled(TIMESTAMP, value);
       default ->
-          throw SqlState.NOT_SUPPORTED.exception(
+          throw DriverSqlState.NOT_SUPPORTED.exception(
               "{fn CONVERT} to " + arguments.get(1) + " is not supported");
     };
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -112,7 +112,8 @@ final class Escapes {
   }
 
   private static SQLException call() {
-    return SqlState.NOT_SUPPORTED.exception("{call} is not supported: SQLite has no procedures");
+    return DriverSqlState.NOT_SUPPORTED.exception(
+        "{call} is not supported: SQLite has no procedures");
   }
 
   private String notEmpty(int start, String content) throws SQLException {
@@ -197,6 +198,6 @@ final class Escapes {
 
   private SQLException malformed(int start, String what) {
     String shown = sql.substring(start, Math.min(sql.length(), start + 40));
-    return SqlState.SYNTAX_ERROR.exception("the JDBC escape at '" + shown + "' " + what);
+    return DriverSqlState.SYNTAX_ERROR.exception("the JDBC escape at '" + shown + "' " + what);
   }
 }

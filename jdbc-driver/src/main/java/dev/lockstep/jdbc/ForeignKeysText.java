@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
 
   /** Parses the SQL, or returns null if it neither begins nor ends by setting the pragma. */
   static ForeignKeysText of(String sql) {
-    List<List<SqlToken>> all = statementsOf(sql);
+    List<List<DriverSqlToken>> all = statementsOf(sql);
     List<Boolean> before = new ArrayList<>();
     List<Boolean> after = new ArrayList<>();
     int first = 0;
@@ -39,7 +39,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
 
   /** Returns whether the SQL only queries {@code PRAGMA foreign_keys}. */
   static boolean isQuestion(String sql) {
-    List<List<SqlToken>> all = statementsOf(sql);
+    List<List<DriverSqlToken>> all = statementsOf(sql);
     return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
   }
 
@@ -52,7 +52,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     int begin = 0;
     int off = -1;
     boolean hasStatements = false;
-    for (List<SqlToken> statement : statementsOf(sql)) {
+    for (List<DriverSqlToken> statement : statementsOf(sql)) {
       Boolean setting = settingOf(statement);
       if (setting == null) {
         if (off > begin) {
@@ -89,10 +89,10 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
    * wrongly split at the semicolons in its body. That is harmless, because callers look only for
    * PRAGMA statements, and a trigger cannot contain any.
    */
-  private static List<List<SqlToken>> statementsOf(String sql) {
-    List<List<SqlToken>> all = new ArrayList<>();
-    List<SqlToken> statement = new ArrayList<>();
-    for (SqlToken token : SqlToken.of(sql)) {
+  private static List<List<DriverSqlToken>> statementsOf(String sql) {
+    List<List<DriverSqlToken>> all = new ArrayList<>();
+    List<DriverSqlToken> statement = new ArrayList<>();
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
       if (!token.is(";")) {
         statement.add(token);
       } else if (!statement.isEmpty()) {
@@ -106,16 +106,16 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return all;
   }
 
-  private static int start(List<SqlToken> statement) {
+  private static int start(List<DriverSqlToken> statement) {
     return statement.get(0).start();
   }
 
-  private static int end(List<SqlToken> statement) {
+  private static int end(List<DriverSqlToken> statement) {
     return statement.get(statement.size() - 1).end();
   }
 
   /** Returns the index after {@code PRAGMA [main.]foreign_keys}, or -1 for other statements. */
-  private static int valueIndex(List<SqlToken> statement) {
+  private static int valueIndex(List<DriverSqlToken> statement) {
     if (!statement.get(0).is("PRAGMA")) {
       return -1;
     }
@@ -129,7 +129,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
   }
 
   /** Returns the value that a statement sets the pragma to, or null if it sets no valid value. */
-  private static Boolean settingOf(List<SqlToken> statement) {
+  private static Boolean settingOf(List<DriverSqlToken> statement) {
     int next = valueIndex(statement);
     if (next < 0 || next >= statement.size()) {
       return null;

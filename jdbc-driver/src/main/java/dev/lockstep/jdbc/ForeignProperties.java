@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
@@ -120,7 +120,7 @@ final class ForeignProperties {
     if (isOfTls(name)) {
       takeTls(settings, name, asked);
     } else if (name.equals("hexkey_mode") || name.equals("cipher")) {
-      throw SqlState.NOT_SUPPORTED.exception(
+      throw DriverSqlState.NOT_SUPPORTED.exception(
           "property " + name + ": nodes do not encrypt their files");
     } else if (name.equals(OPEN_MODE)) {
       if (isReadOnly(value)) {
@@ -128,7 +128,7 @@ final class ForeignProperties {
       }
     } else if (SQLITE_MEANING.containsKey(name)) {
       if (!SQLITE_MEANING.get(name).contains(asked)) {
-        throw SqlState.INVALID_ARGUMENT.exception(
+        throw DriverSqlState.INVALID_ARGUMENT.exception(
             "property "
                 + name
                 + " has a value that this database does not have: all clients share its settings;"
@@ -152,7 +152,7 @@ final class ForeignProperties {
     } else if ((asked.isEmpty() || asked.equals("true")) && SWITCHES.contains(name)) {
       settings.set(ConnectionProperty.SSL_MODE.name(), "verify-full");
     } else if (!NO_TLS.contains(asked)) {
-      throw SqlState.NOT_SUPPORTED.exception(
+      throw DriverSqlState.NOT_SUPPORTED.exception(
           "property " + name + ": use sslmode and sslrootcert for TLS");
     }
   }
@@ -161,7 +161,7 @@ final class ForeignProperties {
     try {
       return (Integer.decode(flags.strip()) & 1) != 0;
     } catch (NumberFormatException e) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "property " + OPEN_MODE + " has a value that is not allowed; a number is expected");
     }
   }

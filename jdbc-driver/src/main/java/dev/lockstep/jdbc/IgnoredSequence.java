@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.metadata.DeclarationParts;
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ final class IgnoredSequence {
   /**
    * Returns a warning if the SQL defines a rowid column with a sequence default, otherwise null.
    */
-  static String warning(List<SqlToken> text) {
+  static String warning(List<DriverSqlToken> text) {
     for (int i = 0; i < text.size(); i++) {
       String column = areAt(text, i, "CREATE", "TABLE") ? columnOf(text, i) : null;
       if (column != null) {
@@ -28,14 +28,14 @@ final class IgnoredSequence {
     return null;
   }
 
-  private static String columnOf(List<SqlToken> text, int create) {
+  private static String columnOf(List<DriverSqlToken> text, int create) {
     DeclarationParts table = DeclarationParts.of(text, create);
     for (int i = table.end(); i < text.size() && !text.get(i).is(";"); i++) {
       if (areAt(text, i, "WITHOUT", "ROWID")) {
         return null;
       }
     }
-    for (List<SqlToken> column : table.parts()) {
+    for (List<DriverSqlToken> column : table.parts()) {
       if (areAt(column, 1, "INTEGER") && hasSequenceDefault(column) && isKey(column, table)) {
         return column.get(0).text();
       }
@@ -43,7 +43,7 @@ final class IgnoredSequence {
     return null;
   }
 
-  private static boolean hasSequenceDefault(List<SqlToken> column) {
+  private static boolean hasSequenceDefault(List<DriverSqlToken> column) {
     return find(column, "DEFAULT") >= 0
         && (find(column, "NEXTVAL", "(") >= 0 || find(column, "NEXT", "VALUE", "FOR") >= 0);
   }
@@ -52,11 +52,11 @@ final class IgnoredSequence {
    * Returns whether the primary key consists of only this column, declared by either a column
    * constraint or a table constraint.
    */
-  private static boolean isKey(List<SqlToken> column, DeclarationParts table) {
-    for (List<SqlToken> part : table.parts()) {
+  private static boolean isKey(List<DriverSqlToken> column, DeclarationParts table) {
+    for (List<DriverSqlToken> part : table.parts()) {
       int key = find(part, "PRIMARY", "KEY", "(");
       if (key >= 0) {
-        List<List<SqlToken>> names = DeclarationParts.of(part, key).parts();
+        List<List<DriverSqlToken>> names = DeclarationParts.of(part, key).parts();
         return names.size() == 1
             && !names.get(0).isEmpty()
             && names.get(0).get(0).text().equalsIgnoreCase(column.get(0).text());
@@ -66,7 +66,7 @@ final class IgnoredSequence {
   }
 
   /** Returns the index of the first occurrence of this sequence of words in the tokens, or -1. */
-  private static int find(List<SqlToken> tokens, String... words) {
+  private static int find(List<DriverSqlToken> tokens, String... words) {
     for (int i = 0; i < tokens.size(); i++) {
       if (areAt(tokens, i, words)) {
         return i;
@@ -75,7 +75,7 @@ final class IgnoredSequence {
     return -1;
   }
 
-  private static boolean areAt(List<SqlToken> tokens, int index, String... words) {
+  private static boolean areAt(List<DriverSqlToken> tokens, int index, String... words) {
     for (int i = 0; i < words.length; i++) {
       if (index + i >= tokens.size() || !tokens.get(index + i).is(words[i])) {
         return false;

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.StatementResult;
@@ -44,11 +44,11 @@ public final class LiveQuery implements AutoCloseable {
   public static LiveQuery open(Connection connection, String sql, Object... parameters)
       throws SQLException {
     if (sql == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the query's text is null");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the query's text is null");
     }
     int count = SqlText.countParameters(sql);
     if (count != parameters.length) {
-      throw SqlState.PARAMETER_MISSING.exception(
+      throw DriverSqlState.PARAMETER_MISSING.exception(
           "the query has " + count + " parameters, but " + parameters.length + " were given");
     }
     LongPoll poll =
@@ -137,7 +137,7 @@ public final class LiveQuery implements AutoCloseable {
   public void resumeFrom(String lastFingerprint) throws SQLException {
     Fingerprint parsed = Fingerprint.parse(lastFingerprint);
     if (parsed == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("a fingerprint has 32 hexadecimal digits");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("a fingerprint has 32 hexadecimal digits");
     }
     fingerprint = parsed.toString();
   }

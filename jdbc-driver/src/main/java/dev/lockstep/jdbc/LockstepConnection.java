@@ -3,9 +3,9 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
-import dev.lockstep.jdbc.client.ReadTarget;
 import dev.lockstep.jdbc.client.ReplicaOptions;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.Expectation;
@@ -32,7 +32,7 @@ import java.util.concurrent.Executor;
  * A connection to a database of the cluster rather than to one node, so it survives the loss of a
  * leader. Not thread-safe, except for {@link #close}, {@link #abort} and the getters.
  */
-final class LockstepConnection extends UnsupportedConnection implements Self {
+final class LockstepConnection extends UnsupportedConnection implements SelfWrapper {
   /** The name of a database's only schema. */
   static final String SCHEMA = "main";
 
@@ -46,7 +46,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   private final ClusterClient client;
   private final MomentFormat moments;
   private final boolean readsFollowers;
-  private final TypedTransaction typed;
+  private final ExplicitTransaction typed;
   private final Properties clientInfo = new Properties();
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
@@ -62,14 +62,14 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     this.settings = settings;
     this.client = client;
     this.moments = settings.momentFormat();
-    this.typed = new TypedTransaction(client);
+    this.typed = new ExplicitTransaction(client);
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
     this.readsFollowers = settings.get(ConnectionProperty.TARGET_SERVER_TYPE) != ReadTarget.PRIMARY;
     this.clientInfo.setProperty(
         ConnectionProperty.APPLICATION_NAME.name(),
         settings.get(ConnectionProperty.APPLICATION_NAME));
     for (String ignored : settings.warnings()) {
-      warn(new SQLWarning(ignored, SqlState.WARNING_IGNORED.code()));
+      warn(new SQLWarning(ignored, DriverSqlState.WARNING_IGNORED.code()));
     }
   }
 
@@ -191,7 +191,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     }
     boolean alone = text.statements().isEmpty();
     if (alone && request.expectation() == Expectation.ROWS) {
-      throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }
     for (boolean enforced : text.before()) {
       client.setForeignKeys(enforced);
@@ -232,12 +232,14 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   private Execution control(TransactionControl control, ExecutionRequest request)
       throws SQLException {
     if (request.expectation() == Expectation.ROWS) {
-      throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }
     if (control == TransactionControl.COMMIT && !isTransactional()) {
       // COMMIT without a transaction is only a warning. Scripts for other databases often end with
       // COMMIT, and autocommit has already committed their work.
-      warn(new SQLWarning("there is no transaction to commit", SqlState.NO_TRANSACTION.code()));
+      warn(
+          new SQLWarning(
+              "there is no transaction to commit", DriverSqlState.NO_TRANSACTION.code()));
     } else {
       control(control);
     }
@@ -351,7 +353,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
       SQLWarning warning =
           new SQLWarning(
               "results do not show later changes: TYPE_SCROLL_INSENSITIVE is used instead",
-              SqlState.WARNING_DOWNGRADED.code());
+              DriverSqlState.WARNING_DOWNGRADED.code());
       statement.warn(warning);
       warn(warning);
     }
@@ -359,7 +361,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   private static void checkConstant(int value, int min, int max) throws SQLException {
     if (value < min || value > max) {
-      throw SqlState.INVALID_ARGUMENT.exception("unknown constant " + value);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("unknown constant " + value);
     }
   }
 
@@ -410,7 +412,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   @Override
   public Savepoint setSavepoint(String name) throws SQLException {
     if (name == null) {
-      throw SqlState.INVALID_SAVEPOINT.exception("the savepoint's name is null");
+      throw DriverSqlState.INVALID_SAVEPOINT.exception("the savepoint's name is null");
     }
     return savepoint(name);
   }
@@ -438,7 +440,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   private LockstepSavepoint usable(Savepoint savepoint) throws SQLException {
     if (!(savepoint instanceof LockstepSavepoint own)) {
-      throw SqlState.INVALID_SAVEPOINT.exception("not a savepoint of this driver: " + savepoint);
+      throw DriverSqlState.INVALID_SAVEPOINT.exception(
+          "not a savepoint of this driver: " + savepoint);
     }
     own.checkUsableIn(transaction);
     return own;
@@ -453,14 +456,14 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   private void checkManual(String what) throws SQLException {
     checkOpen();
     if (autoCommit) {
-      throw SqlState.NO_TRANSACTION.exception("cannot " + what + " in autocommit mode");
+      throw DriverSqlState.NO_TRANSACTION.exception("cannot " + what + " in autocommit mode");
     }
   }
 
   private void checkNoTransaction(String what) throws SQLException {
     checkOpen();
     if (client.isInTransaction()) {
-      throw SqlState.WRONG_TRANSACTION_STATE.exception(
+      throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
           what + " cannot be changed inside a transaction; commit or roll back first");
     }
   }
@@ -495,7 +498,8 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
           TRANSACTION_READ_COMMITTED,
           TRANSACTION_REPEATABLE_READ,
           TRANSACTION_SERIALIZABLE -> {}
-      default -> throw SqlState.INVALID_ARGUMENT.exception("unknown isolation level " + level);
+      default ->
+          throw DriverSqlState.INVALID_ARGUMENT.exception("unknown isolation level " + level);
     }
   }
 
@@ -509,7 +513,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setHoldability(int holdability) throws SQLException {
     checkOpen();
     if (holdability != ResultSet.HOLD_CURSORS_OVER_COMMIT) {
-      throw SqlState.NOT_SUPPORTED.exception("results stay open over a commit");
+      throw DriverSqlState.NOT_SUPPORTED.exception("results stay open over a commit");
     }
   }
 
@@ -528,7 +532,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   @Override
   public boolean isValid(int timeoutSeconds) throws SQLException {
     if (timeoutSeconds < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative timeout " + timeoutSeconds);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative timeout " + timeoutSeconds);
     }
     return !isClosed() && client.ping((int) Math.min(timeoutSeconds * 1000L, Integer.MAX_VALUE));
   }
@@ -536,7 +540,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   @Override
   public void abort(Executor executor) throws SQLException {
     if (executor == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the executor is null");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the executor is null");
     }
     // Aborting does not block, so the executor is not needed.
     client.abort();
@@ -552,7 +556,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setNetworkTimeout(Executor executor, int millis) throws SQLException {
     checkOpen();
     if (millis < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative timeout " + millis);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative timeout " + millis);
     }
     client.setSocketTimeoutMillis(millis);
   }
@@ -585,7 +589,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setSchema(String schema) throws SQLException {
     checkOpen();
     if (schema != null && !schema.isEmpty() && !schema.equalsIgnoreCase(SCHEMA)) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "there is no schema '" + schema + "': the only one is " + SCHEMA);
     }
   }
@@ -600,7 +604,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setTypeMap(Map<String, Class<?>> map) throws SQLException {
     checkOpen();
     if (map != null && !map.isEmpty()) {
-      throw SqlState.NOT_SUPPORTED.exception("SQLite has no user-defined types");
+      throw DriverSqlState.NOT_SUPPORTED.exception("SQLite has no user-defined types");
     }
   }
 
@@ -654,12 +658,13 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
     if (isClosed()) {
       throw new SQLClientInfoException(
-          "the connection is closed", SqlState.CLOSED.code(), Map.of());
+          "the connection is closed", DriverSqlState.CLOSED.code(), Map.of());
     }
     if (!ConnectionProperty.APPLICATION_NAME.name().equals(name)) {
       warn(
           new SQLWarning(
-              "the client property '" + name + "' is ignored", SqlState.WARNING_IGNORED.code()));
+              "the client property '" + name + "' is ignored",
+              DriverSqlState.WARNING_IGNORED.code()));
       return;
     }
     clientInfo.setProperty(name, value == null ? "" : value);
@@ -694,7 +699,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   private void checkOpen() throws SQLException {
     if (isClosed()) {
-      throw SqlState.CLOSED.exception("the connection is closed");
+      throw DriverSqlState.CLOSED.exception("the connection is closed");
     }
   }
 
@@ -705,12 +710,12 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     }
     return type == RawConnection.class
         ? type.cast(new LockstepRawConnection(this))
-        : Self.super.unwrap(type);
+        : SelfWrapper.super.unwrap(type);
   }
 
   @Override
   public boolean isWrapperFor(Class<?> type) {
-    return type == RawConnection.class || isReplica(type) || Self.super.isWrapperFor(type);
+    return type == RawConnection.class || isReplica(type) || SelfWrapper.super.isWrapperFor(type);
   }
 
   private boolean isReplica(Class<?> type) {

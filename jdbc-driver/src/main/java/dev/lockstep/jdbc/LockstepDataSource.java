@@ -1,8 +1,8 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.DriverLog;
-import dev.lockstep.jdbc.client.NodeAddress;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.NodeAddress;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ConnectionBuilder;
@@ -22,7 +22,7 @@ import javax.sql.PooledConnectionBuilder;
  *
  * <p>Also provides {@link PooledConnection}s for pools that use them.
  */
-public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource, Self {
+public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource, SelfWrapper {
   private static final String DEFAULT_SERVER = "localhost";
 
   private final Properties properties = new Properties();
@@ -63,18 +63,19 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
 
   @Override
   public ConnectionBuilder createConnectionBuilder() {
-    return new Builders.OfConnections(this);
+    return new ConnectionBuilders.OfConnections(this);
   }
 
   @Override
   public PooledConnectionBuilder createPooledConnectionBuilder() {
-    return new Builders.OfPooledConnections(this);
+    return new ConnectionBuilders.OfPooledConnections(this);
   }
 
   /** Always throws, because Lockstep has no shards. */
   @Override
   public ShardingKeyBuilder createShardingKeyBuilder() throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception("DataSource.createShardingKeyBuilder is not supported");
+    throw DriverSqlState.NOT_SUPPORTED.exception(
+        "DataSource.createShardingKeyBuilder is not supported");
   }
 
   private Properties withUser(String user, String password) {
@@ -88,7 +89,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   private LockstepConnection connect(Properties with) throws SQLException {
     String target = getUrl();
     if (!ConnectionUrl.isAccepted(target)) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "the data source's URL does not begin with " + ConnectionUrl.PREFIX);
     }
     return LockstepConnection.open(ConnectionUrl.parse(target, with), loginTimeoutSeconds * 1_000);
@@ -283,7 +284,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   @Override
   public void setLoginTimeout(int seconds) throws SQLException {
     if (seconds < 0 || seconds > Integer.MAX_VALUE / 1_000) {
-      throw SqlState.INVALID_ARGUMENT.exception("login timeout of " + seconds + " s");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("login timeout of " + seconds + " s");
     }
     loginTimeoutSeconds = seconds;
   }

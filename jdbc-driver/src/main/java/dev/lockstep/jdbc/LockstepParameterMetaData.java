@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.ValueInfo;
 import java.sql.ParameterMetaData;
@@ -11,7 +11,7 @@ import java.util.List;
  * The types of a statement's parameters, inferred from the columns, operators and functions that
  * they are used with. SQLite itself accepts any value for any parameter.
  */
-final class LockstepParameterMetaData implements ParameterMetaData, Self {
+final class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper {
   /** Fetches the parameter types from the cluster. */
   interface Source {
     List<ValueInfo> parameters() throws SQLException;
@@ -93,7 +93,7 @@ final class LockstepParameterMetaData implements ParameterMetaData, Self {
 
   private void check(int parameter) throws SQLException {
     if (parameter < 1 || parameter > count) {
-      throw SqlState.INDEX_OUT_OF_RANGE.exception(
+      throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
           "parameter " + parameter + " of " + count + ", counted from 1");
     }
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +32,7 @@ final class LockstepPooledConnection implements PooledConnection {
   @Override
   public Connection getConnection() throws SQLException {
     if (connection.isClosed()) {
-      SQLException closed = SqlState.CLOSED.exception("the connection is closed");
+      SQLException closed = DriverSqlState.CLOSED.exception("the connection is closed");
       failed(closed);
       throw closed;
     }

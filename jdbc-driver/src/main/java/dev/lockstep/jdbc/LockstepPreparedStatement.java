@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -77,7 +77,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     this.keys = keys;
     int count = SqlText.countParameters(this.sql);
     if (count > Limits.PARAMETERS_MAX) {
-      throw SqlState.TOO_LARGE.exception(
+      throw DriverSqlState.TOO_LARGE.exception(
           count + " parameters; the limit is " + Limits.PARAMETERS_MAX);
     }
     this.values = new Object[count];
@@ -224,7 +224,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     checkOpen();
     for (int i = 0; i < values.length; i++) {
       if (values[i] == UNSET) {
-        throw SqlState.PARAMETER_MISSING.exception(
+        throw DriverSqlState.PARAMETER_MISSING.exception(
             "parameter " + (i + 1) + " of " + values.length + " has no value");
       }
     }
@@ -281,7 +281,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private void set(int index, Object given) throws SQLException {
     checkOpen();
     if (index < 1 || index > values.length) {
-      throw SqlState.INDEX_OUT_OF_RANGE.exception(
+      throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
           "parameter " + index + " of " + values.length + ", counted from 1");
     }
     Object value =
@@ -628,7 +628,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   }
 
   private static SQLException hasText() {
-    return SqlState.WRONG_KIND_OF_RESULT.exception(
+    return DriverSqlState.WRONG_KIND_OF_RESULT.exception(
         "a prepared statement already has its SQL: call this method without an argument");
   }
 }

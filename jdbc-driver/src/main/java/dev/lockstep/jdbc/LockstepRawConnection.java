@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.Execution;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
@@ -56,7 +56,7 @@ final class LockstepRawConnection implements RawConnection {
 
   private static void check(Object[] values) throws SQLException {
     if (values.length > Limits.PARAMETERS_MAX) {
-      throw SqlState.TOO_LARGE.exception(
+      throw DriverSqlState.TOO_LARGE.exception(
           values.length + " parameters; the limit is " + Limits.PARAMETERS_MAX);
     }
     for (Object value : values) {
@@ -66,7 +66,7 @@ final class LockstepRawConnection implements RawConnection {
           || value instanceof Long
           || value instanceof Double
           || value instanceof byte[])) {
-        throw SqlState.INVALID_CAST.exception(
+        throw DriverSqlState.INVALID_CAST.exception(
             "a stored value cannot be of class " + value.getClass().getName());
       }
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowReader;
@@ -32,7 +32,7 @@ import java.util.Map;
  * #cell} to locate the value and to record whether it is NULL, and then converts the value with
  * {@link Conversions}. Not thread-safe, except for {@link #close}.
  */
-final class LockstepResultSet extends UpdatableResultSet implements Self {
+final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper {
   private static final int UUID_LENGTH = 36;
 
   private final LockstepStatement statement;
@@ -91,7 +91,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     checkOpen();
     RowReader row = currentRow();
     if (column < 1 || column > types.length) {
-      throw SqlState.INDEX_OUT_OF_RANGE.exception(
+      throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
           "column " + column + " of " + types.length + ", counted from 1");
     }
     Column described = rows.columns().get(column - 1);
@@ -113,7 +113,8 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     }
     Integer index = label == null ? null : indexByLabel.get(label.toLowerCase(Locale.ROOT));
     if (index == null) {
-      throw SqlState.UNKNOWN_COLUMN.exception("there is no column '" + label + "' in the result");
+      throw DriverSqlState.UNKNOWN_COLUMN.exception(
+          "there is no column '" + label + "' in the result");
     }
     return index;
   }
@@ -523,10 +524,10 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   @Override
   void checkOpen() throws SQLException {
     if (statement != null && statement.isConnectionClosed()) {
-      throw SqlState.CLOSED.exception("the result's connection is closed");
+      throw DriverSqlState.CLOSED.exception("the result's connection is closed");
     }
     if (closed) {
-      throw SqlState.OBJECT_CLOSED.exception("the result is closed");
+      throw DriverSqlState.OBJECT_CLOSED.exception("the result is closed");
     }
   }
 

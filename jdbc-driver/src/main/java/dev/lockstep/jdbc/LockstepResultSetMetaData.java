@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.Column;
 import java.sql.ResultSetMetaData;
@@ -12,7 +12,7 @@ import java.util.List;
  * The metadata of a result set. A column's type is the type declared in its table. If there is no
  * declared type, a node infers the type from the SQL. The values in the rows are never inspected.
  */
-final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
+final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper {
   private final List<Column> columns;
   private final ColumnFacts facts;
   private final DeclaredType[] types;
@@ -164,7 +164,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
 
   private int index(int column) throws SQLException {
     if (column < 1 || column > columns.size()) {
-      throw SqlState.INDEX_OUT_OF_RANGE.exception(
+      throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
           "column " + column + " of " + columns.size() + ", counted from 1");
     }
     return column - 1;

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
@@ -26,7 +26,7 @@ final class LockstepSavepoint implements Savepoint {
   @Override
   public int getSavepointId() throws SQLException {
     if (name != null) {
-      throw SqlState.INVALID_SAVEPOINT.exception("the savepoint has a name, not a number");
+      throw DriverSqlState.INVALID_SAVEPOINT.exception("the savepoint has a name, not a number");
     }
     return id;
   }
@@ -34,7 +34,7 @@ final class LockstepSavepoint implements Savepoint {
   @Override
   public String getSavepointName() throws SQLException {
     if (name == null) {
-      throw SqlState.INVALID_SAVEPOINT.exception("the savepoint has a number, not a name");
+      throw DriverSqlState.INVALID_SAVEPOINT.exception("the savepoint has a number, not a name");
     }
     return name;
   }
@@ -50,7 +50,7 @@ final class LockstepSavepoint implements Savepoint {
 
   void checkUsableIn(long present) throws SQLException {
     if (released || transaction != present) {
-      throw SqlState.INVALID_SAVEPOINT.exception(
+      throw DriverSqlState.INVALID_SAVEPOINT.exception(
           released ? "the savepoint was released" : "the savepoint's transaction is over");
     }
   }

@@ -2,7 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A JDBC statement. Not thread-safe, except for {@link #cancel} and {@link #close}. */
-class LockstepStatement implements Statement, Self {
+class LockstepStatement implements Statement, SelfWrapper {
   /** The longest query timeout that fits the protocol's {@code int} of milliseconds. */
   private static final int TIMEOUT_SECONDS_MAX = Integer.MAX_VALUE / 1000;
 
@@ -139,7 +139,7 @@ class LockstepStatement implements Statement, Self {
     executed = call.sql();
     String unnumbered = UnnumberedColumn.warning(executed, connection.isStandardMode());
     if (unnumbered != null) {
-      warn(new SQLWarning(unnumbered, SqlState.WARNING_IGNORED.code()));
+      warn(new SQLWarning(unnumbered, DriverSqlState.WARNING_IGNORED.code()));
     }
     results = new Results(this, execution);
     return results.first(fetchSize);
@@ -148,7 +148,7 @@ class LockstepStatement implements Statement, Self {
   final ResultSet requiredResultSet() throws SQLException {
     ResultSet rows = results.resultSet();
     if (rows == null) {
-      throw SqlState.WRONG_KIND_OF_RESULT.exception("the statement returned no rows");
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("the statement returned no rows");
     }
     return rows;
   }
@@ -170,13 +170,13 @@ class LockstepStatement implements Statement, Self {
     try {
       Execution execution = connection.execute(this, request);
       if (!execution.warning().isEmpty()) {
-        warn(new SQLWarning(execution.warning(), SqlState.WARNING.code()));
+        warn(new SQLWarning(execution.warning(), DriverSqlState.WARNING.code()));
       }
       return execution;
     } catch (SQLException e) {
-      boolean stopped = SqlState.CANCELED.code().equals(e.getSQLState());
+      boolean stopped = DriverSqlState.CANCELED.code().equals(e.getSQLState());
       if (stopped && queryTimeoutSeconds > 0 && !cancelled && !(e instanceof SQLTimeoutException)) {
-        throw SqlState.timeout(e.getMessage(), e);
+        throw DriverSqlState.timeout(e.getMessage(), e);
       }
       throw e;
     }
@@ -185,7 +185,7 @@ class LockstepStatement implements Statement, Self {
   /** Translates JDBC escapes, validates the SQL, and returns the text to send. */
   final String prepared(String sql) throws SQLException {
     if (sql == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the statement's text is null");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the statement's text is null");
     }
     String text =
         Parameters.checked(
@@ -195,7 +195,7 @@ class LockstepStatement implements Statement, Self {
     // size.
     if (text.length() > Limits.SQL_BYTES_MAX / 3
         && text.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
-      throw SqlState.TOO_LARGE.exception(
+      throw DriverSqlState.TOO_LARGE.exception(
           "the statement's text is longer than " + Limits.SQL_BYTES_MAX + " bytes");
     }
     return text;
@@ -285,7 +285,7 @@ class LockstepStatement implements Statement, Self {
       case CLOSE_CURRENT_RESULT -> results.next(fetchSize, true, false);
       case KEEP_CURRENT_RESULT -> results.next(fetchSize, false, false);
       case CLOSE_ALL_RESULTS -> results.next(fetchSize, true, true);
-      default -> throw SqlState.INVALID_ARGUMENT.exception("unknown constant " + current);
+      default -> throw DriverSqlState.INVALID_ARGUMENT.exception("unknown constant " + current);
     };
   }
 
@@ -348,10 +348,10 @@ class LockstepStatement implements Statement, Self {
 
   final void checkOpen() throws SQLException {
     if (isConnectionClosed()) {
-      throw SqlState.CLOSED.exception("the statement's connection is closed");
+      throw DriverSqlState.CLOSED.exception("the statement's connection is closed");
     }
     if (closed) {
-      throw SqlState.OBJECT_CLOSED.exception("the statement is closed");
+      throw DriverSqlState.OBJECT_CLOSED.exception("the statement is closed");
     }
   }
 
@@ -412,7 +412,7 @@ class LockstepStatement implements Statement, Self {
   public void setLargeMaxRows(long max) throws SQLException {
     checkOpen();
     if (max < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative limit of rows " + max);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative limit of rows " + max);
     }
     maxRows = max;
   }
@@ -476,7 +476,7 @@ class LockstepStatement implements Statement, Self {
   @Override
   public void setCursorName(String name) throws SQLException {
     checkOpen();
-    throw SqlState.NOT_SUPPORTED.exception("SQLite has no positioned updates");
+    throw DriverSqlState.NOT_SUPPORTED.exception("SQLite has no positioned updates");
   }
 
   @Override
@@ -494,7 +494,7 @@ class LockstepStatement implements Statement, Self {
 
   static void checkDirection(int direction) throws SQLException {
     if (direction < ResultSet.FETCH_FORWARD || direction > ResultSet.FETCH_UNKNOWN) {
-      throw SqlState.INVALID_ARGUMENT.exception("unknown direction " + direction);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("unknown direction " + direction);
     }
   }
 
@@ -575,7 +575,7 @@ class LockstepStatement implements Statement, Self {
 
   private static int nonNegative(int value, String what) throws SQLException {
     if (value < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative " + what + " " + value);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative " + what + " " + value);
     }
     return value;
   }

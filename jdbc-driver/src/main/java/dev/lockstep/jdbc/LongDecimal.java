@@ -1,9 +1,9 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.Affinity;
-import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -103,7 +103,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     if (affinity == Affinity.TEXT) {
       return text;
     }
-    boolean stored = info.nullability() != Nullability.UNKNOWN;
+    boolean stored = info.nullability() != WireNullability.UNKNOWN;
     // An ANY column of a STRICT table stores every value unchanged.
     boolean any = ValueInfo.UNKNOWN.type().equalsIgnoreCase(info.type());
     if (!stored || any || affinity == Affinity.NONE) {
@@ -116,7 +116,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     // Rounding is expected in a column that is declared REAL or DOUBLE.
     boolean held = affinity == Affinity.REAL ? !Double.isInfinite(real) : isExact(value, real);
     if (!held) {
-      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+      throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
           "a column of type "
               + info.type()
               + " cannot hold "

@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.DriverLog;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ final class LongPoll {
    */
   LongPoll(Connection connection, String sql) throws SQLException {
     if (connection.unwrap(LockstepConnection.class).isTransactional()) {
-      throw SqlState.WRONG_TRANSACTION_STATE.exception(
+      throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
           "a transaction cannot wait for changes: use a connection in autocommit mode");
     }
     this.connection = connection;
@@ -60,7 +60,7 @@ final class LongPoll {
    */
   <T> T run(Duration wait, Attempt<T> attempt) throws SQLException {
     if (wait == null || wait.isNegative()) {
-      throw SqlState.INVALID_ARGUMENT.exception("cannot wait for " + wait);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("cannot wait for " + wait);
     }
     long startNanos = System.nanoTime();
     long totalMillis = TimeUnit.MILLISECONDS.convert(wait);
@@ -74,7 +74,7 @@ final class LongPoll {
           return found;
         }
       }
-      throw SqlState.CANCELED.exception("the wait for changes was cancelled");
+      throw DriverSqlState.CANCELED.exception("the wait for changes was cancelled");
     } finally {
       end();
     }
@@ -97,7 +97,7 @@ final class LongPoll {
 
   private synchronized void begin() throws SQLException {
     if (closed) {
-      throw SqlState.OBJECT_CLOSED.exception("the feed or live query is closed");
+      throw DriverSqlState.OBJECT_CLOSED.exception("the feed or live query is closed");
     }
     running = true;
   }

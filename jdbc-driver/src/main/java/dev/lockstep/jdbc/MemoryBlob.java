@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +76,7 @@ final class MemoryBlob implements Blob {
     int start = start(position);
     MemoryClob.checkRange(offset, count, source.length);
     if (count > Integer.MAX_VALUE - start) {
-      throw SqlState.INVALID_ARGUMENT.exception("a blob of more than 2 GiB");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("a blob of more than 2 GiB");
     }
     int end = start + count;
     if (end > bytes.length) {
@@ -124,21 +124,21 @@ final class MemoryBlob implements Blob {
 
   private void checkNotFreed() throws SQLException {
     if (bytes == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the blob was freed");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the blob was freed");
     }
   }
 
   private int start(long position) throws SQLException {
     checkNotFreed();
     if (position < 1 || position > length + 1L) {
-      throw SqlState.INVALID_ARGUMENT.exception("position " + position + " of " + length);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("position " + position + " of " + length);
     }
     return (int) position - 1;
   }
 
   private static int notNegative(long count) throws SQLException {
     if (count < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative length " + count);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative length " + count);
     }
     return (int) Math.min(count, Integer.MAX_VALUE);
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -146,7 +146,7 @@ final class MemoryClob implements NClob {
 
   private StringBuilder checked() throws SQLException {
     if (text == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the text was freed");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the text was freed");
     }
     return text;
   }
@@ -154,27 +154,27 @@ final class MemoryClob implements NClob {
   private int start(long position) throws SQLException {
     int length = checked().length();
     if (position < 1 || position > length + 1L) {
-      throw SqlState.INVALID_ARGUMENT.exception("position " + position + " of " + length);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("position " + position + " of " + length);
     }
     return (int) position - 1;
   }
 
   static void checkGiven(Object argument) throws SQLException {
     if (argument == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("the argument is null");
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the argument is null");
     }
   }
 
   static void checkRange(int offset, int length, int available) throws SQLException {
     if (offset < 0 || length < 0 || length > available - offset) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "offset " + offset + ", length " + length + " of " + available);
     }
   }
 
   private static int notNegative(long length) throws SQLException {
     if (length < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative length " + length);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative length " + length);
     }
     return (int) Math.min(length, Integer.MAX_VALUE);
   }

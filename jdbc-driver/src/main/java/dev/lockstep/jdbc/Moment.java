@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
@@ -209,7 +209,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     LocalDate local = local(date, ZoneId.systemDefault()).toLocalDate();
     String shown = date.toString();
     if (!local.toString().endsWith(shown.substring(shown.length() - 2))) {
-      throw SqlState.INVALID_DATE.exception(shown + " is a date of the Julian calendar only");
+      throw DriverSqlState.INVALID_DATE.exception(shown + " is a date of the Julian calendar only");
     }
     return local;
   }

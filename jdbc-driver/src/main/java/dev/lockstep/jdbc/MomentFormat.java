@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Values;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -133,7 +133,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
       return number(time.atDate(FIRST_DAY).toInstant());
     }
     if (time.getOffset().getTotalSeconds() % 60 != 0) {
-      throw SqlState.INVALID_DATE.exception("the offset of " + time + " has seconds");
+      throw DriverSqlState.INVALID_DATE.exception("the offset of " + time + " has seconds");
     }
     return withFraction(Moment.text(time.toLocalTime()))
         + (time.getOffset().equals(ZoneOffset.UTC) ? "Z" : time.getOffset().getId());
@@ -160,7 +160,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   private static SQLException beyond(Object value, Exception cause) {
-    return SqlState.INVALID_DATE.exception(
+    return DriverSqlState.INVALID_DATE.exception(
         value + " is outside the years that can be stored, 0 to 9999", cause);
   }
 

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import java.sql.SQLException;
@@ -16,7 +16,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   final RowStream rows;
 
   /** The row cache for scrolling; null if the result is forward-only. */
-  private final KeptRows kept;
+  private final RowCache kept;
 
   private Position position = Position.BEFORE_FIRST;
 
@@ -38,7 +38,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   /** Creates a result set. If {@code scrolls} is true, all rows that are read stay in memory. */
   MovingResultSet(RowStream rows, int fetchSize, boolean scrolls) {
     this.rows = rows;
-    this.kept = scrolls ? new KeptRows(rows) : null;
+    this.kept = scrolls ? new RowCache(rows) : null;
     this.fetchSize = fetchSize;
   }
 
@@ -53,13 +53,13 @@ abstract class MovingResultSet extends UnsupportedResultSet {
       return instead;
     }
     if (position != Position.ON_ROW) {
-      throw SqlState.NO_CURRENT_ROW.exception(
+      throw DriverSqlState.NO_CURRENT_ROW.exception(
           position == Position.BEFORE_FIRST
               ? "next() was not called before reading a column"
               : "there are no more rows");
     }
     if (isRemoved()) {
-      throw SqlState.NO_CURRENT_ROW.exception("the row was deleted");
+      throw DriverSqlState.NO_CURRENT_ROW.exception("the row was deleted");
     }
     if (kept != null) {
       return kept.row();
@@ -132,7 +132,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   private void checkScrolls() throws SQLException {
     checkOpen();
     if (kept == null) {
-      throw SqlState.NO_CURRENT_ROW.exception(
+      throw DriverSqlState.NO_CURRENT_ROW.exception(
           "the result is read forward only: create its statement with TYPE_SCROLL_INSENSITIVE");
     }
   }
@@ -230,7 +230,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
     if (kept == null && direction != FETCH_FORWARD) {
-      throw SqlState.NO_CURRENT_ROW.exception("the result is read forward only");
+      throw DriverSqlState.NO_CURRENT_ROW.exception("the result is read forward only");
     }
     LockstepStatement.checkDirection(direction);
   }
@@ -245,7 +245,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   public void setFetchSize(int rowsAtOnce) throws SQLException {
     checkOpen();
     if (rowsAtOnce < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative fetch size " + rowsAtOnce);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative fetch size " + rowsAtOnce);
     }
     fetchSize = rowsAtOnce;
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -110,7 +110,7 @@ final class Parameters {
       char character = text.charAt(i);
       if (Character.isSurrogate(character)) {
         if (i + 1 == text.length() || !Character.isSurrogatePair(character, text.charAt(i + 1))) {
-          throw SqlState.INVALID_ARGUMENT.exception(
+          throw DriverSqlState.INVALID_ARGUMENT.exception(
               what + " has half a surrogate pair at character " + (i + 1));
         }
         i++;
@@ -124,7 +124,7 @@ final class Parameters {
     if (type instanceof JDBCType known) {
       return known.getVendorTypeNumber();
     }
-    throw SqlState.INVALID_ARGUMENT.exception("not a JDBC type: " + type);
+    throw DriverSqlState.INVALID_ARGUMENT.exception("not a JDBC type: " + type);
   }
 
   @SuppressWarnings("unchecked") // the conversion is only called with an instance of its class
@@ -150,7 +150,7 @@ final class Parameters {
         return entry.getValue().convert(value, moments);
       }
     }
-    throw SqlState.INVALID_CAST.exception(
+    throw DriverSqlState.INVALID_CAST.exception(
         "a parameter cannot be of class " + value.getClass().getName());
   }
 
@@ -247,7 +247,7 @@ final class Parameters {
             ? Double.isInfinite(real) || real == 0 && decimal.signum() != 0
             : value instanceof BigInteger && Double.isInfinite(real);
     if (lost) {
-      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+      throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
           "the parameter '"
               + shortened(value.toString())
               + "' is beyond the numbers of type "
@@ -260,7 +260,7 @@ final class Parameters {
     String stripped = text.strip();
     if (stripped.length() > DIGITS_MAX) {
       // Reject very long input, because parsing takes time quadratic in the number of digits.
-      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+      throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
           "the parameter has more than "
               + DIGITS_MAX
               + " characters, as a "
@@ -276,7 +276,7 @@ final class Parameters {
   /** Rejects a number like {@code 1e999999}, which would expand to a huge number of digits. */
   private static BigDecimal checkedDigits(BigDecimal value, int jdbcType) throws SQLException {
     if (value.signum() != 0 && (long) value.precision() - value.scale() > DIGITS_MAX) {
-      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+      throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
           "the parameter has more than "
               + DIGITS_MAX
               + " digits before the point, as a "
@@ -293,7 +293,7 @@ final class Parameters {
   private static Object ofText(Object value, MomentFormat moments) throws SQLException {
     if (value instanceof BigDecimal decimal) {
       if ((long) decimal.scale() - decimal.precision() > DIGITS_MAX) {
-        throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+        throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(
             "the parameter has more than " + DIGITS_MAX + " zeros after the point, as a VARCHAR");
       }
       return checkedDigits(decimal, Types.VARCHAR).toPlainString();
@@ -339,7 +339,7 @@ final class Parameters {
     if (value instanceof String text) {
       Moment moment = moments.read(text);
       if (moment == null) {
-        throw SqlState.INVALID_DATE.exception(
+        throw DriverSqlState.INVALID_DATE.exception(
             "the parameter '" + shortened(text) + "' is not a valid " + JDBCType.valueOf(jdbcType));
       }
       return moment;
@@ -369,7 +369,7 @@ final class Parameters {
   }
 
   private static SQLException notOfType(Object value, int jdbcType, Exception cause) {
-    return SqlState.INVALID_CAST.exception(
+    return DriverSqlState.INVALID_CAST.exception(
         "the parameter '"
             + shortened(value.toString())
             + "' is not of the type "
@@ -408,13 +408,13 @@ final class Parameters {
   /** Rejects a negative stream length from the application. */
   static long checkedLength(long length) throws SQLException {
     if (length < 0) {
-      throw SqlState.INVALID_ARGUMENT.exception("negative length " + length);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("negative length " + length);
     }
     return length;
   }
 
   private static SQLException tooShort(long length, long count) {
-    return SqlState.LENGTH_MISMATCH.exception(
+    return DriverSqlState.LENGTH_MISMATCH.exception(
         "the stream ends after " + count + " of " + length + " bytes or characters");
   }
 
@@ -433,7 +433,7 @@ final class Parameters {
       }
       return bytes;
     } catch (IOException e) {
-      throw SqlState.INVALID_ARGUMENT.exception("the stream cannot be read", e);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the stream cannot be read", e);
     }
   }
 
@@ -446,7 +446,7 @@ final class Parameters {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "the stream is not text in ASCII or UTF-8; use a Reader for other encodings", e);
     }
   }
@@ -469,7 +469,7 @@ final class Parameters {
         left -= count;
       }
     } catch (IOException e) {
-      throw SqlState.INVALID_ARGUMENT.exception("the reader cannot be read", e);
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the reader cannot be read", e);
     }
     if (length != TO_THE_END && left > 0) {
       throw tooShort(length, length - left);

@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.DriverLog;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -91,7 +91,7 @@ final class PooledHandle implements InvocationHandler {
         return null;
       case "setClientInfo":
         if (closed.get()) {
-          throw new SQLClientInfoException(GIVEN_BACK, SqlState.CLOSED.code(), Map.of());
+          throw new SQLClientInfoException(GIVEN_BACK, DriverSqlState.CLOSED.code(), Map.of());
         }
         break;
       default:
@@ -116,12 +116,12 @@ final class PooledHandle implements InvocationHandler {
     }
     call(connection, method, arguments);
     closed.set(true);
-    pooled.failed(SqlState.CLOSED.exception("the connection was aborted"));
+    pooled.failed(DriverSqlState.CLOSED.exception("the connection was aborted"));
   }
 
   private void checkOpen() throws SQLException {
     if (closed.get()) {
-      throw SqlState.CLOSED.exception(GIVEN_BACK);
+      throw DriverSqlState.CLOSED.exception(GIVEN_BACK);
     }
   }
 

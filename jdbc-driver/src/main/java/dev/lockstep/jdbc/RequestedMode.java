@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.SqlModes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,13 +26,14 @@ final class RequestedMode {
   static void establish(LockstepConnection connection) throws SQLException {
     boolean requested = connection.settings().get(ConnectionProperty.SQL_MODE);
     if ((requested || connection.isStandardMode()) && !connection.moments().suitsStandardMode()) {
-      throw SqlState.WRONG_SQL_MODE.exception(SqlModes.NEEDS_UTC);
+      throw DriverSqlState.WRONG_SQL_MODE.exception(SqlModes.NEEDS_UTC);
     }
     if (!requested || connection.isStandardMode()) {
       return;
     }
     if (connection.client().welcome().version() < SqlModes.VERSION) {
-      throw SqlState.WRONG_SQL_MODE.exception("sqlMode=standard needs newer nodes: upgrade them");
+      throw DriverSqlState.WRONG_SQL_MODE.exception(
+          "sqlMode=standard needs newer nodes: upgrade them");
     }
     try (Statement statement = connection.createStatement()) {
       if (needsSwitch(statement)) {
@@ -48,7 +49,7 @@ final class RequestedMode {
       row.next();
       boolean standard = row.getBoolean(1);
       if (!standard && row.getBoolean(2)) {
-        throw SqlState.WRONG_SQL_MODE.exception(
+        throw DriverSqlState.WRONG_SQL_MODE.exception(
             "sqlMode=standard, but the database has tables in SQLite's mode. Connect without the"
                 + " property; to switch the database for good, then run "
                 + SWITCH);

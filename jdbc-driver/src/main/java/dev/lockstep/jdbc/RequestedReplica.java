@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.ReplicaOptions;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class RequestedReplica {
       return null;
     }
     if (directory.isEmpty() || feed.isEmpty()) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "a replica needs both properties: replica=DIRECTORY and replicaFeed=FEED");
     }
     Path path = toPath(directory);
@@ -60,7 +60,7 @@ final class RequestedReplica {
     try {
       return Path.of(directory).toAbsolutePath().normalize();
     } catch (InvalidPathException e) {
-      throw SqlState.INVALID_ARGUMENT.exception(
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
           "replica must be a directory: " + e.getMessage(), e);
     }
   }

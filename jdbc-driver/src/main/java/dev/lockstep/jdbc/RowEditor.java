@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
@@ -155,13 +155,13 @@ final class RowEditor {
   /** Throws unless the column at this one-based index can be updated. */
   void checkWritable(int column) throws SQLException {
     if (column < 1 || column > origins.length) {
-      throw SqlState.INDEX_OUT_OF_RANGE.exception(
+      throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
           "column " + column + " of " + origins.length + ", counted from 1");
     }
     TableColumn origin = origins[column - 1];
     if (origin == null || origin.generated()) {
       String label = columns.get(column - 1).label();
-      throw SqlState.NOT_SUPPORTED.exception(
+      throw DriverSqlState.NOT_SUPPORTED.exception(
           "column '"
               + label
               + "' cannot be written: it is "
@@ -245,7 +245,7 @@ final class RowEditor {
       Object value = row.value(entry.getKey());
       if (column.key() && value == null) {
         // A NULL key does not identify a row: SQLite allows any number of rows with a NULL key.
-        throw SqlState.NOT_SUPPORTED.exception(
+        throw DriverSqlState.NOT_SUPPORTED.exception(
             "the row cannot be identified: its key " + column.name() + " is NULL");
       }
       if (column.key() || !onlyKey) {
@@ -302,7 +302,7 @@ final class RowEditor {
   }
 
   private static SQLException changedMeanwhile() {
-    return SqlState.NO_CURRENT_ROW.exception(
+    return DriverSqlState.NO_CURRENT_ROW.exception(
         "the row was changed or deleted after it was read, and was not updated; refreshRow shows"
             + " its current values");
   }

@@ -2,7 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Cursor;
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
@@ -73,7 +73,7 @@ final class RowStream {
       }
       return true;
     } catch (ProtocolException e) {
-      throw SqlState.PROTOCOL_VIOLATION.exception("a row is malformed: " + e.getMessage(), e);
+      throw DriverSqlState.PROTOCOL_VIOLATION.exception("a row is malformed: " + e.getMessage(), e);
     }
   }
 
@@ -87,7 +87,7 @@ final class RowStream {
         // Close the cursor on the node, but do not set the field to null. With a null cursor, later
         // calls would report the end of the rows instead of failing.
         client.closeCursor(cursor);
-        throw SqlState.CANCELED.exception("the statement was cancelled");
+        throw DriverSqlState.CANCELED.exception("the statement was cancelled");
       }
       Rows rows = client.fetch(cursor, fetchSize);
       ahead = rows.batch();

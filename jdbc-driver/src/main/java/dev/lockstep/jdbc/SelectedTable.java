@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
   private static final Set<String> COMPOUNDS = Set.of("UNION", "INTERSECT", "EXCEPT");
 
   static SelectedTable of(String sql) {
-    List<SqlToken> tokens = SqlToken.of(sql);
+    List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
     if (tokens.isEmpty() || !tokens.get(0).is("SELECT")) {
       return refused("it does not come from a SELECT");
     }
@@ -47,7 +47,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     if (from < 0) {
       return refused("its query selects from no table");
     }
-    List<SqlToken> list = tokens.subList(tokens.get(1).is("ALL") ? 2 : 1, from);
+    List<DriverSqlToken> list = tokens.subList(tokens.get(1).is("ALL") ? 2 : 1, from);
     if (aggregates(list)) {
       return refused("its query has an aggregate function");
     }
@@ -71,7 +71,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
    * Returns whether the select list calls an aggregate function. The check goes by name, so the
    * scalar {@code max(a, b)} and {@code min(a, b)} also count.
    */
-  private static boolean aggregates(List<SqlToken> list) {
+  private static boolean aggregates(List<DriverSqlToken> list) {
     for (int i = 0; i + 1 < list.size(); i++) {
       boolean call =
           list.get(i + 1).is("(")
@@ -87,12 +87,12 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
    * Returns whether a call is a window function call: its argument list, which starts at {@code
    * open}, is followed by an optional FILTER clause and OVER.
    */
-  private static boolean isWindow(List<SqlToken> list, int open) {
+  private static boolean isWindow(List<DriverSqlToken> list, int open) {
     int depth = 0;
     for (int i = open; i < list.size(); i++) {
       depth += list.get(i).is("(") ? 1 : list.get(i).is(")") ? -1 : 0;
       if (depth == 0 && i + 1 < list.size() && list.get(i).is(")")) {
-        SqlToken next = list.get(i + 1);
+        DriverSqlToken next = list.get(i + 1);
         return next.is("OVER") || next.is("FILTER") && isWindow(list, i + 2);
       }
     }
@@ -103,7 +103,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return new SelectedTable(null, Set.of(), why);
   }
 
-  private static boolean isName(List<SqlToken> tokens, int index) {
+  private static boolean isName(List<DriverSqlToken> tokens, int index) {
     return index < tokens.size() && tokens.get(index).isName();
   }
 
@@ -112,11 +112,11 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
    * read-only, such as a join or GROUP BY. Returns the reason for the error message, or null if
    * there is no such clause.
    */
-  private static String refusal(List<SqlToken> tokens, int start) {
+  private static String refusal(List<DriverSqlToken> tokens, int start) {
     int depth = 0;
     boolean tables = true;
     for (int i = start; i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
+      DriverSqlToken token = tokens.get(i);
       depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
       if (depth > 0 || token.is(")")) {
         continue;
@@ -141,14 +141,14 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
   }
 
   /** Returns the labels of all select items that are not plain column references. */
-  private static Set<String> aliases(List<SqlToken> list) {
+  private static Set<String> aliases(List<DriverSqlToken> list) {
     Set<String> aliases = new HashSet<>();
     int depth = 0;
     int start = 0;
     for (int i = 0; i <= list.size(); i++) {
       boolean end = i == list.size() || depth == 0 && list.get(i).is(",");
       if (end) {
-        List<SqlToken> item = list.subList(start, i);
+        List<DriverSqlToken> item = list.subList(start, i);
         if (!item.isEmpty() && !isColumn(item)) {
           aliases.add(SqlText.folded(item.get(item.size() - 1).text()));
         }
@@ -164,9 +164,9 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
    * Returns whether an item of the select list is a plain column reference: {@code a}, {@code t.a},
    * {@code *} or {@code t.*}.
    */
-  private static boolean isColumn(List<SqlToken> item) {
+  private static boolean isColumn(List<DriverSqlToken> item) {
     for (int i = 0; i < item.size(); i++) {
-      SqlToken token = item.get(i);
+      DriverSqlToken token = item.get(i);
       boolean last = i == item.size() - 1;
       boolean fits = i % 2 == 1 ? token.is(".") : token.isName() || last && token.is("*");
       if (!fits) {
@@ -176,7 +176,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return item.size() % 2 == 1;
   }
 
-  private static int indexOf(List<SqlToken> tokens, int start, String word) {
+  private static int indexOf(List<DriverSqlToken> tokens, int start, String word) {
     int depth = 0;
     for (int i = start; i < tokens.size(); i++) {
       depth += tokens.get(i).is("(") ? 1 : tokens.get(i).is(")") ? -1 : 0;

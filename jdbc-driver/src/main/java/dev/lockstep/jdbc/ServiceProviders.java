@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -24,10 +24,10 @@ final class ServiceProviders {
           .or(() -> ServiceLoader.load(service, service.getClassLoader()).findFirst())
           .orElseThrow(
               () ->
-                  SqlState.CONNECTION_NOT_ESTABLISHED.exception(
+                  DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
                       feature + " needs the dependency dev.lockstep:" + artifact));
     } catch (ServiceConfigurationError e) {
-      throw SqlState.CONNECTION_NOT_ESTABLISHED.exception(
+      throw DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
           artifact + " and the driver on the class path have different versions: " + e.getMessage(),
           e);
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -16,10 +16,10 @@ import java.util.Set;
 final class TextParameters {
   private static final Set<String> TYPES = Set.of("TEXT", "VARCHAR", "CHAR", "CHARACTER");
 
-  private final List<SqlToken> tokens;
+  private final List<DriverSqlToken> tokens;
 
   private TextParameters(String sql) {
-    tokens = SqlToken.of(sql);
+    tokens = DriverSqlToken.of(sql);
   }
 
   /**

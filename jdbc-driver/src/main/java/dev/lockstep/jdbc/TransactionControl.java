@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.List;
 
 /**
@@ -14,7 +14,7 @@ enum TransactionControl {
 
   /** Parses SQL that is a single BEGIN, COMMIT or ROLLBACK. Returns null for anything else. */
   static TransactionControl of(String sql) {
-    return mayBe(sql) ? of(SqlToken.of(sql)) : null;
+    return mayBe(sql) ? of(DriverSqlToken.of(sql)) : null;
   }
 
   /**
@@ -24,7 +24,7 @@ enum TransactionControl {
   private static boolean mayBe(String sql) {
     int start = 0;
     for (int next = 0; next < sql.length(); start = next) {
-      next = SqlToken.afterBlank(sql, start);
+      next = DriverSqlToken.afterBlank(sql, start);
       if (next == start) {
         return switch (sql.charAt(start)) {
           case 'B', 'b' -> begins(sql, start, "BEGIN");
@@ -42,11 +42,11 @@ enum TransactionControl {
     return sql.regionMatches(true, start, word, 0, word.length());
   }
 
-  private static TransactionControl of(List<SqlToken> tokens) {
+  private static TransactionControl of(List<DriverSqlToken> tokens) {
     if (tokens.isEmpty()) {
       return null;
     }
-    SqlToken verb = tokens.get(0);
+    DriverSqlToken verb = tokens.get(0);
     if (verb.is("BEGIN")) {
       boolean kind = is(tokens, 1, "DEFERRED", "IMMEDIATE", "EXCLUSIVE");
       return isEnd(tokens, kind ? 2 : 1) ? BEGIN : null;
@@ -61,7 +61,7 @@ enum TransactionControl {
    * Returns whether the statement ends at token {@code start}, ignoring an optional {@code
    * TRANSACTION [name]} and trailing semicolons.
    */
-  private static boolean isEnd(List<SqlToken> tokens, int start) {
+  private static boolean isEnd(List<DriverSqlToken> tokens, int start) {
     int end = start;
     if (is(tokens, end, "TRANSACTION")) {
       end++;
@@ -75,7 +75,7 @@ enum TransactionControl {
     return end == tokens.size();
   }
 
-  private static boolean is(List<SqlToken> tokens, int index, String... words) {
+  private static boolean is(List<DriverSqlToken> tokens, int index, String... words) {
     for (String word : words) {
       if (index < tokens.size() && tokens.get(index).is(word)) {
         return true;

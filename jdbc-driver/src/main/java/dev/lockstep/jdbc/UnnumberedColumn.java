@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -24,11 +24,11 @@ final class UnnumberedColumn {
     if (!mayDefineTable(sql)) {
       return null;
     }
-    SqlToken before = null;
-    SqlToken column = null;
+    DriverSqlToken before = null;
+    DriverSqlToken column = null;
     int depth = 0;
-    List<SqlToken> tokens = SqlToken.of(sql);
-    for (SqlToken token : tokens) {
+    List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
+    for (DriverSqlToken token : tokens) {
       boolean begins = before != null && (before.is("(") || before.is(",")) && depth == 1;
       if (begins) {
         column = token;
@@ -52,15 +52,15 @@ final class UnnumberedColumn {
    */
   private static boolean mayDefineTable(String sql) {
     int start = 0;
-    while (start < sql.length() && SqlToken.afterBlank(sql, start) > start) {
-      start = SqlToken.afterBlank(sql, start);
+    while (start < sql.length() && DriverSqlToken.afterBlank(sql, start) > start) {
+      start = DriverSqlToken.afterBlank(sql, start);
     }
     return sql.regionMatches(true, start, "CREATE", 0, 6)
         || sql.regionMatches(true, start, "DROP", 0, 4);
   }
 
-  private static boolean isNumbering(SqlToken token) {
-    return token.kind() == SqlToken.Kind.WORD
+  private static boolean isNumbering(DriverSqlToken token) {
+    return token.kind() == DriverSqlToken.Kind.WORD
         && WORDS.contains(token.text().toUpperCase(Locale.ROOT));
   }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Array;
 import java.sql.CallableStatement;
 import java.sql.Connection;
@@ -64,6 +64,6 @@ abstract class UnsupportedConnection implements Connection {
   }
 
   private static SQLException unsupported(String method) {
-    return SqlState.NOT_SUPPORTED.exception("Connection." + method + " is not supported");
+    return DriverSqlState.NOT_SUPPORTED.exception("Connection." + method + " is not supported");
   }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.Ref;
@@ -26,7 +26,7 @@ abstract class UnsupportedPreparedStatement extends LockstepStatement implements
 
   @Override
   public void setRowId(int index, RowId value) throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception(UnsupportedResultSet.ROW_IDS);
+    throw DriverSqlState.NOT_SUPPORTED.exception(UnsupportedResultSet.ROW_IDS);
   }
 
   @Override
@@ -35,6 +35,7 @@ abstract class UnsupportedPreparedStatement extends LockstepStatement implements
   }
 
   private static SQLException unsupported(String method) {
-    return SqlState.NOT_SUPPORTED.exception("PreparedStatement." + method + " is not supported");
+    return DriverSqlState.NOT_SUPPORTED.exception(
+        "PreparedStatement." + method + " is not supported");
   }
 }

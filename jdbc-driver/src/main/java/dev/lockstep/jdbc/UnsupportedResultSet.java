@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Array;
 import java.sql.Ref;
 import java.sql.ResultSet;
@@ -44,12 +44,12 @@ abstract class UnsupportedResultSet implements ResultSet {
 
   @Override
   public RowId getRowId(int column) throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception(ROW_IDS);
+    throw DriverSqlState.NOT_SUPPORTED.exception(ROW_IDS);
   }
 
   @Override
   public RowId getRowId(String label) throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception(ROW_IDS);
+    throw DriverSqlState.NOT_SUPPORTED.exception(ROW_IDS);
   }
 
   @Override
@@ -84,12 +84,12 @@ abstract class UnsupportedResultSet implements ResultSet {
 
   @Override
   public void updateRowId(int column, RowId value) throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception(ROW_IDS);
+    throw DriverSqlState.NOT_SUPPORTED.exception(ROW_IDS);
   }
 
   @Override
   public void updateRowId(String label, RowId value) throws SQLException {
-    throw SqlState.NOT_SUPPORTED.exception(ROW_IDS);
+    throw DriverSqlState.NOT_SUPPORTED.exception(ROW_IDS);
   }
 
   @Override
@@ -103,6 +103,6 @@ abstract class UnsupportedResultSet implements ResultSet {
   }
 
   private static SQLException unsupported(String method) {
-    return SqlState.NOT_SUPPORTED.exception("ResultSet." + method + " is not supported");
+    return DriverSqlState.NOT_SUPPORTED.exception("ResultSet." + method + " is not supported");
   }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.client.SqlState;
-import dev.lockstep.protocol.Nullability;
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -56,11 +56,11 @@ abstract class UpdatableResultSet extends MovingResultSet {
   private RowEditor editor() throws SQLException {
     checkOpen();
     if (editor == null) {
-      throw SqlState.NOT_SUPPORTED.exception(
+      throw DriverSqlState.NOT_SUPPORTED.exception(
           "the result is read only: create its statement with CONCUR_UPDATABLE");
     }
     if (editor.refusal() != null) {
-      throw SqlState.NOT_SUPPORTED.exception("the result is read only: " + editor.refusal());
+      throw DriverSqlState.NOT_SUPPORTED.exception("the result is read only: " + editor.refusal());
     }
     return editor;
   }
@@ -101,7 +101,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
 
     @Override
     public ValueInfo info() {
-      return new ValueInfo(type, Nullability.POSSIBLE);
+      return new ValueInfo(type, WireNullability.POSSIBLE);
     }
 
     @Override
@@ -138,7 +138,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
   public void insertRow() throws SQLException {
     RowEditor rowEditor = editor();
     if (!inserting) {
-      throw SqlState.NO_CURRENT_ROW.exception("insertRow: call moveToInsertRow first");
+      throw DriverSqlState.NO_CURRENT_ROW.exception("insertRow: call moveToInsertRow first");
     }
     rowEditor.insert(edits == null ? new RowEdits(rows.columns().size()) : edits);
     beginInsert();
@@ -175,7 +175,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
 
   private void checkOnRow(String method) throws SQLException {
     if (inserting) {
-      throw SqlState.NO_CURRENT_ROW.exception(
+      throw DriverSqlState.NO_CURRENT_ROW.exception(
           method + ": the result is on the row to be inserted; call moveToCurrentRow first");
     }
   }

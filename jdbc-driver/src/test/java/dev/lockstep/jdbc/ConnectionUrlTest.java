@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.lockstep.jdbc.client.ClientOptions;
-import dev.lockstep.jdbc.client.ReadConsistency;
-import dev.lockstep.jdbc.client.ReadTarget;
-import dev.lockstep.jdbc.client.SslMode;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.ReadConsistency;
+import dev.lockstep.jdbc.link.ReadTarget;
+import dev.lockstep.jdbc.link.SslMode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.Driver;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.protocol.ClientMessage.Describe;
-import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -197,7 +197,7 @@ final class SettersAndGettersIT {
             message instanceof Describe
                 ? (client, requestId, normal) ->
                     new Described(
-                        true, List.of(new ValueInfo(type, Nullability.POSSIBLE)), List.of())
+                        true, List.of(new ValueInfo(type, WireNullability.POSSIBLE)), List.of())
                 : null);
     connection = DriverManager.getConnection(cluster.url(""));
     database = StoredRow.table("jdbc:sqlite::memory:");

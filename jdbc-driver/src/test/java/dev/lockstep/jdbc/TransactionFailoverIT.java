@@ -13,8 +13,8 @@ import dev.lockstep.protocol.ClientMessage.OpenSession;
 import dev.lockstep.protocol.ClientMessage.Outcome;
 import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.FailureKind;
-import dev.lockstep.protocol.TransactionMode;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.WireTransactionMode;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -518,8 +518,8 @@ final class TransactionFailoverIT {
         cluster.received(Execute.class).stream().filter(e -> e.transaction() > 0).toList();
     assertThat(steps.get(0).begin())
         .isEqualTo(
-            new TransactionOptions(
-                TransactionMode.OPTIMISTIC, 20_000, 10_000, 500, 7, 64 << 10, 1 << 20));
+            new TransactionParameters(
+                WireTransactionMode.OPTIMISTIC, 20_000, 10_000, 500, 7, 64 << 10, 1 << 20));
     assertThat(steps.get(1).begin()).isNull();
   }
 

@@ -16,7 +16,7 @@ import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.WireWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -194,7 +194,7 @@ public final class ProtocolClient implements AutoCloseable {
     private final List<StatementCall> calls;
     private long sequence;
     private long transaction;
-    private TransactionOptions begin = TransactionOptions.DEFAULT;
+    private TransactionParameters begin = TransactionParameters.DEFAULT;
     private RowsSeen seen = RowsSeen.NONE;
     private boolean readOnly;
     private Expectation expectation = Expectation.ANY;
@@ -227,7 +227,7 @@ public final class ProtocolClient implements AutoCloseable {
     }
 
     /** What the transaction begins with; null if it must be there already. */
-    public Call begin(TransactionOptions value) {
+    public Call begin(TransactionParameters value) {
       begin = value;
       return this;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.protocol.scram.ScramClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -223,7 +224,7 @@ public sealed interface ClientMessage extends Message {
       SessionId session,
       long sequence,
       long transaction,
-      TransactionOptions begin,
+      TransactionParameters begin,
       boolean readOnly,
       Expectation expectation,
       GeneratedKeys keys,
@@ -267,7 +268,7 @@ public sealed interface ClientMessage extends Message {
         SessionId session,
         long sequence,
         long transaction,
-        TransactionOptions begin,
+        TransactionParameters begin,
         boolean readOnly,
         Expectation expectation,
         GeneratedKeys keys,
@@ -335,7 +336,7 @@ public sealed interface ClientMessage extends Message {
       if ((flags & ~(BEGINS | FITS_ANSWER)) != 0) {
         throw new ProtocolException("unknown flags of a step: " + flags);
       }
-      TransactionOptions begin = (flags & BEGINS) == 0 ? null : TransactionOptions.decode(in);
+      TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
       boolean readOnly = in.readBoolean();
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
@@ -471,7 +472,7 @@ public sealed interface ClientMessage extends Message {
       SessionId session,
       long transaction,
       boolean readOnly,
-      TransactionOptions options,
+      TransactionParameters options,
       long clockMillis,
       long seed,
       int timeoutMillis,
@@ -534,7 +535,7 @@ public sealed interface ClientMessage extends Message {
       SessionId session = SessionId.decode(in);
       long transaction = in.readNonNegativeLong("transaction");
       boolean readOnly = in.readBoolean();
-      TransactionOptions options = TransactionOptions.decode(in);
+      TransactionParameters options = TransactionParameters.decode(in);
       long clockMillis = in.readNonNegativeLong("clock");
       long seed = in.readLong();
       int timeoutMillis = in.readNonNegativeInt(Integer.MAX_VALUE, "timeout");

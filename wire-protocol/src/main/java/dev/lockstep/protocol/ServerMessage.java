@@ -1,5 +1,6 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.protocol.scram.ScramClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -8,8 +8,8 @@ import java.util.Objects;
  * @param type the type name as in a column declaration; {@code ANY} if unknown
  * @param nullability for a parameter, whether NULL is accepted
  */
-public record ValueInfo(String type, Nullability nullability) {
-  public static final ValueInfo UNKNOWN = new ValueInfo("ANY", Nullability.UNKNOWN);
+public record ValueInfo(String type, WireNullability nullability) {
+  public static final ValueInfo UNKNOWN = new ValueInfo("ANY", WireNullability.UNKNOWN);
 
   public ValueInfo {
     Objects.requireNonNull(type, "type");
@@ -23,6 +23,6 @@ public record ValueInfo(String type, Nullability nullability) {
 
   static ValueInfo decode(WireReader in) {
     return new ValueInfo(
-        in.readString(Limits.TYPE_BYTES_MAX, "bytes of a type"), Nullability.decode(in));
+        in.readString(Limits.TYPE_BYTES_MAX, "bytes of a type"), WireNullability.decode(in));
   }
 }

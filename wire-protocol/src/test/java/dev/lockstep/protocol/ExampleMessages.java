@@ -28,9 +28,9 @@ final class ExampleMessages {
   private static final ClusterMember OTHER_MEMBER =
       new ClusterMember("n2", "::1", 65535, 0, ClusterMember.Role.LEAVING, "");
 
-  private static final TransactionOptions OPTIONS =
-      new TransactionOptions(
-          TransactionMode.OPTIMISTIC, 600_000, 300_000, 60_000, 10_000, 1 << 20, 1 << 19);
+  private static final TransactionParameters OPTIONS =
+      new TransactionParameters(
+          WireTransactionMode.OPTIMISTIC, 600_000, 300_000, 60_000, 10_000, 1 << 20, 1 << 19);
 
   private static final RowsSeen SEEN =
       new RowsSeen(200, new Fingerprint(0x0011223344556677L, 0x8899AABBCCDDEEFFL));
@@ -149,7 +149,7 @@ final class ExampleMessages {
                 SessionId.NONE,
                 1,
                 true,
-                TransactionOptions.DEFAULT,
+                TransactionParameters.DEFAULT,
                 0,
                 0,
                 0,
@@ -206,12 +206,12 @@ final class ExampleMessages {
             new ServerMessage.Rows(RowBatch.EMPTY, true),
             new ServerMessage.Described(
                 false,
-                List.of(new ValueInfo("VARCHAR(20)", Nullability.NEVER), ValueInfo.UNKNOWN),
+                List.of(new ValueInfo("VARCHAR(20)", WireNullability.NEVER), ValueInfo.UNKNOWN),
                 List.of(
                     new DescribedColumn(
-                        COLUMNS.get(0), new ValueInfo("BIGINT", Nullability.NEVER), true),
+                        COLUMNS.get(0), new ValueInfo("BIGINT", WireNullability.NEVER), true),
                     new DescribedColumn(
-                        COLUMNS.get(2), new ValueInfo("BIGINT", Nullability.POSSIBLE), false))),
+                        COLUMNS.get(2), new ValueInfo("BIGINT", WireNullability.POSSIBLE), false))),
             new ServerMessage.Described(true, List.of(), List.of()),
             new ServerMessage.Failure(
                 FailureKind.STATEMENT,

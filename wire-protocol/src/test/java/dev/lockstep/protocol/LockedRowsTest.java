@@ -37,7 +37,7 @@ final class LockedRowsTest {
         SessionId.NONE,
         1,
         false,
-        TransactionOptions.DEFAULT,
+        TransactionParameters.DEFAULT,
         1,
         2,
         0,

@@ -29,7 +29,7 @@ final class RoundTripPropertyTest {
   }
 
   private static ValueInfo info(Column column) {
-    Nullability[] all = Nullability.values();
+    WireNullability[] all = WireNullability.values();
     return new ValueInfo("T" + column.label().length(), all[column.label().length() % all.length]);
   }
 
@@ -176,9 +176,9 @@ final class RoundTripPropertyTest {
                     size % 4 == 1 ? List.of() : script));
   }
 
-  private static TransactionOptions options(int size) {
-    return new TransactionOptions(
-        size % 2 == 0 ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC,
+  private static TransactionParameters options(int size) {
+    return new TransactionParameters(
+        size % 2 == 0 ? WireTransactionMode.QUEUED : WireTransactionMode.OPTIMISTIC,
         size,
         size / 2,
         size / 3,

@@ -37,7 +37,7 @@ final class S3Clients {
    * @throws IOException if the CA bundle cannot be read
    */
   static S3Client open(StoreLocation location, boolean patient) throws IOException {
-    PatientRetries retries = patient ? new PatientRetries(location.toString()) : null;
+    BackoffRetryStrategy retries = patient ? new BackoffRetryStrategy(location.toString()) : null;
     TrustManager[] trust = StoreAuthority.trust();
     Region region = regionOf(location);
     S3Client client =

@@ -34,7 +34,7 @@ final class ScriptReader implements Closeable {
   /** Buffered input that does not yet form a complete statement. */
   private final StringBuilder open = new StringBuilder();
 
-  private OpenText state = new OpenText();
+  private StatementEndScanner state = new StatementEndScanner();
   private int openLine = 1;
   private int line;
 
@@ -80,7 +80,7 @@ final class ScriptReader implements Closeable {
       return;
     }
     take(length);
-    state = new OpenText();
+    state = new StatementEndScanner();
     state.read(open);
   }
 

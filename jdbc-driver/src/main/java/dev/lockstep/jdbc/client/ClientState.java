@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Cluster;
+import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.protocol.SessionId;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,5 +1,15 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.Cluster;
+import dev.lockstep.jdbc.link.Clusters;
+import dev.lockstep.jdbc.link.Link;
+import dev.lockstep.jdbc.link.Links;
+import dev.lockstep.jdbc.link.NetworkTimeoutException;
+import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
@@ -60,7 +70,7 @@ public final class ClusterClient implements AutoCloseable {
    * The operation that is currently converting the transaction from read-only to read-write, or
    * null. This field is written only while holding {@code lock}.
    */
-  private volatile Upgrade upgrade;
+  private volatile TransactionUpgrade upgrade;
 
   /**
    * Whether this client shares its {@link Cluster} object (the known leader, members and log index)
@@ -108,7 +118,7 @@ public final class ClusterClient implements AutoCloseable {
     } catch (InterruptedException e) {
       client.abort();
       Thread.currentThread().interrupt();
-      throw SqlState.CONNECTION_NOT_ESTABLISHED.exception("interrupted while connecting", e);
+      throw DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception("interrupted while connecting", e);
     } catch (SQLException | RuntimeException e) {
       client.abort();
       throw e;
@@ -227,12 +237,12 @@ public final class ClusterClient implements AutoCloseable {
       }
       return execution;
     } catch (SQLException e) {
-      if (request.readOnly() || !SqlState.READ_ONLY.code().equals(e.getSQLState())) {
+      if (request.readOnly() || !DriverSqlState.READ_ONLY.code().equals(e.getSQLState())) {
         transaction.streamed().add(request, e, transaction.endsWith(reading));
         throw e;
       }
     }
-    upgrade = new Upgrade(this, state, transaction, request);
+    upgrade = new TransactionUpgrade(this, state, transaction, request);
     try {
       return upgrade.run();
     } finally {
@@ -362,7 +372,7 @@ public final class ClusterClient implements AutoCloseable {
         // The node did not confirm the rollback. Closing the socket ends the transaction anyway.
         links.leave(link);
       }
-    } catch (SilenceException e) {
+    } catch (NetworkTimeoutException e) {
       throw silence(e);
     } catch (IOException e) {
       links.lost(link);
@@ -465,7 +475,7 @@ public final class ClusterClient implements AutoCloseable {
   Described describeAtNode(String sql, int statement, boolean readOnly) throws SQLException {
     ServerMessage answer =
         exchange(
-                new Inquiry(new ClientMessage.Describe(sql, statement)),
+                new IdempotentRequest(new ClientMessage.Describe(sql, statement)),
                 0,
                 readOnly && options.readTarget() != ReadTarget.PRIMARY)
             .message();
@@ -483,7 +493,7 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      Exchange.Answer answer = exchange(Inquiry.ofLinearizableQuery(sql), 0, false);
+      Exchange.Answer answer = exchange(IdempotentRequest.ofLinearizableQuery(sql), 0, false);
       return executed(answer).results().get(0).rows().batch();
     } finally {
       lock.unlock();
@@ -506,7 +516,7 @@ public final class ClusterClient implements AutoCloseable {
       }
       Cursor cursor = result.current();
       if (cursor.failure() != null && !cursor.isHeld()) {
-        throw SqlState.NO_CURRENT_ROW.exception("the result is closed", cursor.failure());
+        throw DriverSqlState.NO_CURRENT_ROW.exception("the result is closed", cursor.failure());
       }
       Rows rows = cursor.isHeld() ? fetchHere(cursor, fetchSize) : null;
       if (rows == null) {
@@ -516,7 +526,7 @@ public final class ClusterClient implements AutoCloseable {
       return rows;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw SqlState.CANCELED.exception("interrupted while waiting for the cluster", e);
+      throw DriverSqlState.CANCELED.exception("interrupted while waiting for the cluster", e);
     } finally {
       lock.unlock();
     }
@@ -529,12 +539,12 @@ public final class ClusterClient implements AutoCloseable {
   private Rows fetchHere(Cursor cursor, int fetchSize) throws SQLException, InterruptedException {
     Link link = cursor.link();
     ClientMessage fetch = new ClientMessage.Fetch(cursor.id(), fetchSize);
-    Retry retry = new Retry(new Inquiry(fetch), options.failoverTimeoutMillis(), 0);
+    Retry retry = new Retry(new IdempotentRequest(fetch), options.failoverTimeoutMillis(), 0);
     while (true) {
       ServerMessage answer;
       try {
         answer = links.call(link, fetch, 0);
-      } catch (SilenceException e) {
+      } catch (NetworkTimeoutException e) {
         throw silence(e);
       } catch (IOException e) {
         DriverLog.fine("a result was lost with its link", e);
@@ -569,7 +579,7 @@ public final class ClusterClient implements AutoCloseable {
   private Rows fetchElsewhere(Cursor cursor, int fetchSize) throws SQLException {
     checkOpen();
     if (!cursor.canMove()) {
-      throw SqlState.TRANSACTION_LOST.exception(
+      throw DriverSqlState.TRANSACTION_LOST.exception(
           "the node with the rest of the result was lost, and a text with several results cannot"
               + " continue elsewhere; run it again");
     }
@@ -580,7 +590,7 @@ public final class ClusterClient implements AutoCloseable {
     if (inTransaction) {
       transaction.checkNotEnded();
     } else if (cursor.needsTransaction()) {
-      throw SqlState.NO_CURRENT_ROW.exception(
+      throw DriverSqlState.NO_CURRENT_ROW.exception(
           "the node with the rest of the result was lost after its transaction had ended");
     }
     Exchange.Answer answer =
@@ -593,7 +603,7 @@ public final class ClusterClient implements AutoCloseable {
     List<StatementResult> results = executed(answer).results();
     RowSet rows = results.size() == 1 ? results.get(0).rows() : null;
     if (rows == null || !rows.columns().equals(cursor.columns())) {
-      throw SqlState.TRANSACTION_LOST.exception(
+      throw DriverSqlState.TRANSACTION_LOST.exception(
           "the node of the result was lost, and the result has other columns now");
     }
     cursor.movedTo(answer.link(), rows.cursor());
@@ -672,7 +682,7 @@ public final class ClusterClient implements AutoCloseable {
           return false;
         }
         links.leave(link.get());
-      } catch (SilenceException e) {
+      } catch (NetworkTimeoutException e) {
         links.abort();
         return false;
       } catch (IOException e) {
@@ -728,7 +738,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Cancels the request in progress, if any. The request then fails with SQLSTATE 57014. */
   public void cancel() throws SQLException {
-    Upgrade upgrading = upgrade;
+    TransactionUpgrade upgrading = upgrade;
     if (upgrading != null) {
       upgrading.cancel();
     }
@@ -817,7 +827,7 @@ public final class ClusterClient implements AutoCloseable {
     try {
       return current.run();
     } catch (SQLException e) {
-      if (SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
+      if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
         // Close the connection, so that the application cannot run statements that depend on a
         // write whose outcome is unknown.
         abort();
@@ -843,17 +853,17 @@ public final class ClusterClient implements AutoCloseable {
 
   private void checkOpen() throws SQLException {
     if (isClosed()) {
-      throw SqlState.CLOSED.exception("the connection is closed");
+      throw DriverSqlState.CLOSED.exception("the connection is closed");
     }
   }
 
-  private SQLException silence(SilenceException e) {
+  private SQLException silence(NetworkTimeoutException e) {
     abort();
-    return SqlState.CONNECTION_FAILED.exception(
+    return DriverSqlState.CONNECTION_FAILED.exception(
         "the connection is closed, its network timeout is over: " + e.getMessage(), e);
   }
 
   private static SQLException unexpected(ServerMessage answer) {
-    return SqlState.PROTOCOL_VIOLATION.exception("the node answered with " + answer.type());
+    return DriverSqlState.PROTOCOL_VIOLATION.exception("the node answered with " + answer.type());
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowBatch;
@@ -47,15 +48,15 @@ public final class Cursor {
   private boolean detached;
 
   /**
-   * Rows that the next fetch must return without asking a node, or null. When an {@link Upgrade}
-   * makes the transaction read-write, it runs the query again. That run may deliver rows beyond
-   * those the application has received, and they are kept here.
+   * Rows that the next fetch must return without asking a node, or null. When an {@link
+   * TransactionUpgrade} makes the transaction read-write, it runs the query again. That run may
+   * deliver rows beyond those the application has received, and they are kept here.
    */
   private Rows pending;
 
   /**
-   * The replacement of this cursor, or null. A cursor is replaced when an {@link Upgrade} makes the
-   * transaction read-write and runs the query again.
+   * The replacement of this cursor, or null. A cursor is replaced when an {@link
+   * TransactionUpgrade} makes the transaction read-write and runs the query again.
    */
   private Cursor successor;
 

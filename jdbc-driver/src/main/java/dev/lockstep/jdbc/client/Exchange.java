@@ -1,5 +1,10 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.link.Link;
+import dev.lockstep.jdbc.link.Links;
+import dev.lockstep.jdbc.link.NetworkTimeoutException;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Configure;
 import dev.lockstep.protocol.ClientMessage.OpenSession;
@@ -80,7 +85,8 @@ final class Exchange {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       // The connection is still usable, so do not report a connection failure.
-      SqlState code = operation.mayBeApplied() ? SqlState.OUTCOME_UNKNOWN : SqlState.CANCELED;
+      DriverSqlState code =
+          operation.mayBeApplied() ? DriverSqlState.OUTCOME_UNKNOWN : DriverSqlState.CANCELED;
       throw code.exception("interrupted while waiting for the cluster", e);
     }
   }
@@ -91,7 +97,7 @@ final class Exchange {
     Optional<Link> link = wanted != null ? Optional.of(wanted) : search(deadline);
     checkNotAborted(null);
     if (cancelled) {
-      operation.giveUp(SqlState.CANCELED.exception("the statement was cancelled"));
+      operation.giveUp(DriverSqlState.CANCELED.exception("the statement was cancelled"));
     } else if (retry.isStatementOver()) {
       operation.giveUp(retry.timeout());
     }
@@ -110,7 +116,7 @@ final class Exchange {
       if (operation.mayBeApplied()) {
         // Reconnecting failed, for example because the nodes now reject the user's login. The
         // driver therefore cannot ask whether the write was applied.
-        throw SqlState.OUTCOME_UNKNOWN.exception(
+        throw DriverSqlState.OUTCOME_UNKNOWN.exception(
             "it is not known whether the write was applied: " + e.getMessage(), e);
       }
       throw e;
@@ -130,7 +136,7 @@ final class Exchange {
     }
     if (link.welcome().version() < Configure.VERSION) {
       operation.giveUp(
-          SqlState.NOT_SUPPORTED.exception(
+          DriverSqlState.NOT_SUPPORTED.exception(
               link.address()
                   + " runs Lockstep "
                   + link.welcome().productVersion()
@@ -157,16 +163,18 @@ final class Exchange {
       return links.call(link, message, retry.answerDeadline(), operation::waits);
     } catch (ProtocolException e) {
       operation.giveUp(
-          SqlState.TOO_LARGE.exception(
+          DriverSqlState.TOO_LARGE.exception(
               "the statement with its parameters is too large: " + e.getMessage(), e));
       return null;
-    } catch (SilenceException e) {
+    } catch (NetworkTimeoutException e) {
       links.abort();
       if (preparation == null) {
         operation.lost();
       }
-      SqlState code =
-          operation.mayBeApplied() ? SqlState.OUTCOME_UNKNOWN : SqlState.CONNECTION_FAILED;
+      DriverSqlState code =
+          operation.mayBeApplied()
+              ? DriverSqlState.OUTCOME_UNKNOWN
+              : DriverSqlState.CONNECTION_FAILED;
       throw code.exception(
           "the connection is closed, its network timeout is over: " + e.getMessage(), e);
     } catch (IOException e) {
@@ -248,8 +256,10 @@ final class Exchange {
 
   private void checkNotAborted(Exception cause) throws SQLException {
     if (links.isAborted()) {
-      SqlState code =
-          operation.mayBeApplied() ? SqlState.OUTCOME_UNKNOWN : SqlState.CONNECTION_FAILED;
+      DriverSqlState code =
+          operation.mayBeApplied()
+              ? DriverSqlState.OUTCOME_UNKNOWN
+              : DriverSqlState.CONNECTION_FAILED;
       throw code.exception("the connection was closed by another thread", cause);
     }
   }

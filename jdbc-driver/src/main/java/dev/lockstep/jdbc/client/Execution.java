@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;

@@ -1,12 +1,13 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.jdbc.metadata.SqlToken;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -83,7 +84,7 @@ public record ExecutionRequest(
       ClientState state,
       long sequence,
       long transaction,
-      TransactionOptions begin,
+      TransactionParameters begin,
       int timeoutMillisLeft,
       ClientOptions options,
       RowsSeen seen,
@@ -157,9 +158,9 @@ public record ExecutionRequest(
   private static String withoutQuotesAndComments(String sql) {
     StringBuilder code = new StringBuilder();
     int end = 0;
-    for (SqlToken token : SqlToken.of(sql)) {
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
       boolean quoted =
-          token.kind() == SqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
+          token.kind() == DriverSqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
       code.append(token.start() > end ? " " : "").append(quoted ? "''" : token.text());
       end = token.end();
     }

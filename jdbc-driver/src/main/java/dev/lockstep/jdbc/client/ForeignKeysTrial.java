@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
@@ -74,7 +75,7 @@ final class ForeignKeysTrial {
   }
 
   private static SQLException refusal(String reason) {
-    return SqlState.WRONG_TRANSACTION_STATE.exception(
+    return DriverSqlState.WRONG_TRANSACTION_STATE.exception(
         "PRAGMA foreign_keys = OFF comes too late, because " + reason + ": commit first");
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import java.nio.file.Path;
 import java.sql.Connection;

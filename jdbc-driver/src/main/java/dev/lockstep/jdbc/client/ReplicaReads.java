@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Cluster;
+import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.jdbc.spi.LocalReplica.Requirements;
 import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Rows;
@@ -68,14 +69,14 @@ final class ReplicaTransaction {
     try {
       for (Step step : steps) {
         if (!hasRows(client, client.step(remote, step.request(), follower), step.rows())) {
-          throw SqlState.TRANSACTION_LOST.exception(
+          throw DriverSqlState.TRANSACTION_LOST.exception(
               "the read-only transaction had to move from the replica to a node, and rows that it"
                   + " has read have changed; run it again");
         }
       }
     } catch (SQLException e) {
       client.endTransaction(e);
-      if (SqlState.TRANSACTION_LOST.code().equals(e.getSQLState())) {
+      if (DriverSqlState.TRANSACTION_LOST.code().equals(e.getSQLState())) {
         remote.lostTo(e);
       }
       throw e;

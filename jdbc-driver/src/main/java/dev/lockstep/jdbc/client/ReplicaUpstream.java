@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,7 +40,7 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
       // first response, and that message sets definitionIndex.
       client.describe("", 0, true);
       if (upstream.definitionIndex < 0) {
-        throw SqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");
+        throw DriverSqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");
       }
       return upstream;
     } catch (SQLException | RuntimeException | Error e) {

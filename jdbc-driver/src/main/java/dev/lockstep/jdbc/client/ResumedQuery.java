@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.RowsSeen;
 

@@ -1,5 +1,8 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.link.Cluster;
 import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -163,7 +166,7 @@ final class Retry {
         String.format("%.1f s", (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1));
     String last = lastFailure == null ? "" : "; last error: " + lastFailure.getMessage();
     if (operation.mayBeApplied()) {
-      return SqlState.OUTCOME_UNKNOWN.exception(
+      return DriverSqlState.OUTCOME_UNKNOWN.exception(
           "it is not known whether the write was applied: no answer for " + seconds + last,
           lastFailure);
     }
@@ -173,14 +176,14 @@ final class Retry {
     if (lastFailure instanceof NodeFailure failure && failure.isBusy()) {
       return failure.toSqlException();
     }
-    return SqlState.CONNECTION_FAILED.exception(
+    return DriverSqlState.CONNECTION_FAILED.exception(
         "no leader for " + seconds + "; nothing was changed" + last, lastFailure);
   }
 
   /** Returns the exception for an expired statement timeout. */
   SQLException timeout() {
     String last = lastFailure == null ? "" : "; last error: " + lastFailure.getMessage();
-    return SqlState.timeout(
+    return DriverSqlState.timeout(
         "the statement's time limit of " + timeoutMillis + " ms is over" + last, lastFailure);
   }
 

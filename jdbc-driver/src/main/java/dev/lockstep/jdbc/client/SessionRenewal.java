@@ -1,5 +1,9 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.link.Cluster;
+import dev.lockstep.jdbc.link.Link;
+import dev.lockstep.jdbc.link.NodeFinder;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;

@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Cluster;
+import dev.lockstep.jdbc.link.Clusters;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.ServerMessage.Described;
 import java.nio.file.Path;

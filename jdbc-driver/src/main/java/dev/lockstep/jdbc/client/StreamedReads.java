@@ -15,10 +15,10 @@ import java.util.Objects;
  * Records a transaction's queries and hashes of their results, from the moment the driver makes the
  * transaction read-only to stream a large result.
  *
- * <p>If the application later writes, {@link Upgrade} repeats these queries in a read-write
- * transaction and checks that the results are unchanged. The driver computes the hashes itself,
- * because the node's hashes from a read-only transaction are not valid in a read-write transaction.
- * Guarded by the client's lock.
+ * <p>If the application later writes, {@link TransactionUpgrade} repeats these queries in a
+ * read-write transaction and checks that the results are unchanged. The driver computes the hashes
+ * itself, because the node's hashes from a read-only transaction are not valid in a read-write
+ * transaction. Guarded by the client's lock.
  */
 final class StreamedReads {
   /**

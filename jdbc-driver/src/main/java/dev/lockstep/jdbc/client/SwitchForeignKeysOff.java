@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 
 /**

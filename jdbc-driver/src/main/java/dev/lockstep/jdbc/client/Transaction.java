@@ -1,5 +1,8 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Receipt;
@@ -274,7 +277,7 @@ final class Transaction {
    */
   void checkNotEnded() throws SQLException {
     if (end != null) {
-      throw SqlState.TRANSACTION_ABORTED.exception(
+      throw DriverSqlState.TRANSACTION_ABORTED.exception(
           "the transaction was ended and nothing of it is stored; call rollback() before the next"
               + " one. It was ended because "
               + end.getMessage(),
@@ -341,7 +344,7 @@ final class Transaction {
   }
 
   SQLException notKept() {
-    return SqlState.TRANSACTION_LOST.exception(
+    return DriverSqlState.TRANSACTION_LOST.exception(
         "the leader was lost, and the transaction cannot continue elsewhere because its SQL is"
             + " larger than failoverScriptSizeMax, "
             + script.bytesMax()

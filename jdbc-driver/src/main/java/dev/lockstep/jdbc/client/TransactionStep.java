@@ -1,5 +1,9 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.link.ClientOptions;
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;

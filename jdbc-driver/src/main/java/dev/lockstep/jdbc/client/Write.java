@@ -1,5 +1,8 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Outcome;
 import java.sql.SQLException;
@@ -110,7 +113,7 @@ abstract class Write extends Operation {
   }
 
   private static SQLException unknown(String why, Exception reason) {
-    return SqlState.OUTCOME_UNKNOWN.exception(
+    return DriverSqlState.OUTCOME_UNKNOWN.exception(
         "it is not known whether the write was applied: " + why, reason);
   }
 

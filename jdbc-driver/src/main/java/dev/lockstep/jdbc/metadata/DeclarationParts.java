@@ -9,15 +9,15 @@ import java.util.List;
  * @param parts the tokens of each list element
  * @param end the index of the token after the closing parenthesis
  */
-public record DeclarationParts(List<List<SqlToken>> parts, int end) {
+public record DeclarationParts(List<List<DriverSqlToken>> parts, int end) {
   /** Parses the first parenthesized list at or after the token index {@code from}. */
-  public static DeclarationParts of(List<SqlToken> tokens, int from) {
-    List<List<SqlToken>> parts = new ArrayList<>();
-    List<SqlToken> part = new ArrayList<>();
+  public static DeclarationParts of(List<DriverSqlToken> tokens, int from) {
+    List<List<DriverSqlToken>> parts = new ArrayList<>();
+    List<DriverSqlToken> part = new ArrayList<>();
     int depth = 0;
     int i = from;
     for (; i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
+      DriverSqlToken token = tokens.get(i);
       if (token.is(")") && --depth == 0) {
         break;
       }

@@ -21,10 +21,10 @@ record IndexDeclaration(List<String> terms, String condition) {
     if (sql == null) {
       return NONE;
     }
-    List<SqlToken> tokens = SqlToken.of(sql);
+    List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
     DeclarationParts parts = DeclarationParts.of(tokens, 0);
     List<String> terms = new ArrayList<>();
-    for (List<SqlToken> part : parts.parts()) {
+    for (List<DriverSqlToken> part : parts.parts()) {
       int end = part.size();
       if (end > 1 && (part.get(end - 1).is("ASC") || part.get(end - 1).is("DESC"))) {
         end--;

@@ -41,7 +41,7 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
       return NONE;
     }
     Reader reader = new Reader();
-    DeclarationParts.of(SqlToken.of(sql), 0).parts().forEach(reader::read);
+    DeclarationParts.of(DriverSqlToken.of(sql), 0).parts().forEach(reader::read);
     return new TableDeclaration(reader.primaryKey, List.copyOf(reader.foreignKeys));
   }
 
@@ -72,7 +72,7 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
     private final List<ForeignKey> foreignKeys = new ArrayList<>();
     private String primaryKey;
 
-    void read(List<SqlToken> part) {
+    void read(List<DriverSqlToken> part) {
       String name = null;
       int i = !part.isEmpty() && CONSTRAINTS.contains(part.get(0).keyword()) ? 0 : 1;
       int depth = 0;
@@ -102,7 +102,7 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
       }
     }
 
-    private void defer(List<SqlToken> part, int position) {
+    private void defer(List<DriverSqlToken> part, int position) {
       if (foreignKeys.isEmpty() || part.get(position - 1).is("NOT")) {
         return;
       }

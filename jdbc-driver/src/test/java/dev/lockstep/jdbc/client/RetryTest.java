@@ -17,7 +17,8 @@ final class RetryTest {
 
   private static final int FAILOVER_MILLIS = 50;
 
-  private final Retry retry = new Retry(new Inquiry(new ClientMessage.Ping()), FAILOVER_MILLIS, 0);
+  private final Retry retry =
+      new Retry(new IdempotentRequest(new ClientMessage.Ping()), FAILOVER_MILLIS, 0);
 
   private boolean isOver() {
     return retry.searchDeadline() - System.nanoTime() <= 0;

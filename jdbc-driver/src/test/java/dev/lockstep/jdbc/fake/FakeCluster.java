@@ -18,7 +18,6 @@ import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Frame;
-import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
@@ -39,6 +38,7 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -585,7 +585,7 @@ public final class FakeCluster implements AutoCloseable {
             column ->
                 new DescribedColumn(
                     column,
-                    new ValueInfo(column.declaredType(), Nullability.POSSIBLE),
+                    new ValueInfo(column.declaredType(), WireNullability.POSSIBLE),
                     column.label().equals("id")))
         .toList();
   }

@@ -7,7 +7,7 @@ import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,14 +15,14 @@ import java.util.List;
 final class FakeTransaction {
   private final long number;
   private final long clock;
-  private final TransactionOptions options;
+  private final TransactionParameters options;
   private final List<Step> steps = new ArrayList<>();
   private final List<String> writes = new ArrayList<>();
   private long rowid;
 
   record Step(Execute execute, Fingerprint seen) {}
 
-  FakeTransaction(long number, long clock, long rowid, TransactionOptions options) {
+  FakeTransaction(long number, long clock, long rowid, TransactionParameters options) {
     this.number = number;
     this.clock = clock;
     this.rowid = rowid;
@@ -57,7 +57,7 @@ final class FakeTransaction {
     return clock;
   }
 
-  TransactionOptions options() {
+  TransactionParameters options() {
     return options;
   }
 

@@ -68,7 +68,7 @@ public final class LockstepDatabaseType extends BaseDatabaseType {
       Configuration configuration,
       JdbcConnectionFactory connectionFactory,
       StatementInterceptor interceptor) {
-    return new LockstepDatabase(configuration, connectionFactory, interceptor);
+    return new LockstepFlywayDatabase(configuration, connectionFactory, interceptor);
   }
 
   @Override

@@ -7,7 +7,7 @@ import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /** The schema {@code main}: it cannot be created or dropped, only filled and emptied. */
-final class LockstepSchema extends Schema<LockstepDatabase, LockstepTable> {
+final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable> {
   /**
    * Excludes the internal tables of SQLite and Lockstep, which share the {@code sqlite_} prefix.
    */
@@ -27,7 +27,7 @@ final class LockstepSchema extends Schema<LockstepDatabase, LockstepTable> {
           + OF_THE_USER
           + " ORDER BY name";
 
-  LockstepSchema(JdbcTemplate jdbcTemplate, LockstepDatabase database, String name) {
+  LockstepSchema(JdbcTemplate jdbcTemplate, LockstepFlywayDatabase database, String name) {
     super(jdbcTemplate, database, name);
   }
 

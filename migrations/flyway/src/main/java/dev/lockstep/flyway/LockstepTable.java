@@ -5,9 +5,12 @@ import org.flywaydb.core.internal.database.base.Table;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /** A table as Flyway sees it, mainly the schema history table. */
-final class LockstepTable extends Table<LockstepDatabase, LockstepSchema> {
+final class LockstepTable extends Table<LockstepFlywayDatabase, LockstepSchema> {
   LockstepTable(
-      JdbcTemplate jdbcTemplate, LockstepDatabase database, LockstepSchema schema, String name) {
+      JdbcTemplate jdbcTemplate,
+      LockstepFlywayDatabase database,
+      LockstepSchema schema,
+      String name) {
     super(jdbcTemplate, database, schema, name);
   }
 
@@ -26,8 +29,8 @@ final class LockstepTable extends Table<LockstepDatabase, LockstepSchema> {
   }
 
   /**
-   * Does nothing: the named lock from {@link LockstepConnection#lock} and Flyway's transaction
-   * already exclude other migrators.
+   * Does nothing: the named lock from {@link LockstepFlywayConnection#lock} and Flyway's
+   * transaction already exclude other migrators.
    */
   @Override
   protected void doLock() {}

@@ -1,6 +1,6 @@
 package dev.lockstep.server.access;
 
-import dev.lockstep.protocol.ScramVerifier;
+import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.statement.Privilege;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.protocol.ChannelBinding;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.protocol.ScramServer;
-import dev.lockstep.protocol.ScramVerifier;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.scram.ChannelBinding;
+import dev.lockstep.protocol.scram.ScramServer;
+import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.access.LoginDelays;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.client.ClientService.Greeting;

@@ -85,9 +85,9 @@ final class ContentReader implements AutoCloseable {
    * Hashes rows starting at {@code from}, continuing into the following tables until roughly the
    * row or byte limit is reached.
    */
-  ContentPart slice(ContentPlace from, int rowsMax, int bytesMax) throws SQLException {
+  ContentPart slice(ContentPosition from, int rowsMax, int bytesMax) throws SQLException {
     Hasher hasher = Hashing.murmur3_128().newHasher();
-    ContentPlace place = from;
+    ContentPosition place = from;
     int rows = 0;
     long bytes = 0;
     while (true) {
@@ -100,7 +100,7 @@ final class ContentReader implements AutoCloseable {
       if (part.next().length == 0 || rows >= rowsMax || bytes >= bytesMax) {
         return new ContentPart(part.table(), rows, digestOf(hasher), part.next(), "");
       }
-      place = ContentPlace.decode(part.next());
+      place = ContentPosition.decode(part.next());
     }
   }
 
@@ -110,7 +110,8 @@ final class ContentReader implements AutoCloseable {
    * @param rowsMax the maximum number of rows; 0 to limit only the bytes
    * @param text whether to include the last row in human-readable form
    */
-  ContentPart part(ContentPlace from, int rowsMax, int bytesMax, boolean text) throws SQLException {
+  ContentPart part(ContentPosition from, int rowsMax, int bytesMax, boolean text)
+      throws SQLException {
     return new Run(rowsMax == 0 ? UNLIMITED : rowsMax, bytesMax, text).read(from);
   }
 
@@ -130,7 +131,7 @@ final class ContentReader implements AutoCloseable {
       this.text = text;
     }
 
-    ContentPart read(ContentPlace from) throws SQLException {
+    ContentPart read(ContentPosition from) throws SQLException {
       Table table = tableAt(from);
       if (table == null) {
         return new ContentPart("", 0, digestOf(hasher), new byte[0], "");
@@ -141,7 +142,9 @@ final class ContentReader implements AutoCloseable {
       if (next == null) {
         Table following = following(table.name());
         next =
-            following == null ? new byte[0] : ContentPlace.beginningOf(following.name()).encode();
+            following == null
+                ? new byte[0]
+                : ContentPosition.beginningOf(following.name()).encode();
       }
       String name = table.name().equals(SCHEMA) ? "sqlite_schema" : table.name();
       return new ContentPart(name, rows, digestOf(hasher), next, lastRow);
@@ -169,7 +172,7 @@ final class ContentReader implements AutoCloseable {
             if (rows >= rowsMax || bytes >= bytesMax || rows == Limits.ROWS_MAX) {
               Object[] keyOfRow =
                   numbered ? new Object[] {number + rows} : keyOf(row, table.keyColumns());
-              byte[] next = new ContentPlace(table.name(), keyOfRow).encode();
+              byte[] next = new ContentPosition(table.name(), keyOfRow).encode();
               if (next != null) {
                 if (text) {
                   int shown = WITH_SECRETS.contains(table.name()) ? table.keyColumns() : columns;
@@ -233,7 +236,7 @@ final class ContentReader implements AutoCloseable {
   }
 
   /** Returns the table that a position refers to, or the next table if that table was dropped. */
-  private Table tableAt(ContentPlace place) throws SQLException {
+  private Table tableAt(ContentPosition place) throws SQLException {
     if (place.table().isEmpty() || place.table().equals(SCHEMA)) {
       return new Table(SCHEMA, SCHEMA_ROWS, numbered(SCHEMA_ROWS), 0);
     }

@@ -154,7 +154,7 @@ public final class ContentSnapshots implements AutoCloseable {
       return null;
     }
     try {
-      ContentPlace from = ContentPlace.decode(place);
+      ContentPosition from = ContentPosition.decode(place);
       synchronized (content.reader) {
         return content.reader.part(from, rowsMax, PART_BYTES_MAX, text);
       }
@@ -242,7 +242,9 @@ public final class ContentSnapshots implements AutoCloseable {
       Checkpoint checkpoint = next.checkpoint();
       ContentPart slice =
           reader.slice(
-              ContentPlace.decode(checkpoint.place()), checkpoint.rowsMax(), checkpoint.bytesMax());
+              ContentPosition.decode(checkpoint.place()),
+              checkpoint.rowsMax(),
+              checkpoint.bytesMax());
       AppliedState state = next.state();
       synchronized (this) {
         if (reports.size() == REPORTS_MAX) {

@@ -1,6 +1,6 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.protocol.ScramVerifier;
+import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.log.jraft.transport.PeerAccess;
 import dev.lockstep.server.log.jraft.transport.PeerFilter;

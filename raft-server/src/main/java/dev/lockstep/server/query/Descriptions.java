@@ -3,12 +3,13 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.WaitClause;
+import dev.lockstep.sql.types.Nullability;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.ValueType;
 import java.nio.charset.StandardCharsets;
@@ -48,20 +49,20 @@ public final class Descriptions {
     while (parameters.size() < described.statement().clientParameterCount()) {
       boolean isAmount = clause.amount().parameter() == parameters.size() + 1;
       ValueType type = isAmount ? ValueType.BIGINT : ValueType.TEXT;
-      parameters.add(new ValueInfo(type.declaration(), Nullability.UNKNOWN));
+      parameters.add(new ValueInfo(type.declaration(), WireNullability.UNKNOWN));
     }
     return new Described(described.statement().writes(), parameters, columns);
   }
 
-  private static ValueInfo info(ValueType type, dev.lockstep.sql.types.Nullability nullability) {
+  private static ValueInfo info(ValueType type, Nullability nullability) {
     String text = type.declaration();
     boolean tooLong = text.getBytes(StandardCharsets.UTF_8).length > Limits.TYPE_BYTES_MAX;
     return new ValueInfo(
         tooLong ? ValueType.ANY.declaration() : text,
         switch (nullability) {
-          case UNKNOWN -> Nullability.UNKNOWN;
-          case NEVER -> Nullability.NEVER;
-          case POSSIBLE -> Nullability.POSSIBLE;
+          case UNKNOWN -> WireNullability.UNKNOWN;
+          case NEVER -> WireNullability.NEVER;
+          case POSSIBLE -> WireNullability.POSSIBLE;
         });
   }
 }

@@ -2,10 +2,10 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
-import dev.lockstep.protocol.ScramVerifier;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.Failures;

@@ -8,7 +8,7 @@ import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
@@ -81,11 +81,11 @@ public final class ReadOnlyTransactions {
     return latest != null && latest.number() >= number;
   }
 
-  public void begin(long number, TransactionOptions options) {
+  public void begin(long number, TransactionParameters options) {
     begin(number, options, database.clockMillis(), database.nextSeed());
   }
 
-  private void begin(long number, TransactionOptions options, long clockMillis, long seed) {
+  private void begin(long number, TransactionParameters options, long clockMillis, long seed) {
     end();
     TransactionLimits most = database.transactions().limits();
     latest =

@@ -7,7 +7,7 @@ import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.disk.FileOperations;
@@ -127,7 +127,7 @@ public final class WritingTransactions {
   private void begin(
       long number,
       SessionId session,
-      TransactionOptions options,
+      TransactionParameters options,
       long clockMillis,
       long seed,
       boolean foreignKeys) {
@@ -144,7 +144,7 @@ public final class WritingTransactions {
             limits(options).inFormat(database.replica().format()));
     ActiveTransaction provisional = database.transactions().begin(start);
     LargeResults results = new LargeResults(spooled, this::newSpool);
-    if (options.resultBytesMax() == TransactionOptions.ANY_SIZE
+    if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
       provisional.allowAnySize(results::sinkOf);
     }
@@ -161,7 +161,7 @@ public final class WritingTransactions {
   }
 
   /** Returns the limits that the client requests. The registry caps them at the node's limits. */
-  private static TransactionLimits limits(TransactionOptions options) {
+  private static TransactionLimits limits(TransactionParameters options) {
     TransactionLimits most = TransactionLimits.DEFAULT;
     return new TransactionLimits(
         orElse(options.totalMillisMax(), Integer.MAX_VALUE),

@@ -11,7 +11,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.compare.CheckpointReport;
 import dev.lockstep.server.compare.ContentPart;
-import dev.lockstep.server.compare.ContentPlace;
+import dev.lockstep.server.compare.ContentPosition;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
 import java.nio.file.Path;
@@ -145,7 +145,7 @@ final class ReplicaCheckpointTest {
   void contentStaysReadableAsItWasAtItsIndex() throws SQLException {
     one.apply(insert(2), new FixContent(DATABASE), insert(3));
     long index = one.index - 1;
-    byte[] place = ContentPlace.beginningOf("t").encode();
+    byte[] place = ContentPosition.beginningOf("t").encode();
 
     ContentPart part = one.replica.contents().read(index, place, 0, true);
 

@@ -70,11 +70,11 @@ final class ContentReaderTest {
     try (ContentReader reader = ContentReader.pin(file)) {
       byte[] place = new byte[0];
       do {
-        ContentPlace from = ContentPlace.decode(place);
+        ContentPosition from = ContentPosition.decode(place);
         ContentPart part = reader.part(from, rows, BYTES_MAX, false);
         byte[] single = place;
         for (int i = 0; i < part.rows(); i++) {
-          ContentPart row = reader.part(ContentPlace.decode(single), 1, BYTES_MAX, true);
+          ContentPart row = reader.part(ContentPosition.decode(single), 1, BYTES_MAX, true);
           assertThat(row.rows()).isEqualTo(1);
           read.add(row.table() + ": " + row.text());
           single = row.next();
@@ -104,13 +104,13 @@ final class ContentReaderTest {
   void slicesGoOverTheEndsOfTablesAndEnd() throws SQLException {
     Digest whole;
     try (ContentReader reader = ContentReader.pin(file)) {
-      ContentPart all = reader.slice(ContentPlace.BEGINNING, 10_000, BYTES_MAX);
+      ContentPart all = reader.slice(ContentPosition.BEGINNING, 10_000, BYTES_MAX);
       assertThat(all.next()).isEmpty();
       whole = all.digest();
       int slices = 0;
       byte[] place = new byte[0];
       do {
-        ContentPart slice = reader.slice(ContentPlace.decode(place), 4, BYTES_MAX);
+        ContentPart slice = reader.slice(ContentPosition.decode(place), 4, BYTES_MAX);
         place = slice.next();
         slices++;
         assertThat(slices).isLessThan(100);
@@ -128,7 +128,7 @@ final class ContentReaderTest {
     List<String> slices = new ArrayList<>();
     try (ContentReader reader = ContentReader.pin(file)) {
       for (int rows : new int[] {13, 18, 100}) {
-        ContentPart slice = reader.slice(ContentPlace.decode(new byte[0]), rows, BYTES_MAX);
+        ContentPart slice = reader.slice(ContentPosition.decode(new byte[0]), rows, BYTES_MAX);
         slices.add(slice.digest() + " " + HexFormat.of().formatHex(slice.next()));
       }
     }
@@ -168,18 +168,18 @@ final class ContentReaderTest {
   void placeInATableThatIsGoneGoesOnWithTheNextOne() throws SQLException {
     byte[] place;
     try (ContentReader reader = ContentReader.pin(file)) {
-      byte[] from = ContentPlace.beginningOf("keyed").encode();
-      place = reader.part(ContentPlace.decode(from), 1, BYTES_MAX, false).next();
+      byte[] from = ContentPosition.beginningOf("keyed").encode();
+      place = reader.part(ContentPosition.decode(from), 1, BYTES_MAX, false).next();
     }
     execute("DROP TABLE keyed");
     try (ContentReader reader = ContentReader.pin(file)) {
-      assertThat(reader.part(ContentPlace.decode(place), 1, BYTES_MAX, true).text())
+      assertThat(reader.part(ContentPosition.decode(place), 1, BYTES_MAX, true).text())
           .isEqualTo("rowid=1: rowid='r'");
     }
     execute("CREATE TABLE keyed (a, b, c)", "INSERT INTO keyed VALUES (7, 8, 9)");
     try (ContentReader reader = ContentReader.pin(file)) {
       // The key does not fit: from the beginning.
-      assertThat(reader.part(ContentPlace.decode(place), 1, BYTES_MAX, true).text())
+      assertThat(reader.part(ContentPosition.decode(place), 1, BYTES_MAX, true).text())
           .isEqualTo("rowid=1: a=7, b=8, c=9");
     }
   }
@@ -189,7 +189,7 @@ final class ContentReaderTest {
     Digest before = digest();
     try (ContentReader reader = ContentReader.pin(file)) {
       execute("DELETE FROM plain");
-      assertThat(reader.slice(ContentPlace.BEGINNING, 10_000, BYTES_MAX).digest())
+      assertThat(reader.slice(ContentPosition.BEGINNING, 10_000, BYTES_MAX).digest())
           .isEqualTo(before);
     }
     assertThat(digest()).isNotEqualTo(before);
@@ -198,7 +198,7 @@ final class ContentReaderTest {
 
   private Digest digest() throws SQLException {
     try (ContentReader reader = ContentReader.pin(file)) {
-      return reader.slice(ContentPlace.BEGINNING, 10_000, BYTES_MAX).digest();
+      return reader.slice(ContentPosition.BEGINNING, 10_000, BYTES_MAX).digest();
     }
   }
 

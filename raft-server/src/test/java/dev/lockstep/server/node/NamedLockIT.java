@@ -12,7 +12,7 @@ import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -197,7 +197,7 @@ final class NamedLockIT {
   void locksAreForAutocommitModeAndForSelectsThatStandAlone() throws Exception {
     bob.execute("CREATE TABLE IF NOT EXISTS t(x)");
     assertFailure(
-        bob.ask(bob.call(LOCK).transaction(1).begin(TransactionOptions.DEFAULT).build()),
+        bob.ask(bob.call(LOCK).transaction(1).begin(TransactionParameters.DEFAULT).build()),
         FailureKind.STATEMENT,
         "25001");
     assertFailure(

@@ -22,8 +22,8 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Rows;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.TransactionMode;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.WireTransactionMode;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,11 +111,11 @@ final class ResumedTransactionIT {
   }
 
   private Resume resume(long number, boolean readOnly) {
-    return resume(number, readOnly, TransactionOptions.DEFAULT, receipt.clockMillis());
+    return resume(number, readOnly, TransactionParameters.DEFAULT, receipt.clockMillis());
   }
 
   private Resume resume(
-      long number, boolean readOnly, TransactionOptions options, long clockMillis) {
+      long number, boolean readOnly, TransactionParameters options, long clockMillis) {
     return new Resume(
         first.session(),
         number,
@@ -229,26 +229,28 @@ final class ResumedTransactionIT {
     step("DELETE FROM item");
     ServerMessage answer =
         second.ask(
-            resume(1, false, TransactionOptions.DEFAULT, System.currentTimeMillis() + 7_200_000));
+            resume(
+                1, false, TransactionParameters.DEFAULT, System.currentTimeMillis() + 7_200_000));
     isFailure(answer, FailureKind.PROTOCOL, "08P01");
   }
 
   @Test
   void theSmallerLimitCounts() throws IOException {
-    TransactionOptions two = new TransactionOptions(TransactionMode.QUEUED, 0, 0, 0, 2, 0, 0);
+    TransactionParameters two =
+        new TransactionParameters(WireTransactionMode.QUEUED, 0, 0, 0, 2, 0, 0);
     first.ask(first.call("SELECT 1").transaction(1).begin(two).build());
     first.inTransaction(1, "SELECT 1");
     isFailure(first.inTransaction(1, "SELECT 1"), FailureKind.STATEMENT, "54000");
-    TransactionOptions small =
-        new TransactionOptions(TransactionMode.OPTIMISTIC, 0, 0, 0, 0, 40, 0);
+    TransactionParameters small =
+        new TransactionParameters(WireTransactionMode.OPTIMISTIC, 0, 0, 0, 0, 40, 0);
     isFailure(
         first.ask(
             first.call("SELECT '" + "x".repeat(50) + "'").transaction(2).begin(small).build()),
         FailureKind.STATEMENT,
         "54000");
-    TransactionOptions huge =
-        new TransactionOptions(
-            TransactionMode.QUEUED,
+    TransactionParameters huge =
+        new TransactionParameters(
+            WireTransactionMode.QUEUED,
             Integer.MAX_VALUE,
             Integer.MAX_VALUE,
             Integer.MAX_VALUE,
@@ -261,7 +263,8 @@ final class ResumedTransactionIT {
 
   @Test
   void anIdleTransactionIsToldItsLimit() throws IOException {
-    TransactionOptions brief = new TransactionOptions(TransactionMode.QUEUED, 0, 50, 0, 0, 0, 0);
+    TransactionParameters brief =
+        new TransactionParameters(WireTransactionMode.QUEUED, 0, 50, 0, 0, 0, 0);
     first.ask(first.call("SELECT 1").transaction(1).begin(brief).build());
     await().atMost(PATIENCE).until(() -> node.status().values().get("transactions").equals("0"));
     isFailure(first.inTransaction(1, "SELECT 1"), FailureKind.TRANSACTION_LOST, "25P03");
@@ -422,7 +425,8 @@ final class ResumedTransactionIT {
 
   @Test
   void anIdleReadOnlyTransactionGivesItsReaderBackAndIsToldItsLimit() throws IOException {
-    TransactionOptions brief = new TransactionOptions(TransactionMode.QUEUED, 0, 50, 0, 0, 0, 0);
+    TransactionParameters brief =
+        new TransactionParameters(WireTransactionMode.QUEUED, 0, 50, 0, 0, 0, 0);
     first.ask(first.call("SELECT 1").readOnly().transaction(1).begin(brief).build());
     await().atMost(PATIENCE).until(() -> node.status().values().get("readers.inUse").equals("0"));
     isFailure(

@@ -12,8 +12,8 @@ import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.TransactionMode;
-import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.WireTransactionMode;
 import dev.lockstep.server.FreePorts;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
@@ -179,8 +179,8 @@ final class ShortMemoryIT {
     start(256);
     List<ProtocolClient> clients = new ArrayList<>();
     byte[] blob = blob(2_000_000);
-    TransactionOptions optimistic =
-        new TransactionOptions(TransactionMode.OPTIMISTIC, 0, 0, 0, 0, 0, 0);
+    TransactionParameters optimistic =
+        new TransactionParameters(WireTransactionMode.OPTIMISTIC, 0, 0, 0, 0, 0, 0);
     int steps = 0;
     for (int i = 0; i < TRANSACTIONS; i++) {
       ProtocolClient client = connect();

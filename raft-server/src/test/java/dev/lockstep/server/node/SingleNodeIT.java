@@ -8,13 +8,13 @@ import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.GeneratedKeys;
-import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -393,7 +393,7 @@ final class SingleNodeIT {
 
     assertThat(described.writes()).isFalse();
     assertThat(described.parameters())
-        .containsExactly(new ValueInfo("BIGINT", Nullability.UNKNOWN));
+        .containsExactly(new ValueInfo("BIGINT", WireNullability.UNKNOWN));
     assertThat(described.columns()).hasSize(1);
     failed(client.ask(new ClientMessage.Describe("SELEC", 0)), "42601");
   }

@@ -32,7 +32,7 @@ public final class ImportBatch {
 
   private final String what;
   private final After after;
-  private final List<SourcePlace> places = new ArrayList<>();
+  private final List<SourcePosition> places = new ArrayList<>();
   private Statement statement;
 
   /** The line number, in the imported file, of the last row or statement that succeeded. */
@@ -59,7 +59,7 @@ public final class ImportBatch {
    *
    * @param statement the JDBC statement, which must be the same for all entries of a batch
    */
-  public void added(Statement statement, SourcePlace place, long entryChars)
+  public void added(Statement statement, SourcePosition place, long entryChars)
       throws ImportException {
     this.statement = statement;
     if (places.isEmpty()) {
@@ -86,7 +86,7 @@ public final class ImportBatch {
     } catch (SQLException e) {
       SQLException cause = e.getNextException() == null ? e : e.getNextException();
       int stored = stored(e);
-      SourcePlace failed = placeOf(e, stored);
+      SourcePosition failed = placeOf(e, stored);
       took(stored);
       throw stopped(failed, cause);
     } finally {
@@ -122,7 +122,7 @@ public final class ImportBatch {
   }
 
   /** Counts a statement that was executed outside of a batch. */
-  public void executed(SourcePlace place) {
+  public void executed(SourcePosition place) {
     done++;
     doneLine = place.line();
     nextLine = doneLine + 1;
@@ -137,14 +137,14 @@ public final class ImportBatch {
    * Returns the exception for a row or statement that failed outside a batch. The message names the
    * line at which the import can be resumed.
    */
-  public ImportException failed(SourcePlace place, Exception cause) {
+  public ImportException failed(SourcePosition place, Exception cause) {
     if (places.isEmpty()) {
       nextLine = place.line();
     }
     return stopped(place, cause);
   }
 
-  private ImportException stopped(SourcePlace place, Exception cause) {
+  private ImportException stopped(SourcePosition place, Exception cause) {
     boolean isUnknown =
         cause instanceof SQLException failure && OUTCOME_UNKNOWN.equals(failure.getSQLState());
     return new ImportException(
@@ -155,7 +155,7 @@ public final class ImportBatch {
    * Returns the advice for a batch whose outcome is unknown: the user must check whether its lines
    * were imported before resuming.
    */
-  private String doubt(SourcePlace place) {
+  private String doubt(SourcePosition place) {
     if (after == After.TAKEN_BACK) {
       return "";
     }
@@ -190,7 +190,7 @@ public final class ImportBatch {
         + (isResumable ? "; 'lockstep import --from-line " + nextLine + "' continues" : "");
   }
 
-  private SourcePlace placeOf(SQLException failure, int stored) {
+  private SourcePosition placeOf(SQLException failure, int stored) {
     Matcher entry = ENTRY.matcher(String.valueOf(failure.getMessage()));
     int number = entry.find() ? Integer.parseInt(entry.group(1)) : stored + 1;
     return places.get(Math.min(number, places.size()) - 1);

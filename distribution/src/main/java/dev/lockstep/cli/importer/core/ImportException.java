@@ -15,7 +15,7 @@ public final class ImportException extends Exception {
   /**
    * Returns an exception whose message adds the file position and says that nothing was imported.
    */
-  public ImportException at(SourcePlace place) {
+  public ImportException at(SourcePosition place) {
     return new ImportException(place + ": " + getMessage() + "; nothing was imported", this);
   }
 }

@@ -89,8 +89,8 @@ public final class SourceText implements AutoCloseable {
   }
 
   /** The place of the next character. */
-  public SourcePlace place() {
-    return new SourcePlace(file, line, column);
+  public SourcePosition place() {
+    return new SourcePosition(file, line, column);
   }
 
   /** Returns the charset for converting a string literal from the file back into binary data. */

@@ -8,7 +8,7 @@ public interface StatementSource extends AutoCloseable {
   String next() throws IOException, ImportException;
 
   /** Returns the file position of the most recently read statement. */
-  SourcePlace place();
+  SourcePosition place();
 
   /** The number of characters read so far, for the progress line. */
   long chars();

@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.csv;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +41,7 @@ final class CsvAdvice {
     List<String> there = columns.stream().map(TableColumn::name).toList();
     List<String> unknown =
         names.stream().filter(name -> there.stream().noneMatch(name::equalsIgnoreCase)).toList();
-    SourcePlace place = nearest.header().place();
+    SourcePosition place = nearest.header().place();
     if (unknown.size() == names.size()) {
       return new ImportException(
           place

@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.csv;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportedTimes;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import java.sql.Connection;
@@ -38,7 +38,7 @@ final class CsvParameters {
     this.report = report;
   }
 
-  List<Object> of(List<Object> values, SourcePlace place) {
+  List<Object> of(List<Object> values, SourcePosition place) {
     report.setLine(place.line());
     List<Object> parameters = new ArrayList<>(values.size());
     for (int i = 0; i < values.size(); i++) {

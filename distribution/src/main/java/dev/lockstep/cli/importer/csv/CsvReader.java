@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.csv;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -58,7 +58,7 @@ final class CsvReader implements AutoCloseable {
     if (spaced) {
       skipSpaces();
     }
-    SourcePlace place = in.place();
+    SourcePosition place = in.place();
     if (in.ahead() == '"') {
       return new CsvField(quoted(place), true, place);
     }
@@ -69,7 +69,7 @@ final class CsvReader implements AutoCloseable {
     return new CsvField(text.isEmpty() ? null : text.toString(), false, place);
   }
 
-  private String quoted(SourcePlace quote) throws IOException, ImportException {
+  private String quoted(SourcePosition quote) throws IOException, ImportException {
     StringBuilder text = new StringBuilder();
     in.take();
     while (true) {

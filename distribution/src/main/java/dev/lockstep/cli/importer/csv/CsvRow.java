@@ -1,6 +1,6 @@
 package dev.lockstep.cli.importer.csv;
 
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.util.List;
 
 /**
@@ -9,7 +9,7 @@ import java.util.List;
  * @param fields never empty; an empty line has one field without text
  */
 record CsvRow(List<CsvField> fields) {
-  SourcePlace place() {
+  SourcePosition place() {
     return fields.get(0).place();
   }
 

@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.csv;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -31,7 +31,7 @@ final class CsvTable {
      *     number, a byte array, or null
      * @param chars the number of characters read so far
      */
-    void row(SourcePlace place, List<Object> values, long chars) throws ImportException;
+    void row(SourcePosition place, List<Object> values, long chars) throws ImportException;
   }
 
   /** A table column with its field index in the CSV file and its parser. */

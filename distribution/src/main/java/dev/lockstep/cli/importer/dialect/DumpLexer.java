@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.dialect;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.dialect.DumpToken.Type;
 import dev.lockstep.sql.text.SqlNames;
@@ -34,7 +34,7 @@ final class DumpLexer {
   private boolean awaitsClosingComment;
 
   /** Where the current statement begins; null before its first token. */
-  private SourcePlace statementStart;
+  private SourcePosition statementStart;
 
   DumpLexer(SourceText in, DumpDialect dialect) {
     this.in = in;
@@ -63,7 +63,7 @@ final class DumpLexer {
     statementStart = null;
   }
 
-  SourcePlace statementStart() {
+  SourcePosition statementStart() {
     return statementStart == null ? in.place() : statementStart;
   }
 
@@ -71,7 +71,7 @@ final class DumpLexer {
   DumpToken next() throws IOException, ImportException {
     followsSpace = false;
     while (in.ahead() >= 0) {
-      SourcePlace start = statementStart();
+      SourcePosition start = statementStart();
       char first = (char) in.take();
       if (!Character.isWhitespace(first) && first != '\uFEFF' && !skipComment(first, start)) {
         statementStart = start;
@@ -209,7 +209,8 @@ final class DumpLexer {
     throw cutOff(statementStart, "statement");
   }
 
-  private boolean skipComment(char first, SourcePlace start) throws IOException, ImportException {
+  private boolean skipComment(char first, SourcePosition start)
+      throws IOException, ImportException {
     if (first == '-' && skip('-') || first == '#' && isMySql) {
       String comment = restOfLine();
       if (comment.startsWith(isMySql ? " Server version\t" : " Dumped by pg_dump")) {
@@ -243,7 +244,7 @@ final class DumpLexer {
   }
 
   /** Skips the rest of a block comment. Block comments nest in PostgreSQL but not in MySQL. */
-  private void skipBlockComment(SourcePlace start) throws IOException, ImportException {
+  private void skipBlockComment(SourcePosition start) throws IOException, ImportException {
     int depth = 1;
     while (depth > 0) {
       int next = in.take();
@@ -257,7 +258,7 @@ final class DumpLexer {
     }
   }
 
-  static ImportException cutOff(SourcePlace start, String what) {
+  static ImportException cutOff(SourcePosition start, String what) {
     return new ImportException(
         start + ": the " + what + " that begins here has no end; is the file cut off?");
   }

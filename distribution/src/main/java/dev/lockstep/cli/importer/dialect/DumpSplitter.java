@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.dialect;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.dialect.DumpToken.Type;
 import dev.lockstep.sql.text.SqlNames;
@@ -29,7 +29,7 @@ public final class DumpSplitter implements AutoCloseable {
   private String delimiter = ";";
 
   private boolean isInCopy;
-  private SourcePlace place;
+  private SourcePosition place;
 
   public DumpSplitter(Path file, Charset charset, DumpDialect dialect)
       throws IOException, ImportException {
@@ -192,7 +192,7 @@ public final class DumpSplitter implements AutoCloseable {
   }
 
   /** Where the last statement or row begins. */
-  public SourcePlace place() {
+  public SourcePosition place() {
     return place;
   }
 

@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpSplitter;
@@ -184,7 +184,7 @@ final class DumpTranslator implements StatementSource {
   }
 
   @Override
-  public SourcePlace place() {
+  public SourcePosition place() {
     return in.place();
   }
 

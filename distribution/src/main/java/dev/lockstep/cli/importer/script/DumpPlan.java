@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -56,19 +56,19 @@ final class DumpPlan {
   private boolean choosesForeignKeys;
 
   /** The file position of the open transaction's BEGIN, or null if no transaction is open. */
-  private SourcePlace begin;
+  private SourcePosition begin;
 
   /**
    * The file position of the ROLLBACK that ended the last transaction, or null if that transaction
    * was not rolled back.
    */
-  private SourcePlace rollback;
+  private SourcePosition rollback;
 
   /**
    * The file position of a direct write to {@code sqlite_schema}, which dumps use to create virtual
    * tables; null if there is no such write.
    */
-  private SourcePlace schemaChange;
+  private SourcePosition schemaChange;
 
   private DumpPlan() {}
 
@@ -144,7 +144,7 @@ final class DumpPlan {
     return changed;
   }
 
-  private void see(String sql, SourcePlace place) throws ImportException {
+  private void see(String sql, SourcePosition place) throws ImportException {
     DumpWords words = new DumpWords(sql.substring(0, Math.min(HEAD_CHARS, sql.length())));
     String keyword = words.keyword();
     if (keyword.equals("USE")
@@ -228,7 +228,7 @@ final class DumpPlan {
     return false;
   }
 
-  private void change(String keyword, DumpWords words, SourcePlace place) {
+  private void change(String keyword, DumpWords words, SourcePosition place) {
     boolean replaces = words.skip("OR") && words.keyword().equals("REPLACE");
     words.skip("INTO");
     words.skip("FROM");
@@ -241,7 +241,7 @@ final class DumpPlan {
     useRead(words);
   }
 
-  private void create(DumpWords words, SourcePlace place) throws ImportException {
+  private void create(DumpWords words, SourcePosition place) throws ImportException {
     words.take();
     if (words.skip("TEMP") || words.skip("TEMPORARY")) {
       return;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.core.StatementSource;
 import java.io.IOException;
@@ -26,13 +26,13 @@ final class DumpReader implements StatementSource {
   private final SourceText in;
 
   /** Where the statement begins; null before its first character. */
-  private SourcePlace place;
+  private SourcePosition place;
 
   /**
    * The file position of the first quote that follows a backslash in a string, or null. Such a
    * quote suggests that the file was written for MySQL.
    */
-  private SourcePlace backslash;
+  private SourcePosition backslash;
 
   DumpReader(Path file, Charset charset) throws IOException, ImportException {
     this.in = new SourceText(file, charset);
@@ -45,7 +45,7 @@ final class DumpReader implements StatementSource {
     place = null;
     while (in.ahead() >= 0) {
       boolean isBetween = place == null && Character.isWhitespace(in.ahead());
-      SourcePlace begin = place == null && !isBetween ? in.place() : place;
+      SourcePosition begin = place == null && !isBetween ? in.place() : place;
       int next = in.take();
       if (isComment(next)) {
         text.append(place == null ? "" : " ");
@@ -126,7 +126,7 @@ final class DumpReader implements StatementSource {
   }
 
   @Override
-  public SourcePlace place() {
+  public SourcePosition place() {
     return place;
   }
 

@@ -7,7 +7,7 @@ import dev.lockstep.cli.importer.core.ImportBatch;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.core.ImportReport;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.cli.importer.dialect.DialectDetector;
@@ -201,7 +201,8 @@ public final class StatementImport implements Import {
         : List.of(sql);
   }
 
-  private static void execute(String sql, SourcePlace place, Statement statement, ImportBatch batch)
+  private static void execute(
+      String sql, SourcePosition place, Statement statement, ImportBatch batch)
       throws SQLException, ImportException {
     String head = sql.substring(0, Math.min(HEAD_CHARS, sql.length())).toUpperCase(Locale.ROOT);
     if (TOGETHER.contains(head.split("\\s", 2)[0])) {

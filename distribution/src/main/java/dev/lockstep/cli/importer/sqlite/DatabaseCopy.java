@@ -9,7 +9,7 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.mode.SqlMode;
@@ -334,7 +334,7 @@ public final class DatabaseCopy {
         PreparedStatement insert =
             target.prepareStatement(ImportSql.insert(name, rows.columns()))) {
       for (List<Object> row = rows.next(); row != null; row = rows.next()) {
-        SourcePlace at = rows.place();
+        SourcePosition at = rows.place();
         long chars = 0;
         for (int i = 0; i < row.size(); i++) {
           insert.setObject(i + 1, row.get(i));

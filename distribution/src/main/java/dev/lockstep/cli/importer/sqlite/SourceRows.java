@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.sqlite;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -80,7 +80,7 @@ final class SourceRows implements AutoCloseable {
       return null;
     }
     count++;
-    SourcePlace place = place();
+    SourcePosition place = place();
     List<Object> values = new ArrayList<>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       values.add(conversion.convert(texts.value(rows, i + 1, place), columns.get(i)));
@@ -91,8 +91,8 @@ final class SourceRows implements AutoCloseable {
   /**
    * Returns the position of the most recently read row, using the row number as the line number.
    */
-  SourcePlace place() {
-    return new SourcePlace(origin, count, 1);
+  SourcePosition place() {
+    return new SourcePosition(origin, count, 1);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.sqlite;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -31,7 +31,8 @@ final class StoredText {
    *
    * @throws ImportException if a string is valid in neither encoding
    */
-  Object value(ResultSet row, int column, SourcePlace place) throws SQLException, ImportException {
+  Object value(ResultSet row, int column, SourcePosition place)
+      throws SQLException, ImportException {
     Object value = row.getObject(column);
     if (!(value instanceof String text) || text.indexOf(LOST) < 0) {
       return value;

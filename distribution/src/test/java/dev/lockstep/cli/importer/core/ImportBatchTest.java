@@ -48,7 +48,7 @@ final class ImportBatchTest {
                 });
     ImportBatch batch = new ImportBatch("rows", ImportBatch.After.GOES_ON);
     for (int i = 0; i < ENTRIES; i++) {
-      batch.added(statement, new SourcePlace(Path.of("f.csv"), i + 2, 1), 1);
+      batch.added(statement, new SourcePosition(Path.of("f.csv"), i + 2, 1), 1);
     }
     batch.send();
   }

@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.csv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.text.DecimalFormat;
@@ -96,7 +96,7 @@ final class ColumnMeaningPropertyTest {
   }
 
   private static CsvField field(String text) {
-    return new CsvField(text, false, new SourcePlace(Path.of("f.csv"), 1, 1));
+    return new CsvField(text, false, new SourcePosition(Path.of("f.csv"), 1, 1));
   }
 
   @Provide

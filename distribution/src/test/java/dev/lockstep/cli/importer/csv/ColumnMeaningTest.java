@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourcePosition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -193,6 +193,6 @@ final class ColumnMeaningTest {
   }
 
   private static CsvField field(String text, int line) {
-    return new CsvField(text, false, new SourcePlace(Path.of("f.csv"), line, 1));
+    return new CsvField(text, false, new SourcePosition(Path.of("f.csv"), line, 1));
   }
 }

@@ -10,7 +10,7 @@ import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** Makes Spring Data JDBC use {@link LockstepDialect} for connections of Lockstep's driver. */
+/** Makes Spring Data JDBC use {@link SpringDataDialect} for connections of Lockstep's driver. */
 public final class LockstepDialectProvider implements JdbcDialectProvider {
   @Override
   public Optional<Dialect> getDialect(JdbcOperations operations) {
@@ -18,7 +18,7 @@ public final class LockstepDialectProvider implements JdbcDialectProvider {
         operations.execute(
             (ConnectionCallback<Dialect>)
                 connection ->
-                    isLockstep(connection) ? new LockstepDialect(zone(connection)) : null));
+                    isLockstep(connection) ? new SpringDataDialect(zone(connection)) : null));
   }
 
   private static ZoneId zone(Connection connection) throws SQLException {

@@ -25,7 +25,7 @@ public final class EntryLog implements AutoCloseable {
   static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Disk disk;
-  private final SegmentSupply supply;
+  private final SegmentAllocator supply;
   private final Segments segments = new Segments();
 
   /** Segments not verified at startup. Used only by the maintenance thread. */
@@ -53,7 +53,7 @@ public final class EntryLog implements AutoCloseable {
   private boolean writtenSinceLook = true;
   private long idleSinceNanos;
 
-  private EntryLog(Disk disk, SegmentSupply supply) {
+  private EntryLog(Disk disk, SegmentAllocator supply) {
     this.disk = disk;
     this.supply = supply;
   }
@@ -72,7 +72,7 @@ public final class EntryLog implements AutoCloseable {
 
   static EntryLog open(Disk disk, long appliedIndex, SegmentSizes sizes, LongSupplier generations)
       throws IOException {
-    EntryLog log = new EntryLog(disk, new SegmentSupply(disk, sizes, generations));
+    EntryLog log = new EntryLog(disk, new SegmentAllocator(disk, sizes, generations));
     try {
       log.recover(appliedIndex);
       return log;

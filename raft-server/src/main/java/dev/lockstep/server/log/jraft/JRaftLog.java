@@ -22,6 +22,7 @@ import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.jraft.internals.EngineFields;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import dev.lockstep.server.log.jraft.internals.EngineVersion;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.internals.TaskQueue;
@@ -31,7 +32,6 @@ import dev.lockstep.server.log.jraft.request.PendingProposals;
 import dev.lockstep.server.log.jraft.request.PendingReads;
 import dev.lockstep.server.log.jraft.request.ProposalBatcher;
 import dev.lockstep.server.log.jraft.request.ReadIndexBatcher;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
 import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.log.jraft.storage.LogFormats;
 import dev.lockstep.server.log.jraft.transport.MemberOptions;
@@ -358,7 +358,8 @@ public final class JRaftLog implements ReplicatedLog {
             .setPeerId(peers.self().toString())
             .setTerm(term)
             .build();
-    Message answer = node.handleTimeoutNowRequest(now, new RpcRequestClosure(NoAnswer.INSTANCE));
+    Message answer =
+        node.handleTimeoutNowRequest(now, new RpcRequestClosure(DiscardingRpcContext.INSTANCE));
     return answer instanceof TimeoutNowResponse refusal ? refusal.getTerm() : term;
   }
 

@@ -1,14 +1,14 @@
 package dev.lockstep.server.node.admin;
 
 import dev.lockstep.protocol.CertificateFailure;
-import dev.lockstep.protocol.ChannelBinding;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.protocol.ScramClient;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.protocol.scram.ChannelBinding;
+import dev.lockstep.protocol.scram.ScramClient;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.Closeable;
 import java.io.DataInputStream;

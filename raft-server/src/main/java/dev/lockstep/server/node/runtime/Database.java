@@ -2,7 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.Archive;
-import dev.lockstep.server.backup.FormerSpool;
+import dev.lockstep.server.backup.SpoolCleanup;
 import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.lock.AlarmThread;
 import dev.lockstep.server.log.RecoveringLog;
@@ -138,7 +138,7 @@ public final class Database {
     }
     Path spool = directory.spoolOf(config.database());
     if (!config.archive().uses(spool)) {
-      replication.push(FormerSpool.remove(spool, pools.timer()));
+      replication.push(SpoolCleanup.remove(spool, pools.timer()));
     }
     Set<Long> skips = replica.skipsAhead();
     long acknowledged = members.acknowledgedIndex(statuses);

@@ -3,7 +3,7 @@ package dev.lockstep.server.log.jraft;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import java.lang.invoke.MethodHandles;
 import java.math.BigInteger;
 import java.time.Duration;

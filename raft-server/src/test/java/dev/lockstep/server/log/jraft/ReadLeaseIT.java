@@ -89,6 +89,6 @@ final class ReadLeaseIT {
             .setPeerId(self)
             .setTerm(term)
             .build(),
-        new RpcRequestClosure(NoAnswer.INSTANCE));
+        new RpcRequestClosure(DiscardingRpcContext.INSTANCE));
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.LongFunction;
 
 /**
  * A data entry that is read from the log only when its data is needed. SOFAJRaft fetches a whole
- * entry even if it wants only the term; see {@link LargeTerms}.
+ * entry even if it wants only the term; see {@link TermCache}.
  */
 public final class LazyEntry extends LogEntry {
   private final LongFunction<LogEntry> log;

@@ -12,8 +12,8 @@ import dev.lockstep.server.log.entries.DamagedLogException;
 import dev.lockstep.server.log.entries.Entry;
 import dev.lockstep.server.log.entries.EntryLog;
 import dev.lockstep.server.log.entries.LogMaintenance;
-import dev.lockstep.server.log.jraft.internals.LargeTerms;
 import dev.lockstep.server.log.jraft.internals.LazyEntry;
+import dev.lockstep.server.log.jraft.internals.TermCache;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ public final class EntryStorage implements LogStorage {
   private final AtomicLong appendNanos = new AtomicLong();
 
   private final EntryCache newest = new EntryCache();
-  private final LargeTerms largeTerms = new LargeTerms();
+  private final TermCache largeTerms = new TermCache();
   private int memoryTries = MEMORY_TRIES;
 
   /**

@@ -30,7 +30,7 @@ public final class RaftRpcClient implements RpcClient {
   private static final int LOOK_FOR_LATE_MILLIS = 50;
   private static final int LOOK_FOR_LATE_ENTRIES_MILLIS = 500;
 
-  private final SpareMember spare = new SpareMember(System::nanoTime);
+  private final FollowerBatcher spare = new FollowerBatcher(System::nanoTime);
 
   private MemberOptions options;
   private ReplicatorGroup replicators;

@@ -17,6 +17,7 @@ import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import dev.lockstep.server.log.entries.SimulatedDisk;
 import dev.lockstep.server.log.jraft.ListMachine;
 import dev.lockstep.server.log.jraft.LogCluster;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

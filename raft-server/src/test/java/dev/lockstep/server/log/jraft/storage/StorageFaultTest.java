@@ -12,6 +12,7 @@ import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.entries.SimulatedDisk;
 import dev.lockstep.server.log.jraft.ListMachine;
 import dev.lockstep.server.log.jraft.LogCluster;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Random;

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import dev.lockstep.server.log.jraft.ListMachine;
 import dev.lockstep.server.log.jraft.LogCluster;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

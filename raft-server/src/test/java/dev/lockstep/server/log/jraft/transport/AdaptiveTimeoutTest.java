@@ -3,7 +3,7 @@ package dev.lockstep.server.log.jraft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 

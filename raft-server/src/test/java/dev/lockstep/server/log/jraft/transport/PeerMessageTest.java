@@ -7,7 +7,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import dev.lockstep.server.FreePorts;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;

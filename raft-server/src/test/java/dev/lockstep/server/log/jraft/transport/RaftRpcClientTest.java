@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import dev.lockstep.server.FreePorts;
 import dev.lockstep.server.log.jraft.LogCluster;
-import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

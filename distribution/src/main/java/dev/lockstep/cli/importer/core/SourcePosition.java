@@ -1,0 +1,16 @@
+package dev.lockstep.cli.importer.core;
+
+import java.nio.file.Path;
+
+/**
+ * A position in an imported file.
+ *
+ * @param line the 1-based line number
+ * @param column the 1-based column number
+ */
+public record SourcePosition(Path file, long line, int column) {
+  @Override
+  public String toString() {
+    return file + ":" + line + ":" + column;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.ClusterClient;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import java.sql.SQLException;
+
+/** Tracks a transaction that a BEGIN statement started in autocommit mode. Not thread-safe. */
+final class ExplicitTransaction {
+  private final ClusterClient client;
+  private boolean open;
+
+  /**
+   * Whether the transaction has started on the cluster. BEGIN itself sends nothing; the first
+   * statement after BEGIN starts the transaction.
+   */
+  private boolean begun;
+
+  ExplicitTransaction(ClusterClient client) {
+    this.client = client;
+  }
+
+  /** Returns whether BEGIN has run without a COMMIT or ROLLBACK since. */
+  boolean isOpen() {
+    return open;
+  }
+
+  /** Returns whether the cluster rolled the transaction back before the application ended it. */
+  private boolean isLost() {
+    return open && begun && !client.isTransactionAlive();
+  }
+
+  /**
+   * Begins or ends a transaction.
+   *
+   * @param manual whether autocommit is off
+   */
+  void control(TransactionControl control, boolean manual) throws SQLException {
+    switch (control) {
+      case BEGIN -> begin(manual);
+      case COMMIT -> commit(manual);
+      case ROLLBACK -> rollback(manual);
+    }
+  }
+
+  private void begin(boolean manual) throws SQLException {
+    if (open || client.isInTransaction()) {
+      throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
+          "cannot start a transaction within a transaction");
+    }
+    open = !manual;
+    begun = false;
+  }
+
+  private void commit(boolean manual) throws SQLException {
+    check("commit", manual);
+    if (isLost()) {
+      open = false;
+      client.rollback();
+      throw DriverSqlState.TRANSACTION_LOST.exception(
+          "the transaction had already been rolled back; nothing was committed");
+    }
+    try {
+      client.commit();
+    } finally {
+      open = false;
+    }
+  }
+
+  private void rollback(boolean manual) throws SQLException {
+    check("rollback", manual);
+    open = false;
+    client.rollback();
+  }
+
+  private void check(String what, boolean manual) throws SQLException {
+    if (!open && !(manual && client.isInTransaction())) {
+      throw DriverSqlState.NO_TRANSACTION.exception(
+          "cannot " + what + " - no transaction is active");
+    }
+  }
+
+  /** Throws if the cluster has rolled the transaction back. Call before each statement. */
+  void checkNotLost() throws SQLException {
+    if (isLost()) {
+      throw DriverSqlState.TRANSACTION_ABORTED.exception(
+          "the transaction was rolled back; statements are refused until ROLLBACK or COMMIT");
+    }
+  }
+
+  /** Records whether the transaction has started on the cluster. Call after each statement. */
+  void executed() {
+    begun |= open && client.isInTransaction();
+  }
+
+  /** Stops tracking the transaction. The caller must roll it back. */
+  void forget() {
+    open = false;
+  }
+}

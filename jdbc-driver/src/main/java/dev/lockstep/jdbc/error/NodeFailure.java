@@ -1,0 +1,126 @@
+package dev.lockstep.jdbc.error;
+
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.Set;
+
+/** A node's {@code Failure} response as an exception. */
+public final class NodeFailure extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private static final String FOREIGN_KEY = "23503";
+
+  /** The SQLSTATE of a connection that an operator has ended. */
+  private static final String CONNECTION_ENDED = "57P01";
+
+  /** The SQLSTATE classes for failed logins and unknown databases. */
+  private static final Set<String> CLASSES_OF_CONNECTIONS = Set.of("28", "3D");
+
+  /** The SQLSTATE classes for invalid data, constraint violations and invalid SQL. */
+  private static final Set<String> CLASSES_OF_STATEMENTS = Set.of("22", "23", "42");
+
+  private final transient Failure failure;
+
+  public NodeFailure(Failure failure) {
+    super(failure.message(), null, false, false);
+    this.failure = failure;
+  }
+
+  public boolean isBusy() {
+    return failure.kind() == FailureKind.BUSY;
+  }
+
+  public boolean isTransactionLost() {
+    return failure.kind() == FailureKind.TRANSACTION_LOST;
+  }
+
+  /**
+   * Returns whether the transaction was rolled back because of a conflict (SQLSTATE class 40), as
+   * opposed to exceeding a limit such as its timeout.
+   */
+  public boolean isConflict() {
+    return isTransactionLost() && failure.sqlState().startsWith("40");
+  }
+
+  public boolean isNotApplied() {
+    return failure.kind() == FailureKind.NOT_APPLIED;
+  }
+
+  public boolean isCancelled() {
+    return failure.sqlState().equals(DriverSqlState.CANCELED.code());
+  }
+
+  /**
+   * Classifies an error that arrived after the driver asked the leader for the outcome of a write.
+   * Returns true if the question itself failed, for example through a rejected login or a
+   * cancellation. Returns false if the error is the answer: the write failed with this error.
+   */
+  public boolean isOfTheQuestion() {
+    String state = failure.sqlState();
+    return failure.kind() == FailureKind.PROTOCOL
+        || isCancelled()
+        || state.equals(CONNECTION_ENDED)
+        || CLASSES_OF_CONNECTIONS.contains(state.substring(0, 2));
+  }
+
+  /**
+   * Returns whether the write was rejected as too large for the log. Smaller writes may succeed.
+   */
+  public boolean isEntryTooLarge() {
+    return failure.kind() == FailureKind.STATEMENT
+        && failure.sqlState().equals(DriverSqlState.TOO_LARGE.code())
+        && failure.vendorCode() == Limits.ENTRY_TOO_LARGE;
+  }
+
+  /**
+   * Returns whether the error is a transaction rollback or an exceeded size limit. The same
+   * statements might then succeed in autocommit mode or in smaller transactions.
+   */
+  public boolean isOfATransaction() {
+    return isTransactionLost() || failure.sqlState().equals(DriverSqlState.TOO_LARGE.code());
+  }
+
+  /** Returns whether the statement did not run because another transaction has locked a row. */
+  public boolean isRowLocked() {
+    return isBusy() && failure.sqlState().equals("55P03");
+  }
+
+  /** Returns whether a write was rejected, without effect, because the disk is full. */
+  public boolean isDiskFull() {
+    return isBusy() && failure.sqlState().equals("53100");
+  }
+
+  /**
+   * Returns whether {@link #statement} and {@link #row} reliably say which statement and parameter
+   * row caused this error. False for foreign key violations, which may be detected only after the
+   * last statement.
+   */
+  public boolean isOfAStatement() {
+    String state = failure.sqlState();
+    return failure.kind() == FailureKind.STATEMENT
+        && CLASSES_OF_STATEMENTS.contains(state.substring(0, 2))
+        && !state.equals(FOREIGN_KEY);
+  }
+
+  /** Returns the zero-based index of the failed statement in the request. */
+  public int statement() {
+    return failure.statement();
+  }
+
+  /** Returns the zero-based index of the parameter row that failed. */
+  public int row() {
+    return failure.row();
+  }
+
+  public SQLException toSqlException() {
+    if (failure.kind() == FailureKind.TRANSACTION_LOST) {
+      return new SQLTransactionRollbackException(
+          failure.message(), failure.sqlState(), failure.vendorCode(), this);
+    }
+    return DriverSqlState.exception(
+        failure.sqlState(), failure.vendorCode(), failure.message(), this);
+  }
+}

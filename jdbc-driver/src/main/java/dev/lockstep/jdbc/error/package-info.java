@@ -1,0 +1,2 @@
+/** The driver's SQLSTATEs, the conversion of a node's errors to exceptions, and its logger. */
+package dev.lockstep.jdbc.error;

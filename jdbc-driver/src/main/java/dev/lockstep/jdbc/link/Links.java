@@ -1,0 +1,208 @@
+package dev.lockstep.jdbc.link;
+
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Welcome;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The socket connections ("links") that serve one JDBC connection: one to the leader, and one for
+ * reads that other nodes may serve. Both are opened on demand and reopened when lost. Any thread
+ * may call {@link #abort}, {@link #cancel} and the getters; the other methods require the client's
+ * lock.
+ */
+public final class Links {
+  private final ClientOptions options;
+  private final Cluster cluster;
+  private final NodeFinder finder;
+
+  /** The connection to the leader; may be null or closed. */
+  private volatile Link leader;
+
+  /** The connection to the node that serves reads; may be null or closed. */
+  private volatile Link reader;
+
+  /** The node connection on which a request is awaiting its response, or null. */
+  private volatile Link busy;
+
+  private volatile boolean aborted;
+  private volatile Welcome welcome;
+  private volatile int socketTimeoutMillis;
+  private volatile Consumer<ServerMessage.FeedMoved> feedListener = moved -> {};
+
+  public Links(ClientOptions options, Cluster cluster) {
+    this.options = options;
+    this.cluster = cluster;
+    this.finder = new NodeFinder(cluster, options);
+    this.socketTimeoutMillis = options.socketTimeoutMillis();
+  }
+
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  /** Returns the handshake response of the most recently connected node. */
+  public Welcome welcome() {
+    return welcome;
+  }
+
+  public int socketTimeoutMillis() {
+    return socketTimeoutMillis;
+  }
+
+  public void setSocketTimeoutMillis(int millis) {
+    socketTimeoutMillis = millis;
+  }
+
+  public void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
+    feedListener = listener;
+  }
+
+  public boolean isAborted() {
+    return aborted;
+  }
+
+  /**
+   * Opens the initial connection to the cluster, and throws if that does not succeed within the
+   * login timeout.
+   */
+  public void establish() throws SQLException, InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.loginTimeoutMillis());
+    Optional<Link> link =
+        options.readTarget() == ReadTarget.PRIMARY
+            ? finder.openLeader(deadline, false, this::isAborted)
+            : finder.openAny(deadline, false);
+    if (link.isEmpty()) {
+      throw finder.noneFound();
+    }
+    if (link.get().isGreetedByLeader()) {
+      leader = kept(link.get());
+    } else {
+      reader = kept(link.get());
+    }
+  }
+
+  /** Returns the connection to the leader if it is open, otherwise null. */
+  public Link leaderIfOpen() {
+    Link link = leader;
+    return link != null && link.isOpen() ? link : null;
+  }
+
+  /**
+   * Returns a connection to the leader, or empty if no leader was found before the deadline.
+   *
+   * @param unwanted polled during the search, which stops early if it returns true
+   */
+  public Optional<Link> toLeader(long deadline, BooleanSupplier unwanted)
+      throws SQLException, InterruptedException {
+    Link open = leaderIfOpen();
+    if (open != null) {
+      return Optional.of(open);
+    }
+    Optional<Link> opened =
+        finder.openLeader(deadline, true, () -> aborted || unwanted.getAsBoolean());
+    if (opened.isPresent()) {
+      leader = kept(opened.get());
+    }
+    return opened;
+  }
+
+  /** Like {@link #toLeader}, but returns a connection to any node that may serve a read. */
+  public Optional<Link> toReader(long deadline, BooleanSupplier unwanted)
+      throws SQLException, InterruptedException {
+    Link open = reader;
+    if (open != null && open.isOpen()) {
+      return Optional.of(open);
+    }
+    Optional<Link> opened =
+        options.readTarget() == ReadTarget.ANY
+            ? finder.openAny(deadline, true)
+            : finder.openFollower(deadline);
+    if (opened.isPresent()) {
+      reader = kept(opened.get());
+      return opened;
+    }
+    return toLeader(deadline, unwanted);
+  }
+
+  /** Sends a request and waits for its answer; see {@link Link#call}. */
+  public ServerMessage call(Link link, ClientMessage message, long deadline) throws IOException {
+    return call(link, message, deadline, () -> false);
+  }
+
+  public ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits)
+      throws IOException {
+    busy = link;
+    try {
+      return link.call(message, socketTimeoutMillis, deadline, waits);
+    } finally {
+      busy = null;
+      ServerMessage.FeedMoved moved = link.takeFeedMoved();
+      if (moved != null) {
+        feedListener.accept(moved);
+      }
+    }
+  }
+
+  /** Closes the connection to a node that is not the leader or cannot serve the database. */
+  public void leave(Link link) {
+    cluster.notLeading(link.address());
+    link.close();
+  }
+
+  /** Closes the connection to a node after an I/O or protocol error. */
+  public void lost(Link link) {
+    if (!aborted) {
+      cluster.notLeading(link.address());
+    }
+    link.close();
+  }
+
+  /**
+   * Cancels the running request, if any, by sending Cancel over a second connection to the same
+   * node.
+   */
+  public void cancel() throws SQLException {
+    Link working = busy;
+    if (working == null) {
+      return;
+    }
+    long deadline =
+        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.connectTimeoutMillis());
+    ClientMessage cancel =
+        new ClientMessage.Cancel(working.welcome().connection(), working.welcome().cancelKey());
+    try (Link side = finder.open(working.address(), deadline)) {
+      side.call(cancel, 0, deadline);
+    } catch (IOException e) {
+      throw DriverSqlState.CANCELED.exception("the statement could not be cancelled", e);
+    }
+  }
+
+  /** Closes all node connections permanently. Idempotent. */
+  public void abort() {
+    aborted = true;
+    close(leader);
+    close(reader);
+  }
+
+  private Link kept(Link link) {
+    welcome = link.welcome();
+    if (aborted) {
+      // Another thread called abort() while this socket was being opened.
+      link.close();
+    }
+    return link;
+  }
+
+  private static void close(Link link) {
+    if (link != null) {
+      link.close();
+    }
+  }
+}

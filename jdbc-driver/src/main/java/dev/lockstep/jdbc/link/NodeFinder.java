@@ -1,0 +1,319 @@
+package dev.lockstep.jdbc.link;
+
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Frame;
+import dev.lockstep.protocol.Limits;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+
+/**
+ * Connects to the leader, or to a node that may serve a read. Only one of a cluster's JDBC
+ * connections searches for the leader at a time, while the others wait. Not thread-safe.
+ */
+public final class NodeFinder {
+  private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /**
+   * The timeout for connecting to the presumed leader. A paused process accepts connections but
+   * never responds, and must not delay the search among the other nodes.
+   */
+  private static final long EXPECTED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+  private final Cluster cluster;
+  private final ClientOptions options;
+  private final Hello hello;
+
+  /** The most recent "too many connections" error from a node, or null. */
+  private volatile HandshakeRefusedException full;
+
+  public NodeFinder(Cluster cluster, ClientOptions options) {
+    this.cluster = cluster;
+    this.options = options;
+    this.hello =
+        new Hello(
+            Frame.OLDEST_VERSION,
+            Frame.VERSION,
+            options.database(),
+            options.user(),
+            options.properties());
+  }
+
+  /**
+   * Finds the leader and connects to it.
+   *
+   * @param deadline the {@link System#nanoTime} at which the search ends
+   * @param patient whether to keep searching while no node is reachable
+   * @param unwanted polled during the search, which stops early if it returns true
+   * @return the link, or empty if the search timed out or was stopped
+   * @throws SQLException if the nodes reject this client, or none is reachable and {@code patient}
+   *     is false
+   */
+  public Optional<Link> openLeader(long deadline, boolean patient, BooleanSupplier unwanted)
+      throws SQLException, InterruptedException {
+    long pause = PAUSE_NANOS_MIN;
+    while (true) {
+      Optional<Link> link = openExpectedLeader(deadline);
+      if (link.isEmpty()) {
+        link = searchLeader(deadline, patient);
+      }
+      if (link.isPresent() || unwanted.getAsBoolean() || deadline - System.nanoTime() <= 0) {
+        return link;
+      }
+      cluster.awaitNews(Math.min(pause, Math.max(0, deadline - System.nanoTime())));
+      pause = Math.min(PAUSE_NANOS_MAX, pause * 2);
+    }
+  }
+
+  /** Connects to a follower. Returns empty if no follower is reachable. */
+  Optional<Link> openFollower(long deadline) throws SQLException {
+    List<NodeAddress> followers = cluster.followers();
+    if (options.spread()) {
+      Collections.shuffle(followers);
+    }
+    for (NodeAddress address : followers) {
+      try {
+        return Optional.of(open(address, deadline));
+      } catch (HandshakeRefusedException e) {
+        throwIfFinal(e, false);
+      } catch (IOException e) {
+        DriverLog.fine("follower cannot be reached", e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Connects to whichever node responds first.
+   *
+   * @param patient whether to return empty instead of throwing if no node is reachable
+   * @return the link, or empty if no node was reached in time
+   * @throws SQLException if the nodes reject this client, or none is reachable and {@code patient}
+   *     is false
+   */
+  Optional<Link> openAny(long deadline, boolean patient) throws SQLException, InterruptedException {
+    List<NodeAddress> candidates = cluster.candidates();
+    ProbeRound round = new ProbeRound(address -> open(address, deadline), link -> true);
+    Optional<Link> link = round.run(candidates, deadline);
+    Map<NodeAddress, IOException> failures = round.failures();
+    if (link.isEmpty()) {
+      throwIfFinal(failures.values(), true);
+      if (!patient && failures.keySet().containsAll(candidates)) {
+        throw notEstablished(failures.values());
+      }
+    }
+    return link;
+  }
+
+  /**
+   * Returns the exception to throw when the login timeout expires before a suitable node is found.
+   */
+  SQLException noneFound() {
+    return full != null
+        ? exception(full)
+        : DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
+            "no leader was found in " + options.loginTimeoutMillis() + " ms");
+  }
+
+  /** Connects to the given node. */
+  Link open(NodeAddress address, long deadline) throws IOException {
+    long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+    int timeoutMillis = (int) Math.max(1, Math.min(options.connectTimeoutMillis(), left));
+    Link link;
+    try {
+      link = connect(address, timeoutMillis);
+    } catch (IOException e) {
+      DriverLog.fine("cannot connect to " + address, e);
+      if (e instanceof HandshakeRefusedException refused
+          && refused.failure().sqlState().equals("53300")) {
+        full = refused;
+      }
+      cluster.unreachable(address);
+      throw e;
+    }
+    try {
+      cluster.greeted(address, link.welcome());
+      return link;
+    } catch (IOException e) {
+      link.close();
+      cluster.unreachable(address);
+      throw e;
+    }
+  }
+
+  private Link connect(NodeAddress address, int timeoutMillis) throws IOException {
+    TlsClient tls = options.credentials().tls();
+    if (tls.isRequired()) {
+      return connect(address, tls, timeoutMillis);
+    }
+    if (tls.isAllowed() && cluster.speaksTls()) {
+      try {
+        return connect(address, tls, timeoutMillis);
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof SSLException)) {
+          throw e;
+        }
+        DriverLog.fine("a node that spoke TLS before may speak plain text now", e);
+      }
+    }
+    try {
+      Link link = connect(address, null, timeoutMillis);
+      cluster.speaksTls(false);
+      return link;
+    } catch (HandshakeRefusedException e) {
+      if (!tls.isAllowed() || !e.failure().sqlState().equals(Limits.TLS_REQUIRED)) {
+        throw e;
+      }
+      Link link = connect(address, tls, timeoutMillis);
+      cluster.speaksTls(true);
+      return link;
+    }
+  }
+
+  private Link connect(NodeAddress address, TlsClient tls, int timeoutMillis) throws IOException {
+    return new Link(
+        address,
+        hello,
+        options.credentials(),
+        tls,
+        timeoutMillis,
+        options.keepAlive(),
+        cluster::observe);
+  }
+
+  private Optional<Link> openExpectedLeader(long deadline) throws SQLException {
+    Optional<NodeAddress> expected = cluster.leader();
+    if (expected.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      long patience = System.nanoTime() + EXPECTED_NANOS_MAX;
+      Link link = open(expected.get(), patience - deadline < 0 ? patience : deadline);
+      if (leads(link)) {
+        return Optional.of(link);
+      }
+      link.close();
+    } catch (HandshakeRefusedException e) {
+      throwIfFinal(e, true);
+    } catch (IOException e) {
+      DriverLog.fine("the leader cannot be reached", e);
+    }
+    cluster.notLeading(expected.get());
+    return Optional.empty();
+  }
+
+  private Optional<Link> searchLeader(long deadline, boolean patient)
+      throws SQLException, InterruptedException {
+    ReentrantLock search = cluster.search();
+    if (!search.tryLock()) {
+      // Another thread is searching, so wait for it to update the topology.
+      cluster.awaitNews(Math.min(PAUSE_NANOS_MAX, Math.max(0, deadline - System.nanoTime())));
+      return Optional.empty();
+    }
+    try {
+      List<NodeAddress> candidates = cluster.candidates();
+      ProbeRound round = new ProbeRound(address -> open(address, deadline), this::leads);
+      Optional<Link> link = round.run(candidates, deadline);
+      Map<NodeAddress, IOException> failures = round.failures();
+      if (link.isEmpty()) {
+        boolean allFailed = failures.keySet().containsAll(candidates);
+        throwIfFinal(failures.values(), allFailed);
+        if (!patient && allFailed && !mayPass(failures.values())) {
+          throw notEstablished(failures.values());
+        }
+      }
+      return link;
+    } finally {
+      search.unlock();
+    }
+  }
+
+  /**
+   * Returns whether to keep trying after every node has failed to accept a connection. True if at
+   * least one node said that it is joining or stopping, and at least one other node did not
+   * respond. The silent node may just be a slow leader.
+   */
+  static boolean mayPass(Collection<IOException> failures) {
+    boolean unavailable = false;
+    boolean silent = false;
+    for (IOException failure : failures) {
+      if (failure instanceof HandshakeRefusedException refused) {
+        unavailable |= refused.failure().sqlState().equals("57P03");
+      } else {
+        silent = true;
+      }
+    }
+    return unavailable && silent;
+  }
+
+  private boolean leads(Link link) {
+    return link.isGreetedByLeader() && !cluster.isDeposed(link.welcome().topology());
+  }
+
+  private static SQLException notEstablished(Iterable<IOException> failures) {
+    List<IOException> all = new ArrayList<>();
+    failures.forEach(all::add);
+    for (IOException failure : all) {
+      if (failure instanceof HandshakeRefusedException refused) {
+        return exception(refused);
+      }
+    }
+    String reasons =
+        all.stream().map(NodeFinder::reason).distinct().collect(Collectors.joining("; "));
+    SQLException exception =
+        DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
+            "no node of the cluster can be reached: " + reasons, all.get(0));
+    all.stream().skip(1).forEach(exception::addSuppressed);
+    return exception;
+  }
+
+  private static String reason(IOException failure) {
+    return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+  }
+
+  private static void throwIfFinal(Iterable<IOException> failures, boolean last)
+      throws SQLException {
+    for (IOException failure : failures) {
+      if (failure instanceof HandshakeRefusedException refused) {
+        throwIfFinal(refused, last);
+      }
+    }
+  }
+
+  /**
+   * Throws if a node rejected the handshake for a reason that applies to every node, such as an
+   * unknown user.
+   *
+   * @param last whether no other node is left to try. A protocol error is thrown only in that case,
+   *     because during a rolling upgrade another node may support this client's version
+   */
+  private static void throwIfFinal(HandshakeRefusedException refused, boolean last)
+      throws SQLException {
+    FailureKind kind = refused.failure().kind();
+    if (kind == FailureKind.STATEMENT || (last && kind == FailureKind.PROTOCOL)) {
+      throw exception(refused);
+    }
+  }
+
+  private static SQLException exception(HandshakeRefusedException refused) {
+    return DriverSqlState.exception(
+        refused.failure().sqlState(),
+        refused.failure().vendorCode(),
+        refused.getMessage(),
+        refused);
+  }
+}

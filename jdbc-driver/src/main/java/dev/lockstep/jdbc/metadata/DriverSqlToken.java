@@ -1,0 +1,119 @@
+package dev.lockstep.jdbc.metadata;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A token of SQL text: a word, number, quoted name, string literal or symbol. White space and
+ * comments produce no tokens.
+ *
+ * @param text the token's text, without quotes
+ * @param start the index of the token's first character
+ * @param end the index after the token's last character
+ */
+public record DriverSqlToken(String text, Kind kind, int start, int end) {
+  public enum Kind {
+    WORD,
+    QUOTED_NAME,
+    LITERAL,
+    SYMBOL
+  }
+
+  /** Tokenizes SQL. An unterminated quote or comment extends to the end of the text. */
+  public static List<DriverSqlToken> of(String sql) {
+    List<DriverSqlToken> tokens = new ArrayList<>();
+    int i = 0;
+    while (i < sql.length()) {
+      int next = afterBlank(sql, i);
+      if (next == i) {
+        DriverSqlToken token = at(sql, i);
+        tokens.add(token);
+        next = token.end();
+      }
+      i = next;
+    }
+    return tokens;
+  }
+
+  /** Skips one white space character or comment. Returns {@code start} if there is none. */
+  public static int afterBlank(String sql, int start) {
+    // SQLite treats a byte order mark as white space.
+    if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\ufeff') {
+      return start + 1;
+    }
+    if (sql.startsWith("--", start)) {
+      int end = sql.indexOf('\n', start);
+      return end < 0 ? sql.length() : end + 1;
+    }
+    if (sql.startsWith("/*", start)) {
+      int end = sql.indexOf("*/", start + 2);
+      return end < 0 ? sql.length() : end + 2;
+    }
+    return start;
+  }
+
+  private static DriverSqlToken at(String sql, int start) {
+    char c = sql.charAt(start);
+    if (c == '"' || c == '`' || c == '\'') {
+      return quoted(sql, start, c);
+    }
+    if (c == '[') {
+      int close = sql.indexOf(']', start);
+      int inside = close < 0 ? sql.length() : close;
+      int end = close < 0 ? sql.length() : close + 1;
+      return new DriverSqlToken(sql.substring(start + 1, inside), Kind.QUOTED_NAME, start, end);
+    }
+    int end = start + 1;
+    if (!isNamePart(c)) {
+      return new DriverSqlToken(sql.substring(start, end), Kind.SYMBOL, start, end);
+    }
+    while (end < sql.length() && isNamePart(sql.charAt(end))) {
+      end++;
+    }
+    Kind kind = c >= '0' && c <= '9' ? Kind.LITERAL : Kind.WORD;
+    return new DriverSqlToken(sql.substring(start, end), kind, start, end);
+  }
+
+  private static DriverSqlToken quoted(String sql, int start, char quote) {
+    StringBuilder text = new StringBuilder();
+    int i = start + 1;
+    while (i < sql.length()) {
+      char c = sql.charAt(i++);
+      if (c != quote) {
+        text.append(c);
+      } else if (i < sql.length() && sql.charAt(i) == quote) {
+        text.append(c);
+        i++;
+      } else {
+        break;
+      }
+    }
+    Kind kind = quote == '\'' ? Kind.LITERAL : Kind.QUOTED_NAME;
+    return new DriverSqlToken(text.toString(), kind, start, i);
+  }
+
+  /** Returns whether an identifier may contain the character. SQLite allows all non-ASCII ones. */
+  private static boolean isNamePart(char c) {
+    return c >= 0x80
+        || c == '_'
+        || c == '$'
+        || c >= 'a' && c <= 'z'
+        || c >= 'A' && c <= 'Z'
+        || c >= '0' && c <= '9';
+  }
+
+  /** Returns whether this token is the given unquoted word or symbol, ignoring case. */
+  public boolean is(String wordOrSymbol) {
+    return !keyword().isEmpty() && text.equalsIgnoreCase(wordOrSymbol);
+  }
+
+  /** Returns a word or symbol in upper case, or an empty string for literals and quoted names. */
+  public String keyword() {
+    return kind == Kind.WORD || kind == Kind.SYMBOL ? text.toUpperCase(Locale.ROOT) : "";
+  }
+
+  public boolean isName() {
+    return kind == Kind.WORD || kind == Kind.QUOTED_NAME;
+  }
+}

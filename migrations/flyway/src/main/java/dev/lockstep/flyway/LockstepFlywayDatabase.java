@@ -1,0 +1,107 @@
+package dev.lockstep.flyway;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.internal.database.base.Database;
+import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
+import org.flywaydb.core.internal.jdbc.StatementInterceptor;
+
+/** Describes Lockstep's SQL dialect to Flyway, including the DDL of the schema history table. */
+final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
+  LockstepFlywayDatabase(
+      Configuration configuration,
+      JdbcConnectionFactory connectionFactory,
+      StatementInterceptor interceptor) {
+    super(configuration, connectionFactory, interceptor);
+  }
+
+  @Override
+  protected LockstepFlywayConnection doGetConnection(Connection connection) {
+    return new LockstepFlywayConnection(this, connection);
+  }
+
+  /** Accepts every version: a node itself refuses any statement that it does not support. */
+  @Override
+  public void ensureSupported(Configuration configuration) {}
+
+  /**
+   * Returns the DDL for the schema history table. The column types match Flyway's SQLite support,
+   * so a database first migrated as a plain SQLite file can continue on Lockstep. IF NOT EXISTS is
+   * needed because several migrators may start at once. The default of {@code installed_on} is the
+   * same on all nodes, which evaluate {@code 'now'} to the time in the log entry.
+   */
+  @Override
+  public String getRawCreateScript(Table table, boolean baseline) {
+    String index = quote(table.getSchema().getName()) + "." + quote(table.getName() + "_s_idx");
+    return "CREATE TABLE IF NOT EXISTS "
+        + table
+        + " (\n"
+        + "    \"installed_rank\" INT NOT NULL PRIMARY KEY,\n"
+        + "    \"version\" VARCHAR(50),\n"
+        + "    \"description\" VARCHAR(200) NOT NULL,\n"
+        + "    \"type\" VARCHAR(20) NOT NULL,\n"
+        + "    \"script\" VARCHAR(1000) NOT NULL,\n"
+        + "    \"checksum\" INT,\n"
+        + "    \"installed_by\" VARCHAR(100) NOT NULL,\n"
+        + "    \"installed_on\" TEXT NOT NULL DEFAULT (strftime('%Y-%m-%d %H:%M:%f','now')),\n"
+        + "    \"execution_time\" INT NOT NULL,\n"
+        + "    \"success\" BOOLEAN NOT NULL\n"
+        + ");\n"
+        + (baseline ? getBaselineStatement(table) + ";\n" : "")
+        + "CREATE INDEX IF NOT EXISTS "
+        + index
+        + " ON "
+        + quote(table.getName())
+        + " (\"success\");\n";
+  }
+
+  /**
+   * Returns the user name, or an empty string if there is none, because the history table's column
+   * does not allow NULL.
+   */
+  @Override
+  protected String doGetCurrentUser() throws SQLException {
+    String user = jdbcMetaData.getUserName();
+    return user == null ? "" : user;
+  }
+
+  @Override
+  public boolean supportsDdlTransactions() {
+    return true;
+  }
+
+  @Override
+  public String getBooleanTrue() {
+    return "1";
+  }
+
+  @Override
+  public String getBooleanFalse() {
+    return "0";
+  }
+
+  /**
+   * Quotes an identifier and escapes embedded quotes, which Flyway's default implementation does
+   * not escape.
+   */
+  @Override
+  public String doQuote(String identifier) {
+    return '"' + identifier.replace("\"", "\"\"") + '"';
+  }
+
+  @Override
+  public boolean catalogIsSchema() {
+    return false;
+  }
+
+  /**
+   * Returns true, so that a migration and its history row share one transaction. A second
+   * connection would block on the first connection's lock.
+   */
+  @Override
+  public boolean useSingleConnection() {
+    return true;
+  }
+}
