@@ -104,6 +104,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
       writer.refuseVersionFunctions();
     }
+    if (hasAgreedOn(SqliteWriter.PLAN_REUSE_FORMAT)) {
+      writer.reusePlans();
+    }
   }
 
   /**

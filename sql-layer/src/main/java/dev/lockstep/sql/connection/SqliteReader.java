@@ -95,6 +95,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     functions =
         ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
     statements = new StatementCache(connection, STATEMENTS_MAX);
+    statements.reusePlans();
     begin = new ReusableStatement(connection, "BEGIN");
     end = new ReusableStatement(connection, "ROLLBACK");
     readSchemaVersion = new ReusableStatement(connection, "PRAGMA schema_version");

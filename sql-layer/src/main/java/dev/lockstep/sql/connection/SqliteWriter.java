@@ -34,6 +34,8 @@ import org.sqlite.SQLiteLimits;
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
 public final class SqliteWriter implements ScriptConnection, AutoCloseable {
+  /** The first log format in which replicas may call {@link #reusePlans}. */
+  public static final int PLAN_REUSE_FORMAT = 3;
 
   /** The maximum number of cached prepared statements. Each uses a few KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
@@ -152,9 +154,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Returns a cached prepared statement with its parameters cleared. The writer owns the statement:
-   * the caller must close only the result set, and must not use the statement after the next call
-   * to {@code prepare}.
+   * Returns a cached prepared statement, all of whose parameters must be bound. The writer owns the
+   * statement: the caller must close only the result set, and must not use the statement after the
+   * next call to {@code prepare}.
    *
    * @param sql one statement
    */
@@ -341,6 +343,14 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
       ValueFunctions.register(connection, context);
       offersValueFunctions = true;
     }
+  }
+
+  /**
+   * Stops recompiling statements whose query plan is still valid. Call only once replicas no longer
+   * enforce a budget of operations, because SQLite counts the work of compiling too.
+   */
+  public void reusePlans() {
+    statements.reusePlans();
   }
 
   /** Registers the {@link FeedFunctions}. */

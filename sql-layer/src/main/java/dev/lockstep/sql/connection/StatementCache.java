@@ -18,6 +18,10 @@ import org.slf4j.LoggerFactory;
  * the statement automatically, but versions before 3.54 then overlook parameters that decide the
  * plan, and return wrong rows from a partial index. The cache detects DDL and its rollback on its
  * own connection. After DDL on another connection, the owner must call {@link #clear}.
+ *
+ * <p>Clearing a statement's parameters makes SQLite recompile it if any parameter could influence
+ * the plan. That is true of most joins, and compiling takes many times longer than a lookup by key.
+ * The cache therefore leaves the parameters bound where {@link PlanReuse} allows it.
  */
 final class StatementCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
@@ -45,10 +49,20 @@ final class StatementCache implements AutoCloseable {
   /** The first keywords of statements that may change the schema or the planner's statistics. */
   private static final Set<String> DEFINING = Set.of("CREATE", "DROP", "ALTER", "ANALYZE");
 
+  private static final class Entry {
+    final PreparedStatement statement;
+
+    /** The verdict of {@link PlanReuse#isSafeFor}; null until the statement is used again. */
+    Boolean reusesPlan;
+
+    Entry(PreparedStatement statement) {
+      this.statement = statement;
+    }
+  }
+
   private final Connection connection;
   private final int countMax;
-  private final LinkedHashMap<String, PreparedStatement> kept =
-      new LinkedHashMap<>(64, 0.75f, true);
+  private final LinkedHashMap<String, Entry> kept = new LinkedHashMap<>(64, 0.75f, true);
   private PreparedStatement passing;
 
   /**
@@ -58,10 +72,18 @@ final class StatementCache implements AutoCloseable {
   private boolean defined;
 
   private boolean analyzed;
+  private boolean reusesPlans;
+  private PlanReuse plans;
 
   StatementCache(Connection connection, int countMax) {
     this.connection = connection;
     this.countMax = countMax;
+    this.plans = new PlanReuse(connection);
+  }
+
+  /** Lets cached statements keep their parameters, and so their query plans, where that is safe. */
+  void reusePlans() {
+    reusesPlans = true;
   }
 
   PreparedStatement prepare(String sql) throws SQLException {
@@ -69,12 +91,24 @@ final class StatementCache implements AutoCloseable {
     if (defined && firstWord(sql).equals("ROLLBACK")) {
       closeKept();
     }
-    PreparedStatement statement = kept.get(sql);
-    if (statement == null || ReusableStatement.isFinalized(statement)) {
+    Entry entry = kept.get(sql);
+    if (entry == null || ReusableStatement.isFinalized(entry.statement)) {
       return prepareNew(sql);
     }
-    statement.clearParameters();
-    return statement;
+    if (entry.statement.getParameterMetaData().getParameterCount() > 0 && !reusesPlan(entry, sql)) {
+      entry.statement.clearParameters();
+    }
+    return entry.statement;
+  }
+
+  private boolean reusesPlan(Entry entry, String sql) throws SQLException {
+    if (!reusesPlans || defined) {
+      return false;
+    }
+    if (entry.reusesPlan == null) {
+      entry.reusesPlan = plans.isSafeFor(sql);
+    }
+    return entry.reusesPlan;
   }
 
   private PreparedStatement prepareNew(String sql) throws SQLException {
@@ -88,7 +122,7 @@ final class StatementCache implements AutoCloseable {
       passing = statement;
       return statement;
     }
-    kept.put(sql, statement);
+    kept.put(sql, new Entry(statement));
     if (kept.size() > countMax) {
       closeEldest();
     }
@@ -117,7 +151,7 @@ final class StatementCache implements AutoCloseable {
 
   private void closeEldest() {
     var eldest = kept.values().iterator();
-    PreparedStatement statement = eldest.next();
+    PreparedStatement statement = eldest.next().statement;
     eldest.remove();
     close(statement);
   }
@@ -157,6 +191,7 @@ final class StatementCache implements AutoCloseable {
     closeKept();
     defined = false;
     analyzed = false;
+    plans = new PlanReuse(connection);
   }
 
   @Override
