@@ -267,7 +267,10 @@ public final class ReaderPool implements AutoCloseable {
       acceptedIndex = appliedIndex;
     }
 
-    /** Opens or reuses a snapshot with {@link PooledReader#pin}. Call {@link #reader()} first. */
+    /**
+     * Fixes the committed state that this lease's queries see; see {@link PooledReader#pin} for the
+     * parameters. The connection must already have been obtained with {@link #reader()}.
+     */
     PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
       return reader.pin(indexMin, health);
     }

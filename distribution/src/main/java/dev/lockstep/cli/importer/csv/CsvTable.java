@@ -34,7 +34,10 @@ final class CsvTable {
     void row(SourcePosition place, List<Object> values, long chars) throws ImportException;
   }
 
-  /** A table column with its field index in the CSV file and its parser. */
+  /**
+   * Maps a field of the CSV file, by its index, to a table column. {@code meaning} converts the
+   * field's text to the column's type.
+   */
   private record Position(int index, TableColumn column, ColumnMeaning meaning) {}
 
   private static final Pattern TOTAL =
