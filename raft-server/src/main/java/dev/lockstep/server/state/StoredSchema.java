@@ -2,7 +2,6 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.feed.Feed;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -62,17 +61,12 @@ public final class StoredSchema {
 
   /**
    * Returns whether a trigger, view or column default may call a session-dependent function such as
-   * {@code last_insert_rowid()}.
+   * {@code last_insert_rowid()}. A name such as {@code order_changes} does not count.
    */
   boolean usesSession() throws SQLException {
     return schemaHas(
-        "(sql LIKE '%changes%' OR sql LIKE '%last_insert_rowid%')"
-            + " AND name NOT GLOB 'sqlite_lockstep_*'"
-            // Skip the views of change feeds: their names often end in "changes", which would be
-            // mistaken for a call of changes().
-            + " AND NOT (type = 'view' AND '"
-            + Feed.storageOf("")
-            + "' || lower(name) IN (SELECT name FROM sqlite_schema))");
+        "(lower(sql) GLOB '*[^a-z_]changes[^a-z_]*' OR sql LIKE '%total_changes%'"
+            + " OR sql LIKE '%last_insert_rowid%') AND name NOT GLOB 'sqlite_lockstep_*'");
   }
 
   /**
