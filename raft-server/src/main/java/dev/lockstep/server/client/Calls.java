@@ -210,8 +210,7 @@ final class Calls {
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, FIX_STATE -> Way.PROPOSED;
       case CANCEL, END_CONNECTION, GET_MEMBERS, CLOSE_CURSOR, ROLLBACK, CONFIGURE -> Way.DIRECT;
       case OUTCOME -> ((Outcome) message).decide() ? Way.DIRECT : Way.BLOCKING;
-      case COMMIT ->
-          transactions.isReadOnly(((Commit) message).transaction()) ? Way.DIRECT : Way.BLOCKING;
+      case COMMIT -> transactions.commitsAtOnce((Commit) message) ? Way.DIRECT : Way.BLOCKING;
       default -> Way.BLOCKING;
     };
   }

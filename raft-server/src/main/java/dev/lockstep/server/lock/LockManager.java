@@ -89,6 +89,10 @@ public final class LockManager {
       return null;
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
+    if (queue.isEmpty() && findConflict(request) == null) {
+      missing.forEach(lock -> table.add(owner, lock));
+      return null;
+    }
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request) == null) {

@@ -104,7 +104,16 @@ public final class Transactions {
         : statements.describe(request, describe);
   }
 
-  /** Whether this transaction is read-only, so that its commit does not block. */
+  /** Whether the commit will not block, because its transaction has only read a single snapshot. */
+  public boolean commitsAtOnce(Commit commit) {
+    return readOnly.has(commit.transaction())
+        || (writing.commitsAtOnce(commit.transaction()) && !isRepeated(commit));
+  }
+
+  private boolean isRepeated(Commit commit) {
+    return database.replica().lastSequence(commit.session()) == commit.sequence();
+  }
+
   public boolean isReadOnly(long number) {
     return readOnly.has(number);
   }
@@ -118,7 +127,7 @@ public final class Transactions {
       return rollback(commit.transaction());
     }
     Outcomes.requireSequence(commit.sequence());
-    if (database.replica().lastSequence(commit.session()) == commit.sequence()) {
+    if (isRepeated(commit)) {
       // The client is repeating a commit that was already applied before or during a failover. Roll
       // back the replayed copy of the transaction to free its locks.
       rollback(commit.transaction());

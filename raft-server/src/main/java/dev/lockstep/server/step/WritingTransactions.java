@@ -94,6 +94,10 @@ public final class WritingTransactions {
     return transaction.results().step(execute, () -> steps.run(request, execute, transaction));
   }
 
+  boolean commitsAtOnce(long number) {
+    return has(number) && latest.provisional().commitsAtOnce();
+  }
+
   /** Whether the open transaction has run DDL. */
   boolean definesSchema() {
     return latest != null && !latest.over() && latest.provisional().definesSchema();

@@ -552,6 +552,13 @@ public final class ActiveTransaction {
     return !hasWritten() && (fresh || steps.count() == 0);
   }
 
+  /**
+   * Whether {@link #commit} will not block, because there is nothing to log and no query to rerun.
+   */
+  public boolean commitsAtOnce() {
+    return hasReadOneState() && steps.haveRunTogether();
+  }
+
   /** Whether other transactions are waiting for this transaction's locks. */
   public boolean isWaitedFor() {
     return locks.areWaitedFor();

@@ -91,7 +91,7 @@ final class ExecutedStep {
   }
 
   boolean writes() {
-    return step.statements().stream().anyMatch(StepRanges::writes);
+    return !isPlainQuery && step.statements().stream().anyMatch(StepRanges::writes);
   }
 
   /**
@@ -103,7 +103,7 @@ final class ExecutedStep {
   boolean isSeenBy(List<KeyRange> laterReads) {
     for (KeyRange change : changes) {
       boolean appended = change.table() != null && appendedTables.contains(change.table());
-      if (KeyRange.anyOverlap(List.of(appended ? change.withAnyRowid() : change), laterReads)) {
+      if ((appended ? change.withAnyRowid() : change).overlapsAny(laterReads)) {
         return true;
       }
     }
@@ -111,6 +111,7 @@ final class ExecutedStep {
   }
 
   boolean changesTable(Set<String> tables) {
-    return changes.stream().anyMatch(change -> tables.contains(change.table()));
+    return !tables.isEmpty()
+        && changes.stream().anyMatch(change -> tables.contains(change.table()));
   }
 }

@@ -151,6 +151,9 @@ final class ExecutedSteps {
     boolean all = reads.contains(KeyRange.EVERYTHING);
     for (int i = 0; i < before; i++) {
       ExecutedStep earlier = steps.get(i);
+      if (earlier.isPlainQuery) {
+        continue;
+      }
       if (all ? earlier.writes() : earlier.isSeenBy(reads) || earlier.changesTable(wholeTables)) {
         needs.set(i);
         needs.or(earlier.needs);
@@ -215,7 +218,7 @@ final class ExecutedSteps {
    * assigned rowid.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
-    if (appendedTables.isEmpty()) {
+    if (appendedTables.isEmpty() || (step.needs.isEmpty() && step.tableEnds.isEmpty())) {
       return step.reads;
     }
     List<KeyRange> ends = new ArrayList<>(0);
@@ -240,6 +243,19 @@ final class ExecutedSteps {
     return false;
   }
 
+  /**
+   * Whether all requests last ran on the snapshot of one log index, or all on the write connection.
+   */
+  boolean haveRunTogether() {
+    List<ExecutedStep> all = steps;
+    for (ExecutedStep step : all) {
+      if (step.ranAt != all.get(0).ranAt) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Returns the key ranges that the transaction has changed so far. */
   List<KeyRange> changes() {
     List<KeyRange> changes = new ArrayList<>();
@@ -260,8 +276,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Lowers {@link #validAt} to at most {@code index}. Called when a query reads the snapshot at
-   * that log index without checking whether later entries changed its rows.
+   * Records that the transaction's results are known to be correct only up to the given log index.
+   * Call when a query reads an older snapshot, because later log entries may have changed its rows.
    */
   void limitValidAt(long index) {
     validAt = Math.min(validAt, index);

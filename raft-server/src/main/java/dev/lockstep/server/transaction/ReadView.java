@@ -137,7 +137,7 @@ final class ReadView {
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
-    return KeyRange.anyOverlap(context.changesAfter(snapshot.index()), reads);
+    return KeyRange.anyOverlap(reads, context.changesAfter(snapshot.index()));
   }
 
   /**
@@ -234,10 +234,6 @@ final class ReadView {
     return result;
   }
 
-  private boolean haveRunTogether() {
-    return steps.list().stream().allMatch(step -> step.ranAt == steps.list().get(0).ranAt);
-  }
-
   /**
    * Verifies that all results of a read-only transaction match one committed state, by rerunning
    * the queries that ran on a different snapshot. Does not rely on the key range analysis.
@@ -247,7 +243,7 @@ final class ReadView {
    */
   void certify(boolean fresh, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
-    if (fresh && haveRunTogether()) {
+    if (fresh && steps.haveRunTogether()) {
       return;
     }
     work(
@@ -300,7 +296,7 @@ final class ReadView {
    * snapshot.
    */
   private boolean needsSnapshot() {
-    return steps.onlyPlainReads() && steps.count() > 1 && haveRunTogether();
+    return steps.onlyPlainReads() && steps.count() > 1 && steps.haveRunTogether();
   }
 
   private void setCandidate(SnapshotReader reader) {

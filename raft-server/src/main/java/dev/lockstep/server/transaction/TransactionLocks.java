@@ -197,7 +197,7 @@ final class TransactionLocks {
     if (read.range.table() == null) {
       return changes.contains(KeyRange.EVERYTHING) && (lost || profile.hasRewritten(read.site));
     }
-    return KeyRange.anyOverlap(changes, List.of(read.range));
+    return read.range.overlapsAny(changes);
   }
 
   /**

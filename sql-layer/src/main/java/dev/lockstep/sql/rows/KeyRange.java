@@ -36,6 +36,9 @@ public final class KeyRange {
   private final long columns;
   private final boolean open;
 
+  /** The cached {@link #hashCode}, or 0. */
+  private int hash;
+
   private KeyRange(String table, Table layout, Interval[] intervals, long columns, boolean open) {
     this.table = table;
     this.layout = layout;
@@ -133,11 +136,18 @@ public final class KeyRange {
 
   /** Whether a range of one list overlaps a range of the other. */
   public static boolean anyOverlap(List<KeyRange> some, List<KeyRange> others) {
-    for (int i = 0; i < some.size(); i++) {
-      for (int j = 0; j < others.size(); j++) {
-        if (some.get(i).overlaps(others.get(j))) {
-          return true;
-        }
+    for (int i = some.size() - 1; i >= 0; i--) {
+      if (some.get(i).overlapsAny(others)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public boolean overlapsAny(List<KeyRange> others) {
+    for (int i = others.size() - 1; i >= 0; i--) {
+      if (overlaps(others.get(i))) {
+        return true;
       }
     }
     return false;
@@ -232,8 +242,13 @@ public final class KeyRange {
 
   @Override
   public int hashCode() {
-    return (Objects.hashCode(table) * 31 + Arrays.hashCode(intervals)) * 31
-        + Long.hashCode(columns);
+    int known = hash;
+    if (known == 0) {
+      known =
+          (Objects.hashCode(table) * 31 + Arrays.hashCode(intervals)) * 31 + Long.hashCode(columns);
+      hash = known;
+    }
+    return known;
   }
 
   /**

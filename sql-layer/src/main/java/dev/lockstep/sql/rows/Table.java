@@ -64,9 +64,10 @@ final class Table {
   long virtual;
 
   private String pointQuery;
+  private String axesText;
 
   Table(String name) {
-    this.name = name;
+    this.name = name.intern();
   }
 
   /**
@@ -133,7 +134,17 @@ final class Table {
    * index was created or dropped in between.
    */
   boolean hasAxesOf(Table other) {
-    return this == other || axes.equals(other.axes);
+    return this == other || axesText().equals(other.axesText());
+  }
+
+  /** Returns the axes as an interned string, which is quick to compare in every test of a lock. */
+  private String axesText() {
+    String text = axesText;
+    if (text == null) {
+      text = axes.toString().intern();
+      axesText = text;
+    }
+    return text;
   }
 
   /** Whether the intervals give a value other than NULL to each column of a unique key. */
