@@ -96,7 +96,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses work with {{ $labels.sqlstate }}: it is at a limit."
-          action: "docs/CONFIGURATION.md has the limit of each SQLSTATE."
+          action: "docs/lockstep.properties has the limit of each SQLSTATE."
       - alert: LockstepManyConflicts
         expr: sum by (instance) (rate(lockstep_conflicts_total[10m])) > 0.1 * sum by (instance) (rate(lockstep_transactions_certified_total[10m])) + 0.1
         for: 10m

@@ -34,11 +34,7 @@ final class ManualTest {
 
   @Test
   void wholeManualIsShort() {
-    long words =
-        pages().stream()
-            .filter(page -> !page.name().startsWith("examples/"))
-            .mapToLong(ManualPage::words)
-            .sum();
+    long words = pages().stream().mapToLong(ManualPage::words).sum();
     assertThat(words).isLessThan(MANUAL_WORDS_MAX);
   }
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code docs/PROTOCOL.md} has all messages, with their codes. */
 final class ProtocolPageTest {
-  private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| (\\d+) \\| `([A-Z]\\w+)` \\|");
+  private static final Pattern MESSAGE =
+      Pattern.compile("(?:[|,:]\\s|and\\s)(\\d+)\\s`([A-Z][a-z]\\w+)`");
 
   @Test
   void messagesHaveTheirCodes() throws Exception {

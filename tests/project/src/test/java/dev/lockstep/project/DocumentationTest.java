@@ -49,7 +49,7 @@ final class DocumentationTest {
 
   private static final Pattern JAR =
       Pattern.compile("lockstep(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
-  private static final Pattern MODULE = Pattern.compile("\\| `(lockstep-[a-z-]+)` \\|");
+  private static final Pattern MODULE = Pattern.compile("(?<=[|,] )`(lockstep-[a-z-]+)`");
 
   private static Stream<String> commands() throws IOException {
     List<String> commands = new ArrayList<>();

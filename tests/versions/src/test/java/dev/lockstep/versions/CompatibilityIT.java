@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -19,8 +21,9 @@ import org.junit.jupiter.api.Test;
 final class CompatibilityIT {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
   private static final Path DOCUMENT = ROOT.resolve("docs/FRAMEWORKS.md");
-  private static final String HEAD = "| library | version | test |\n|---|---|---|\n";
+  private static final String HEAD = "| libraries | test |\n|---|---|\n";
 
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| `(\\w+IT)` \\|$");
   private static final Pattern SUITE =
       Pattern.compile("<testsuite [^>]*tests=\"(\\d+)\" errors=\"(\\d+)\"[^>]*failures=\"(\\d+)\"");
   private static final Pattern CLASS_PATH =
@@ -28,6 +31,8 @@ final class CompatibilityIT {
 
   /** A library, and the report of the test that has run with it. */
   private record Tested(String library, String artifact, String reports, String test) {}
+
+  private record Result(String libraryAndVersion, String test) {}
 
   private static final String TESTKIT = "testkit/target/failsafe-reports";
   private static final String JDBC = "tests/jdbc/target/failsafe-reports";
@@ -38,13 +43,13 @@ final class CompatibilityIT {
 
   private static final List<Tested> ALL =
       List.of(
-          new Tested("Flyway 10", "flyway-core", MIGRATIONS + "-flyway-10", "FlywayIT"),
-          new Tested("Flyway 11", "flyway-core", MIGRATIONS + "-flyway-11", "FlywayIT"),
-          new Tested("Flyway 12", "flyway-core", MIGRATIONS + "-flyway-12", "FlywayIT"),
-          new Tested("Flyway 13", "flyway-core", MIGRATIONS, "FlywayIT"),
-          new Tested("Liquibase 4", "liquibase-core", MIGRATIONS, "LiquibaseIT"),
-          new Tested("Hibernate ORM 6", "hibernate-core", MAPPERS, "HibernateIT"),
-          new Tested("Hibernate ORM 7", "hibernate-core", MAPPERS + "-hibernate-7", "HibernateIT"),
+          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-10", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-11", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-12", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", MIGRATIONS, "FlywayIT"),
+          new Tested("Liquibase", "liquibase-core", MIGRATIONS, "LiquibaseIT"),
+          new Tested("Hibernate ORM", "hibernate-core", MAPPERS, "HibernateIT"),
+          new Tested("Hibernate ORM", "hibernate-core", MAPPERS + "-hibernate-7", "HibernateIT"),
           new Tested("Spring Boot", "spring-boot", SPRING, "SpringBootIT"),
           new Tested("Spring Framework", "spring-jdbc", SPRING, "SpringBootIT"),
           new Tested("Spring Data JDBC", "spring-data-jdbc", SPRING, "SpringBootIT"),
@@ -77,25 +82,44 @@ final class CompatibilityIT {
 
   @Test
   void theTableSaysWhatTheTestsHaveShown() throws IOException {
-    List<String> rows = new ArrayList<>();
+    List<Result> results = new ArrayList<>();
     for (Tested tested : ALL) {
       Path report = report(tested);
       if (report != null) {
-        rows.add(row(tested, Files.readString(report)));
+        results.add(result(tested, Files.readString(report)));
       }
     }
     if (Boolean.getBoolean("renew")) {
-      assertThat(rows).as("reports of a whole build").hasSameSizeAs(ALL);
-      String document = Files.readString(DOCUMENT);
-      String before = document.substring(0, document.indexOf(HEAD) + HEAD.length());
-      Files.writeString(DOCUMENT, before + String.join("\n", rows) + "\n");
+      assertThat(results).as("reports of a whole build").hasSameSizeAs(ALL);
+      writeTable(results);
     }
-    List<String> table =
-        Files.readAllLines(DOCUMENT).stream().filter(line -> line.endsWith("IT` |")).toList();
-    assertThat(table)
+    assertThat(readTable())
         .as("%s; after a whole build -Drenew=true writes the table", DOCUMENT)
         .hasSameSizeAs(ALL)
-        .containsAll(rows);
+        .containsAll(results);
+  }
+
+  private static List<Result> readTable() throws IOException {
+    List<Result> results = new ArrayList<>();
+    Matcher row = ROW.matcher(Files.readString(DOCUMENT));
+    while (row.find()) {
+      for (String libraryAndVersion : row.group(1).split(", ", -1)) {
+        results.add(new Result(libraryAndVersion, row.group(2)));
+      }
+    }
+    return results;
+  }
+
+  private static void writeTable(List<Result> results) throws IOException {
+    Map<String, String> librariesByTest = new LinkedHashMap<>();
+    for (Result result : results) {
+      librariesByTest.merge(result.test(), result.libraryAndVersion(), (a, b) -> a + ", " + b);
+    }
+    String document = Files.readString(DOCUMENT);
+    StringBuilder renewed = new StringBuilder(document.substring(0, document.indexOf(HEAD)) + HEAD);
+    librariesByTest.forEach(
+        (test, libraries) -> renewed.append("| " + libraries + " | `" + test + "` |\n"));
+    Files.writeString(DOCUMENT, renewed);
   }
 
   /** Null if the test has not run. */
@@ -113,7 +137,7 @@ final class CompatibilityIT {
     }
   }
 
-  private static String row(Tested tested, String report) {
+  private static Result result(Tested tested, String report) {
     Matcher suite = SUITE.matcher(report);
     assertThat(suite.find()).as("%s: a report", tested).isTrue();
     assertThat(Integer.parseInt(suite.group(1))).as("%s: tests", tested).isPositive();
@@ -125,6 +149,6 @@ final class CompatibilityIT {
         Pattern.compile("/" + Pattern.quote(tested.artifact()) + "-(\\d[^/:;]*)\\.jar")
             .matcher(classPath.group(1));
     assertThat(jar.find()).as("%s: its jar", tested).isTrue();
-    return "| " + tested.library() + " | " + jar.group(1) + " | `" + tested.test() + "` |";
+    return new Result(tested.library() + " " + jar.group(1), tested.test());
   }
 }

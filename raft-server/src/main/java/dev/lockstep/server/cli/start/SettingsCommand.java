@@ -40,7 +40,7 @@ public final class SettingsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--markdown", description = "Prints them as the table of the documentation.")
+  @Option(names = "--markdown", description = "Prints them as a Markdown table.")
   private boolean markdown;
 
   @Override

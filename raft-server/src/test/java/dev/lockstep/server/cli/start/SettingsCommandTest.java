@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The file with all settings, and the page that describes them. */
+/** The file with all settings, and its copy in the manual. */
 final class SettingsCommandTest {
-  private static final Path PAGE = Path.of("../docs/CONFIGURATION.md");
+  private static final Path MANUAL_COPY = Path.of("../docs/lockstep.properties");
 
   @Test
   void fileNamesEachOptionWithItsDefault() {
@@ -67,25 +67,20 @@ final class SettingsCommandTest {
   }
 
   @Test
-  void pageHasTheTable() throws IOException {
-    String table = table();
-    assertThat(Files.readString(PAGE))
-        .as(
-            "%s must contain what 'lockstep settings --markdown' prints; -Drenew=true writes it",
-            PAGE)
-        .contains(table);
+  void manualHasTheFile() throws IOException {
+    String file = CommandRun.of("settings").out().replace(System.lineSeparator(), "\n");
+    if (Boolean.getBoolean("renew")) {
+      Files.writeString(MANUAL_COPY, file);
+    }
+    assertThat(Files.readString(MANUAL_COPY))
+        .as("%s must be what 'lockstep settings' prints; -Drenew=true writes it", MANUAL_COPY)
+        .isEqualTo(file);
   }
 
-  private static String table() throws IOException {
-    String table =
-        CommandRun.of("settings", "--markdown").out().replace(System.lineSeparator(), "\n");
-    if (Boolean.getBoolean("renew")) {
-      String page = Files.readString(PAGE);
-      int begin = page.indexOf("| setting | default | |");
-      int end = page.indexOf("\n\n", begin);
-      String rest = end < 0 ? "" : page.substring(end + 1);
-      Files.writeString(PAGE, page.substring(0, begin) + table + rest);
-    }
-    return table;
+  @Test
+  void markdownShowsSettingsWithTheirDefaults() {
+    assertThat(CommandRun.of("settings", "--markdown").out())
+        .startsWith("| setting | default | |")
+        .contains("| `election-timeout-millis` | `750` | How long");
   }
 }
