@@ -17,7 +17,11 @@ final class Cell {
   private DeclaredType type;
   private int storageClass;
 
-  /** Creates a cell that uses {@code facts} to resolve column aliases. */
+  /**
+   * Creates a cell.
+   *
+   * @param facts the result's column metadata, for finding the real name of an aliased column
+   */
   Cell(ColumnFacts facts) {
     this.facts = facts;
   }

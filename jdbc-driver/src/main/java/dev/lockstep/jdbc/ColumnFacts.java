@@ -104,9 +104,8 @@ final class ColumnFacts {
 
   /**
    * Returns whether the result column comes from a table. The connection properties {@code
-   * booleanObjects} and {@code integerObjects} change the Java type of table columns only. This
-   * keeps the properties from affecting {@code DatabaseMetaData} results, which must have the Java
-   * types that JDBC prescribes.
+   * booleanObjects} and {@code integerObjects} apply only to such columns, so that {@code
+   * DatabaseMetaData} results keep the Java types that JDBC prescribes.
    */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();

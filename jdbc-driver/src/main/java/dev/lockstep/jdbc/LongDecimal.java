@@ -51,7 +51,10 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     this(new BigDecimal(value), value.toString(), true);
   }
 
-  /** Returns whether sending the decimal as a REAL preserves it in every type of column. */
+  /**
+   * Returns whether the decimal can be sent as a double (SQLite's REAL) without losing digits,
+   * whatever the type of the target column.
+   */
   static boolean isRealAnywhere(BigDecimal value) {
     BigDecimal stripped = ManyDigits.withoutZeros(value);
     long exponent = (long) stripped.precision() - stripped.scale();

@@ -178,8 +178,9 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Returns an object's local date and time in its own zone, or in the JVM's zone for a {@code
-   * java.util.Date}. Returns null if the object has no zone.
+   * Returns the wall-clock date and time of a value that has a time zone, such as a {@code
+   * ZonedDateTime}. A {@code java.util.Date} is taken to be in the JVM's zone. Returns null for
+   * values without a zone, including {@code java.sql.Date} and {@code Time}.
    */
   static LocalDateTime shownBy(Object value) {
     if (value instanceof Date || value instanceof Time) {

@@ -143,8 +143,8 @@ final class PooledHandle implements InvocationHandler {
           checkOpen();
           Object result = call(metaData, method, arguments);
           if (result instanceof LockstepResultSet rows) {
-            // A metadata result holds no server resources, so it need not be closed with the
-            // handle.
+            // Wrap the result's statement in a proxy. Unlike other statements, it need not be
+            // closed with this handle, because a metadata result holds no server resources.
             lent(rows.ownStatement());
           }
           return result;

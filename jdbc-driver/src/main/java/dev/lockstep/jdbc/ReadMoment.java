@@ -57,13 +57,13 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the value to bind for a date or time parameter. Normally that is {@code written}. But
-   * if the driver recorded a {@code ReadMoment} when it read this same object from a column,
-   * returns that record.
+   * Returns the value to bind for a date or time parameter: the {@code ReadMoment} recorded when
+   * this same object was read from a column, or else {@code written}.
    *
-   * @param written the object converted to the driver's storage format. The record is used only if
-   *     this conversion gave the same result when the object was read. The result can differ if the
-   *     object was modified or the connection has other settings
+   * <p>The record is ignored if the object now converts to a different value than when it was read.
+   * That happens if the object was modified or the connection has other settings.
+   *
+   * @param written the object converted to the driver's storage format
    */
   static Object of(Object object, Object written) {
     if (READ.isEmpty() || !(object instanceof Date date)) {

@@ -20,7 +20,10 @@ import java.util.StringJoiner;
  * change is not overwritten. Not thread-safe.
  */
 final class RowEditor {
-  /** The number of WHERE conditions per parenthesized group; see {@link #allOf}. */
+  /**
+   * The number of WHERE conditions per pair of parentheses. Grouping keeps the clause within
+   * SQLite's limit on expression depth.
+   */
   private static final int GROUP = 100;
 
   private static final String ROWID = "rowid";

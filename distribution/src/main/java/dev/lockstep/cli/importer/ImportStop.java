@@ -13,7 +13,7 @@ final class ImportStop implements AutoCloseable {
   private final CountDownLatch said = new CountDownLatch(1);
   private final Thread hook;
 
-  /** Installs the hook for the calling thread. */
+  /** Installs a shutdown hook that interrupts the calling thread on Ctrl-C. */
   ImportStop() {
     Thread importing = Thread.currentThread();
     this.hook =

@@ -149,8 +149,8 @@ final class DateSql {
   }
 
   private static String units(int seconds, TemporalType from, TemporalType to) {
-    // Use trunc() and bigint, because in Lockstep's standard mode a cast rounds and integer has
-    // only 32 bits.
+    // In Lockstep's standard SQL mode, a cast rounds, so call trunc() first. Cast to bigint,
+    // because the type integer has only 32 bits in that mode.
     return "cast(trunc(("
         + seconds(from, to)
         + "+"
@@ -201,7 +201,8 @@ final class DateSql {
   }
 
   /**
-   * Returns SQL for a day number in a calendar of equally long months, for counting whole months.
+   * Returns SQL that encodes a date as {@code (year * 12 + month) * 32 + day}. The difference of
+   * two such numbers, divided by 32, is the number of whole months between the dates.
    */
   private static String position(String date) {
     return "(("

@@ -51,7 +51,7 @@ final class Uuids implements JdbcType {
   }
 
   /**
-   * Registers this type for UUIDs.
+   * Registers this class as Hibernate's JDBC type for UUIDs.
    *
    * @param standardMode whether new columns are declared as UUID
    */

@@ -288,7 +288,7 @@ enum StatusMetric {
      * {@code name} equals {@code value}, and otherwise 0.
      */
     IS,
-    /** 1 if there is a status at all, else 0. */
+    /** The metric is 1 if the node's status is available, and otherwise 0. */
     ANSWERS
   }
 

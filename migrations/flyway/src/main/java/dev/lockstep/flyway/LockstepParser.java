@@ -8,13 +8,13 @@ import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.Token;
 
 /**
- * Parses migrations in SQLite's syntax. Unlike on SQLite, a migration with {@code PRAGMA
- * foreign_keys} still runs as one transaction, because Lockstep's driver honours that PRAGMA in a
- * transaction, where SQLite ignores it.
+ * Parses migrations in SQLite's syntax. A migration with {@code PRAGMA foreign_keys} normally runs
+ * as one transaction. SQLite ignores that PRAGMA inside a transaction, but Lockstep's driver
+ * honours it.
  *
- * <p>The driver refuses the PRAGMA after a cascading delete. So with {@code mixed=true}, a
- * migration that may cascade before its first such PRAGMA runs without a transaction, as it does on
- * SQLite.
+ * <p>However, the driver refuses the PRAGMA after a cascading delete. If a statement that may
+ * cascade precedes the first such PRAGMA, and Flyway's {@code mixed} option is on, the migration
+ * runs without a transaction, as on SQLite.
  */
 final class LockstepParser extends SQLiteParser {
   private static final Pattern MAY_CASCADE =

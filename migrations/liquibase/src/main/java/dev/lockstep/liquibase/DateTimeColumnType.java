@@ -7,8 +7,8 @@ import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
 
 /**
- * Declares the {@code datetime} columns of change logs as DATETIME rather than TEXT; see {@link
- * TimestampColumnType}.
+ * Maps Liquibase's {@code datetime} type to DATETIME. For SQLite, Liquibase would use TEXT, for
+ * which the driver returns strings.
  */
 @DataTypeInfo(
     name = "datetime",

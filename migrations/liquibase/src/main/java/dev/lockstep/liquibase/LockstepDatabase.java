@@ -100,7 +100,10 @@ public final class LockstepDatabase extends SQLiteDatabase {
     return super.getRanChangeSetList();
   }
 
-  /** Releases the lock, which Liquibase may have failed to do; see {@link #getRanChangeSetList}. */
+  /**
+   * Closes the database, first releasing the change log lock if it is still held. Liquibase may
+   * fail to release it, because up to version 5.0 all its threads share one "lock acquired" flag.
+   */
   @Override
   public void close() throws DatabaseException {
     try {

@@ -68,7 +68,7 @@ final class NamedLock {
     held = false;
     database.setCanCacheLiquibaseTableInfo(false);
     while (call("SELECT lockstep_unlock(?)", name())) {
-      // Each call releases one hold.
+      // The lock is reentrant, so it must be unlocked as often as it was acquired.
     }
   }
 

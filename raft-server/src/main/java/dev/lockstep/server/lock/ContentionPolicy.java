@@ -32,8 +32,8 @@ public final class ContentionPolicy {
   static final int MEMORY = 256;
 
   /**
-   * The number of transactions in which a previously unseen query takes update locks as a
-   * precaution.
+   * A query seen for the first time takes update locks, in case its transaction goes on to change
+   * the rows. The query stops doing so after this many transactions have left the rows unchanged.
    */
   static final int PROBATION = 16;
 
@@ -184,8 +184,8 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Registers a transaction that begins with the given SQL, and returns its profile. The caller
-   * must call {@link #ended} later.
+   * Registers a new transaction, and returns the locking statistics shared by all transactions that
+   * begin with this SQL. The caller must call {@link #ended} when the transaction ends.
    */
   public synchronized Profile began(String sql) {
     int shape = shapeOf(sql);
@@ -214,8 +214,8 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Updates a profile from a transaction's behavior. Aborted transactions count too, so that their
-   * retries take the right locks.
+   * Records what a transaction wrote, so that later transactions that begin with the same SQL take
+   * suitable locks. Aborted transactions are recorded too, for the benefit of their retries.
    *
    * @param sites for each query and table, whether the transaction tried to change the rows that it
    *     read
@@ -262,8 +262,8 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Records that a transaction was aborted after losing a deadlock. Puts both profiles into one
-   * group, and halves that group's concurrency.
+   * Records that a deadlock aborted a transaction. From now on, transactions like the loser and
+   * like the winner share one limit on how many may run at once. Each call halves that limit.
    */
   public synchronized void lostDeadlock(Profile loser, Profile winner) {
     Group group = loser.group != null ? loser.group : new Group(new Gate(++gates));

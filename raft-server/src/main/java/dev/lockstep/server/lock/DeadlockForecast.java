@@ -47,7 +47,11 @@ final class DeadlockForecast {
   private int pairs;
   private int shared;
 
-  /** Adds a finished transaction, given the single rows that it read and then changed. */
+  /**
+   * Updates the deadlock estimate with a finished transaction.
+   *
+   * @param rewritten the rows that the transaction read and then changed, as one range per row
+   */
   void learn(List<KeyRange> rewritten) {
     int[] rows = hashesOfSeveral(rewritten);
     if (rows.length == 0 && samples.isEmpty()) {

@@ -27,16 +27,15 @@ public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * How long a request waits for a FOR UPDATE row lock before its transaction is told to retry. The
-   * request then keeps its place in the queue for the same time again, so that the retry does not
-   * start at the back.
+   * How long a request waits for a FOR UPDATE row lock before its transaction is told to retry.
+   * This is also how long the request's place in the queue is kept for that retry.
    */
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Limits the wait for a lock whose holder makes only short pauses, and so never reaches the idle
-   * timeout. The limit is this factor times {@code longIdleNanos}. After that, the holder's range
-   * locks may be revoked during any pause.
+   * Once a request has waited this many times {@code longIdleNanos}, the range locks that block it
+   * may be revoked as soon as their owner is idle. Otherwise an owner that pauses only briefly
+   * would never reach the idle timeout.
    */
   private static final int ROW_WAIT_FACTOR = 4;
 
@@ -66,6 +65,8 @@ public final class LockManager {
   private long deadlocks;
 
   /**
+   * Creates a lock manager.
+   *
    * @param shortIdleMillis how long an owner may be idle before its locks are revoked
    * @param longIdleMillis the same limit for an owner marked as {@code patient} in {@link #setIdle}
    */
@@ -277,7 +278,10 @@ public final class LockManager {
         || now - request.sinceNanos >= (writer ? 1 : ROW_WAIT_FACTOR) * longIdleNanos;
   }
 
-  /** Revokes the blocker's unpinned locks that conflict with the request. */
+  /**
+   * Takes the conflicting locks away from the owner that blocks this request. Pinned (irrevocable)
+   * locks are kept.
+   */
   private void revoke(LockRequest request) {
     LockOwner blocker = request.conflict.blocker();
     table.remove(
@@ -304,9 +308,10 @@ public final class LockManager {
   }
 
   /**
-   * Resolves a deadlock by letting one request in the cycle pass its blocker. Chooses the request
-   * for which this does the least harm. On a tie, the youngest blocker loses. If no lock in the
-   * cycle can be revoked, the request that closed the cycle fails instead.
+   * Resolves a deadlock in favor of one request in the cycle. That request either revokes the locks
+   * that block it or overtakes its blocker in the queue. The least harmful choice wins; on a tie,
+   * the youngest blocker loses. If no lock in the cycle can be revoked, the request that completed
+   * the cycle fails instead.
    *
    * @return whether the cycle's first request must be examined again
    */

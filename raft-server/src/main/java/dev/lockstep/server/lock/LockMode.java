@@ -27,8 +27,8 @@ public enum LockMode {
   /** Taken by a long transaction to keep its uncommitted work on the shared write connection. */
   WRITER("writer"),
   /**
-   * Requested for a short use of the write connection. The request waits for {@link #WRITER}, but
-   * leaves no lock behind once granted.
+   * Requested before a brief use of the write connection. The request only waits until no other
+   * transaction holds a {@link #WRITER} lock; no lock is held afterwards.
    */
   WRITER_USE("writer"),
   /**

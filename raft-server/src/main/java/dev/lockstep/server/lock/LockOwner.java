@@ -35,7 +35,9 @@ public final class LockOwner {
   record Idleness(long sinceNanos, BooleanSupplier patient) {}
 
   /**
-   * @param id increases with the owner's start time
+   * Creates an owner that holds no locks.
+   *
+   * @param id greater for owners that start later
    */
   public LockOwner(long id) {
     this.id = id;
@@ -78,7 +80,10 @@ public final class LockOwner {
     return revoked;
   }
 
-  /** Returns the owner to which this owner lost locks in a deadlock, or null. Thread-safe. */
+  /**
+   * If this owner's locks were revoked to resolve a deadlock, returns the winner of that deadlock.
+   * Otherwise returns null. Thread-safe.
+   */
   public LockOwner yieldedTo() {
     return yieldedTo;
   }

@@ -10,7 +10,10 @@ public final class LockRequest {
   /** How a wait has ended. */
   public enum Outcome {
     GRANTED,
-    /** The request failed, because it closed a wait cycle in which no lock can be revoked. */
+    /**
+     * The request failed because waiting would cause a deadlock, and none of the locks involved can
+     * be revoked.
+     */
     DEADLOCK,
     /** The row is still locked. The request keeps its place if the owner asks again soon. */
     ASK_AGAIN,

@@ -26,7 +26,9 @@ final class LockTable {
 
   private final Map<LockMode, Map<String, List<Held>>> ranges = new EnumMap<>(LockMode.class);
 
-  /** Locks of mode {@link LockMode#ROW}, of which one owner may have very many. */
+  /**
+   * The {@link LockMode#ROW} locks. They are indexed by row, because one owner may hold very many.
+   */
   private final Map<Row, Held> rows = new HashMap<>();
 
   LockTable() {

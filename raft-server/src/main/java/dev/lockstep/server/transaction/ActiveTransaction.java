@@ -199,7 +199,10 @@ public final class ActiveTransaction {
 
   /** Waits until this node has applied all committed log entries (a Raft read index). */
   public interface ReadIndex<E extends Exception> {
-    /** Returns whether the call had to wait. */
+    /**
+     * Blocks until this node has applied all committed log entries, and returns whether it had to
+     * wait.
+     */
     boolean await() throws E;
   }
 
@@ -541,12 +544,11 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction has only read, and is known to have read up-to-date data. Data is up to
-   * date if it includes every commit made before the transaction began.
+   * Whether the transaction has not written, and its reads are known to include every commit made
+   * before it began.
    *
-   * <p>If a transaction has only read but this method returns false, its data may have been stale.
-   * The caller must then wait for this node to catch up with the log before calling {@link
-   * #commit}.
+   * <p>If this is false for a transaction that has not written, the reads may be stale. The caller
+   * must then wait for this node to catch up with the log before calling {@link #commit}.
    */
   public boolean hasReadOneState() {
     return !hasWritten() && (fresh || steps.count() == 0);

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class BlockingBudget {
   /**
-   * The longest time that a write or transaction may run and still count as short. A thread that
-   * needs the write connection waits this long before it first interrupts the statement running
-   * there.
+   * The running time up to which a write or transaction counts as short. It is also how long a
+   * thread waits for the shared write connection before it first interrupts the statement that
+   * occupies it.
    */
   public static final long SHORT_MILLIS = 50;
 

@@ -33,9 +33,9 @@ final class Committer {
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
   /**
-   * The number of SQLite bytecode operations at which a transaction is worth keeping open on the
-   * leader. The leader then applies the commit's log entry by simply committing the open SQLite
-   * transaction. A smaller transaction is cheaper to roll back and rerun.
+   * Decides how the leader applies a commit's log entry. If the transaction took at least this many
+   * SQLite bytecode operations, the leader keeps its SQLite transaction open and simply commits it.
+   * A smaller transaction is cheaper to roll back and rerun.
    */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
@@ -208,9 +208,9 @@ final class Committer {
   }
 
   /**
-   * Prepares for the leader's trial run of an autocommit write. Remembers which {@link LogHold} is
-   * currently keeping other writes out of the log. If that hold ends early, a recursive write must
-   * not be proposed: the data may have changed, and the write might then never finish.
+   * Prepares for the leader's trial run of an autocommit write, by remembering the {@link LogHold}
+   * that now keeps other writes out of the log. A write with a recursive query may be proposed only
+   * while that same hold lasts, because on changed data the query might never finish.
    */
   void beginTrial() {
     needsHold = needsExactState && context.holds != null;
@@ -307,8 +307,8 @@ final class Committer {
 
   /**
    * Updates the contention statistics after the commit was rejected with a serialization failure.
-   * Such a failure is unexpected if nobody changed the key ranges that the transaction read. In
-   * that case, also records that those ranges were incomplete. Thread-safe.
+   * If nobody changed the key ranges recorded as the transaction's reads, those ranges must have
+   * been incomplete, which is noted too. Thread-safe.
    */
   void refused() {
     locks.learnIfDeadlockVictim();

@@ -67,7 +67,9 @@ final class ExecutedSteps {
   private long operations;
 
   /**
-   * @param takeRoom tries to set the total memory reservation to the given size
+   * Creates an empty list of steps.
+   *
+   * @param takeRoom tries to set the transaction's memory reservation to the given number of bytes
    */
   ExecutedSteps(TransactionLimits limits, LongPredicate takeRoom) {
     this.limits = limits;
@@ -188,8 +190,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the rowid ranges of this transaction's new rows, if SQLite assigned the rowids. A
-   * request's ranges are included only if they overlap {@code reads}.
+   * Returns the ranges of rowids that SQLite assigned to rows inserted by this transaction.
+   * Includes only the requests whose assigned rowids overlap {@code reads}.
    *
    * @param needs the positions of the requests to consider, or null for all
    */
@@ -244,7 +246,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Whether all requests last ran on the snapshot of one log index, or all on the write connection.
+   * Whether all of the transaction's requests last ran in the same place: either all on snapshots
+   * with the same log index, or all on the write connection.
    */
   boolean haveRunTogether() {
     List<ExecutedStep> all = steps;

@@ -21,6 +21,8 @@ public final class KeyedStep {
   private long firstKey;
 
   /**
+   * Wraps an INSERT that needs generated primary keys.
+   *
    * @param given the first key if a previous leader already allocated the keys, otherwise 0
    */
   public KeyedStep(StatementCommand command, KeyedInsert insert, long given) {

@@ -31,8 +31,9 @@ final class LargeResult {
   }
 
   /**
-   * Returns the statements to run and to log: unchanged at first, and marked {@link Rows#ANY_SIZE}
-   * once the result has turned out to be large.
+   * Returns the statements to run and to log. If their result has proved too large for one
+   * response, they are marked {@link Rows#ANY_SIZE} to lift the size limit. Otherwise they are
+   * unchanged.
    */
   List<StatementCommand> form(List<StatementCommand> statements) {
     return sink == null ? statements : List.of(statements.get(0).withRows(Rows.ANY_SIZE));

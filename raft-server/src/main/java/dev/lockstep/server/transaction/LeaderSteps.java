@@ -44,17 +44,17 @@ final class LeaderSteps {
     for (int i = 0; i < taken.size(); i++) {
       int end = i + 1 < taken.size() ? taken.get(i + 1).firstStatement : steps.nextStatement();
       int executions = end - taken.get(i).firstStatement;
-      // A query that failed to compile needs no placeholder, because it fails identically on all
-      // nodes.
+      // No executions means that the query failed to compile. It stays in the log as it is, because
+      // it fails identically on all nodes.
       script.add(numbers.get(i) && executions > 0 ? placeholder(executions) : taken.get(i).step);
     }
     return script;
   }
 
   /**
-   * Returns a no-op that replaces a query in the log and counts as {@code executions} statements.
-   * Without it, later statements would get other values from {@code random()}, which depends on a
-   * statement's position in the transaction.
+   * Returns a {@code SELECT 1} that runs {@code executions} times, to stand in for a query that is
+   * left out of the log. This keeps later statements at their positions in the transaction, on
+   * which the values of {@code random()} depend.
    */
   private static Step placeholder(int executions) {
     StatementCall call =

@@ -82,7 +82,7 @@ final class LockingStep {
     this.executor = executor;
     this.lock = lock;
     for (RowLock.Key key : lock.keys()) {
-      // Load the table into the analyzer's cache.
+      // Called only for its side effect, which is to load the table into the analyzer's cache.
       context.analyzer.rowRanges(key, List.of(), null);
     }
   }
@@ -194,7 +194,8 @@ final class LockingStep {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The range names columns of a former schema, so it may contain any row.
+      // The key range refers to columns of an older schema and cannot be queried. Assume that it
+      // covers the whole table.
       return range.toTable().select(key.unqualified(), ROWS_MAX, writer());
     }
   }
@@ -214,7 +215,7 @@ final class LockingStep {
         int column = set.columns().size() - lock.keys().size();
         for (RowLock.Key key : lock.keys()) {
           Object identity = row.value(column++);
-          // An outer join has rows without a key.
+          // The key is NULL if an outer join found no matching row, so there is nothing to lock.
           if (identity != null) {
             add(key, identity, committed, rows);
           }

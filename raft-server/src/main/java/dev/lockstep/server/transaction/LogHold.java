@@ -38,9 +38,9 @@ public interface LogHold extends AutoCloseable {
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /**
-   * Announces the statements that the transaction will run next. They may access a sequence whose
-   * values were reserved for other clients. In that case, this method first returns the unused
-   * values to their sequences. Blocks like {@link #setNumbersAside}.
+   * Call before the transaction runs more statements. If they may access a sequence from which
+   * {@link #setNumbersAside} reserved values for other clients, gives the unused values back to
+   * their sequences. Blocks; the caller must not hold the write connection's lock.
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 

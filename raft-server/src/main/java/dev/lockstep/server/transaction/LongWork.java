@@ -56,7 +56,7 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
-  // The time up to which other writes' waiting has been charged to the budget. This field and the
+  // When the time spent blocking other writes was last deducted from the budget. This field and the
   // following ones are guarded by {@code this}.
   private long lookedNanos;
   private boolean working;
@@ -246,7 +246,8 @@ final class LongWork implements WriterLock.Interruptible {
     try {
       look();
     } catch (RuntimeException | Error e) {
-      // The exception ends the periodic check, so unblock other writes now.
+      // After an exception, look() is no longer called periodically to enforce the time limit. Stop
+      // blocking other writes now.
       release();
       throw e;
     }

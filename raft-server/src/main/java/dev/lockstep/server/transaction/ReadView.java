@@ -227,8 +227,9 @@ final class ReadView {
     taken.ranAt = snapshot.index();
     steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
     if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      // Treat the transaction as a long report and keep it on this snapshot: replaying it would be
-      // costly, and its locks would block writers.
+      // The transaction has only read, and its queries are slow. Keep it on this snapshot without
+      // locks: rerunning the queries on a newer snapshot would be costly, and locks would block
+      // writers.
       freeze();
     }
     return result;

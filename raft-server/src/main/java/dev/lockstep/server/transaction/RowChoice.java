@@ -14,6 +14,8 @@ public final class RowChoice {
   private List<LockedRows> rows;
 
   /**
+   * Creates the row selection of one SKIP LOCKED query.
+   *
    * @param given the rows that a previous leader selected, or an empty list
    */
   public RowChoice(List<LockedRows> given) {

@@ -19,14 +19,14 @@ public final class RowidAllocator {
   public static final int KEY_BITS = 40;
 
   /**
-   * How long autocommit inserts keep getting a table's keys from this allocator instead of from
-   * SQLite. The time is counted from the last such insert that ran while an open transaction held
-   * keys of the table.
+   * While an open transaction holds keys of a table, autocommit inserts into that table also get
+   * their keys from this allocator instead of from SQLite. They keep doing so for this long after
+   * the last such insert.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final class Counter {
-    /** The greatest key of each open transaction. */
+    /** The greatest primary key allocated to each open transaction in this table. */
     final Map<Object, Long> open = new HashMap<>();
 
     /** The greatest key of autocommit inserts, which may not be applied yet; 0 if none. */
@@ -83,7 +83,10 @@ public final class RowidAllocator {
     return last + 1;
   }
 
-  /** Records that a transaction holds keys up to {@code key}. */
+  /**
+   * Reserves the table's primary keys up to {@code key} for a transaction, so that they are not
+   * allocated to other transactions.
+   */
   synchronized void keep(Object transaction, String table, long key) {
     Counter counter = counters.computeIfAbsent(table, first -> new Counter());
     counter.open.merge(transaction, key, Math::max);
@@ -126,7 +129,10 @@ public final class RowidAllocator {
         .removeIf(counter -> counter.open.isEmpty() && now - counter.metNanos > LINGER_NANOS);
   }
 
-  /** Drops the counters without open transactions, since their tables may have been replaced. */
+  /**
+   * Forgets the allocated keys of each table, since the schema change may have replaced the table.
+   * Skips the tables in which an open transaction holds keys.
+   */
   public synchronized void schemaChanged() {
     counters.values().removeIf(counter -> counter.open.isEmpty());
   }

@@ -126,8 +126,9 @@ public final class SequenceReservations {
   }
 
   /**
-   * Prepares to reserve sequence values through a separate log entry. Releases the transaction's
-   * {@link LogHold}, which would block that entry.
+   * Call before reserving {@code count} sequence values. The reservation is a separate log entry,
+   * so this method releases the {@link LogHold} with which the transaction keeps other entries out
+   * of the log.
    *
    * <p>Each reservation forces the transaction to rerun its statements. If that is expensive, the
    * caller should reserve extra values now.
@@ -165,9 +166,11 @@ public final class SequenceReservations {
   }
 
   /**
-   * Tells the runner which sequences the next request may advance directly, instead of using
-   * reserved values. Once the transaction has run DDL, it may advance all sequences directly. The
-   * DDL may have created a sequence, and values cannot be reserved from an uncommitted sequence.
+   * Tells the runner which sequence tables the next request may update itself. For all other
+   * sequences, the request must use values reserved in advance.
+   *
+   * <p>After DDL in the transaction there is no such restriction: the DDL may have created a
+   * sequence, and values cannot be reserved from a sequence that is not committed.
    */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
     strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);

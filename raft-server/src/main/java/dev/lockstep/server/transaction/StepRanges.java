@@ -131,8 +131,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The lookup failed because the connection's schema differs from the analyzed schema. Use the
-      // ranges without lookups.
+      // The join keys could not be looked up, because the connection's schema differs from the one
+      // that the SQL was analyzed for. Return the wider ranges.
       return reads();
     }
   }

@@ -34,8 +34,8 @@ final class TransactionCounters {
   }
 
   /**
-   * The name under which monitoring shows a wait for a Raft read index. All wait types except this
-   * one and {@link #LOG_HOLD} are lock waits.
+   * The wait type that monitoring shows while a transaction waits for this node to catch up with
+   * the log (a Raft read index). All other wait types, except {@link #LOG_HOLD}, stand for locks.
    */
   static final String READ_INDEX = "snapshot";
 

@@ -186,12 +186,12 @@ final class TransactionLocks {
   }
 
   /**
-   * Whether the transaction is changing rows that it read earlier. If so, future transactions
-   * should take an update lock for that read.
+   * Whether {@code changes} include rows that the transaction read earlier in {@code read}. If so,
+   * future transactions should take an update lock for that read.
    *
-   * <p>Some reads, such as full-text searches, count as reading the whole database. Locking them
-   * would block all writers, so they qualify only under two conditions. The write must lock the
-   * whole database anyway, and this or a similar transaction must have been aborted.
+   * <p>Some reads, such as full-text searches, count as reading the whole database, so an update
+   * lock would block all writers. For those reads, returns true only if the write locks the whole
+   * database anyway and this or a similar transaction was aborted.
    */
   private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {

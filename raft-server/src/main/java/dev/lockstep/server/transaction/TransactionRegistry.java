@@ -30,8 +30,9 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   /**
-   * The memory budget for the statements of all open transactions: an eighth of the heap. It grows
-   * to at most a quarter if that is needed to fit one maximum-size transaction and some small ones.
+   * The memory budget for the statements of all open transactions. It is normally an eighth of the
+   * heap. On a small heap it is up to a quarter, to fit one maximum-size transaction and some small
+   * ones.
    */
   private static final long STEP_BYTES_MAX =
       Math.max(

@@ -49,7 +49,8 @@ public final class TransactionSchema {
     if (!transaction.definesSchema()) {
       return analyzer.describe(sql, number);
     }
-    // Hold the write connection only to create the describer, not during type inference.
+    // Only inside() locks the write connection. The type inference in describe() runs after that
+    // lock is released.
     try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
       return describer.describe(number);
     }

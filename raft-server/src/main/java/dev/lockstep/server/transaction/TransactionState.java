@@ -34,6 +34,8 @@ final class TransactionState {
   private volatile String waitType;
 
   /**
+   * Creates the state of a transaction that begins now.
+   *
    * @param onEnd releases all of the transaction's resources; called once, and must not block
    */
   TransactionState(LongSupplier nanoTime, Runnable onEnd) {

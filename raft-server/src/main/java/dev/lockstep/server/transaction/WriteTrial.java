@@ -37,6 +37,8 @@ public final class WriteTrial implements AutoCloseable {
   private boolean proposed;
 
   /**
+   * Prepares the trial run of a write by beginning a transaction for it.
+   *
    * @param timeoutMillis the client's query timeout, or 0
    */
   public WriteTrial(
@@ -107,7 +109,10 @@ public final class WriteTrial implements AutoCloseable {
     return new CommandResult.Failed(CommandResult.Cause.STATEMENT, sqlState, message);
   }
 
-  /** Whether the write is a CREATE INDEX, whose result does not depend on the session. */
+  /**
+   * Whether the write is a single CREATE INDEX. The leader can keep the outcome of its trial run,
+   * because that outcome does not depend on the client's session.
+   */
   public static boolean makesIndex(ExecuteCommand command) {
     String sql = command.statements().get(0).call().sql();
     return command.statements().size() == 1

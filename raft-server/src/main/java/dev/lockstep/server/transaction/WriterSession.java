@@ -291,9 +291,9 @@ final class WriterSession {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
       } else if (SqlErrors.classify(e).isStatementError()) {
-        // Errors in the client's statements are returned as results, not thrown. This error
-        // therefore comes from an internal key lookup built for an outdated schema; report a
-        // conflict.
+        // An internal key lookup has failed because it was built for an older schema, so report a
+        // conflict. The client's own statements never get here: they return their errors as
+        // results.
         access.rollback();
         throw state.lose(locks.conflict());
       }

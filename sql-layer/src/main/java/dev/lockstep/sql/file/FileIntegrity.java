@@ -18,7 +18,10 @@ import org.sqlite.SQLiteConnection;
 public final class FileIntegrity {
   private FileIntegrity() {}
 
-  /** Which implementation of the SQL functions computed the file's index entries. */
+  /**
+   * Whether the file's expression indexes were built with SQLite's SQL functions or with Lockstep's
+   * replacements for them.
+   */
   public enum Functions {
     /** Lockstep's deterministic replacements. */
     OF_A_NODE,

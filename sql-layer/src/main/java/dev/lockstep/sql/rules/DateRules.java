@@ -43,9 +43,9 @@ public final class DateRules {
   }
 
   /**
-   * Whether the CREATE statement of an existing table or index may call a date function with {@code
-   * localtime} or {@code utc}. The modifier may come from a row value, or from a literal that was
-   * not refused.
+   * Whether the definition of a table or index may depend on the time zone. It may if it calls a
+   * date function with the modifier {@code 'localtime'} or {@code 'utc'}, or with a modifier that
+   * is not a literal, such as a column.
    */
   static boolean mayStorePlace(StatementShape definition) {
     return firstStored(definition, DateRules::mayTakePlace) != null;

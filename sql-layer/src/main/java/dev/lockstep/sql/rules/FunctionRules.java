@@ -17,7 +17,8 @@ public final class FunctionRules {
   private FunctionRules() {}
 
   /**
-   * Classifies the node-local values that a statement reads.
+   * Checks a statement for refused functions, and returns which kind of node-local values it reads.
+   * Node-local values, such as search ranks, may differ between nodes with the same data.
    *
    * @param stores whether the statement may store what it reads, as DML and CREATE TABLE … AS do
    * @param hasFeeds whether the writer's TEMP schema may hold the triggers of feeds

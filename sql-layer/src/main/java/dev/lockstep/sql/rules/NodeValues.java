@@ -23,6 +23,9 @@ public enum NodeValues {
    */
   RANK,
 
-  /** The query combines node-local values other than ranks with rows of user tables. */
+  /**
+   * The query reads user tables, and also values that may differ between nodes (other than
+   * full-text search ranks).
+   */
   WITH_ROWS
 }

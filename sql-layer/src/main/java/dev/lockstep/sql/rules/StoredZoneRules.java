@@ -8,10 +8,11 @@ import java.sql.Statement;
 import java.util.function.LongToIntFunction;
 
 /**
- * Keeps the client's time zone from affecting indexes, constraints and generated columns. SQLite's
- * own date functions refuse {@code localtime} there, but Lockstep's replacements cannot. If the
- * schema takes a date modifier from a column, as in an index on {@code date(a, b)}, {@code
- * localtime} is therefore allowed only for clients in UTC.
+ * Keeps the client's time zone from affecting indexes, constraints and generated columns.
+ *
+ * <p>For example, an index on {@code date(a, b)} would depend on the time zone if column {@code b}
+ * held {@code 'localtime'}. SQLite's own date functions detect this, but Lockstep's replacements
+ * cannot. If the schema has such an expression, only clients in UTC may use {@code localtime}.
  */
 public final class StoredZoneRules {
   private static final LongToIntFunction REFUSED =

@@ -174,9 +174,9 @@ public final class TextRules {
   }
 
   /**
-   * Refuses subqueries in the RETURNING clause of a statement that reads a feed. A memory address
-   * decides whether SQLite evaluates RETURNING before or after the feed's TEMP triggers, so
-   * replicas would return different rows.
+   * Refuses a write that reads a change feed and has a subquery in its RETURNING clause. SQLite may
+   * run that subquery before or after the TEMP triggers that fill the feed, depending on a memory
+   * address. Replicas could therefore return different rows.
    */
   public static void checkReaderOfFeed(StatementShape shape) throws StatementException {
     boolean returning = false;

@@ -11,10 +11,11 @@ import java.util.stream.IntStream;
 /** Suggests replacements for common SQL constructs that cannot be translated. */
 final class Alternatives {
   /**
-   * Advice for one construct.
+   * Advice on what to write instead of one unsupported SQL construct.
    *
-   * @param near a pattern for the token at which SQLite gives up
-   * @param tokens a pattern for a part of the statement's tokens, joined by blanks
+   * @param near a regular expression for the token at which SQLite reports the syntax error
+   * @param tokens a regular expression that finds the construct in the statement's tokens, joined
+   *     by spaces
    */
   private record Alternative(String near, String tokens, String advice) {}
 

@@ -71,9 +71,9 @@ final class ChangedType {
     String value = Words.name(column.name());
     if (!using.isEmpty()) {
       value = expression(using);
-      // The analyzer checks only the first of the generated statements, so begin with a dummy
-      // statement that contains the USING expression. Placing the expression in WHERE also rejects
-      // aggregates.
+      // Only the first generated statement goes through the statement analyzer. To get the USING
+      // expression checked, start with a dummy CREATE TABLE that contains it. The expression goes
+      // in WHERE, so that aggregate functions are rejected too.
       String probe = Words.name(schema.unusedName(present.name() + "_using"));
       statements.add(
           "CREATE TABLE %s AS SELECT 1 FROM %s WHERE %s IS NULL LIMIT 0"

@@ -57,7 +57,8 @@ final class Definitions {
   }
 
   /**
-   * Removes one kind of syntax that SQLite lacks from the statement; returns null if there is none.
+   * Rewrites one piece of syntax that SQLite lacks, such as the ONLY in {@code ALTER TABLE ONLY}.
+   * Returns the new statement, or null if there is nothing to rewrite.
    */
   private static String plain(Words words, SchemaReader schema) throws SQLException {
     if (words.are(0, "ALTER", "TABLE", "ONLY") && !CompoundDefinition.isAction(words, 3)) {

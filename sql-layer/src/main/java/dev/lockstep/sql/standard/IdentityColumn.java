@@ -124,10 +124,11 @@ final class IdentityColumn {
   }
 
   /**
-   * Returns the CREATE TABLE statement in SQLite's dialect.
+   * Returns the CREATE TABLE statement without the identity clause.
    *
    * @param newType replaces the column's type
-   * @param key the result of {@link #keyEnd}
+   * @param key the index of the token that ends the primary key declaration, or -1
+   * @param behindKey SQL to insert after that token
    */
   private String rewritten(String newType, int key, String behindKey) {
     StringBuilder out = new StringBuilder();

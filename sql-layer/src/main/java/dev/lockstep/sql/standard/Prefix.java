@@ -10,7 +10,10 @@ import java.util.List;
 final class Prefix {
   private Prefix() {}
 
-  /** Returns the character offset at which the query starts, or 0 if there is no prefix. */
+  /**
+   * Returns the character offset of the query that follows EXPLAIN or CREATE … AS, or 0 if the
+   * statement has no such prefix.
+   */
   static int end(String sql, List<SqlToken> tokens) {
     if (isWord(sql, tokens, 0, "EXPLAIN")) {
       int query = isWord(sql, tokens, 1, "QUERY") && isWord(sql, tokens, 2, "PLAN") ? 3 : 1;

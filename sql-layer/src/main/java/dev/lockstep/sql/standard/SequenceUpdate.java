@@ -97,8 +97,9 @@ public final class SequenceUpdate {
   }
 
   /**
-   * Returns the lower-case names of the sequence tables. Tables with a trigger or several rows are
-   * left out, because for them {@link #ofReturn} would not undo {@link #ofRange}.
+   * Returns the lower-case names of the tables that implement sequences. Omits tables with a
+   * trigger or several rows, because allocating values from such a table could not be undone by
+   * {@link #ofReturn}.
    */
   public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
     try (PreparedStatement query =

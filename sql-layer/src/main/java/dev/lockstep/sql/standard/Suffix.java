@@ -40,7 +40,10 @@ final class Suffix {
     return Words.of(NumberedText.of(words.sql(), words.tokens()).text());
   }
 
-  /** Translates the clauses that start at token {@code first} to SQLite's dialect. */
+  /**
+   * Translates the ON CONFLICT and RETURNING clauses, which start at token {@code first}, to
+   * SQLite's dialect.
+   */
   static String translate(Words words, int first, SchemaReader schema)
       throws UntranslatableException, SQLException {
     List<String> clauses = new ArrayList<>();

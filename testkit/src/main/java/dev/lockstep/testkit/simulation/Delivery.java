@@ -220,7 +220,7 @@ final class Delivery {
     }
   }
 
-  /** A snapshot that is begun but not written. */
+  /** A snapshot that the state machine has started but that is not yet written to disk. */
   private record PendingSnapshot(
       StateMachine.SnapshotWriter writer, long index, long term, Completion completion) {}
 

@@ -42,7 +42,10 @@ final class Ticket {
     checkUnchanged();
   }
 
-  /** Marks the proposal as about to fail, so that it can no longer be delivered. */
+  /**
+   * Marks the proposal as failed before its proposer is notified. From now on it must not be passed
+   * to the state machine.
+   */
   void failing() {
     if (state != State.QUEUED && state != State.APPENDED) {
       throw new SimulationFailure(this + " fails but is " + state);

@@ -25,6 +25,8 @@ final class CsvReader implements AutoCloseable {
   private final boolean spaced;
 
   /**
+   * Opens a CSV file.
+   *
    * @param spaced whether to skip spaces after a delimiter
    */
   CsvReader(Path file, Charset charset, char delimiter, boolean spaced)

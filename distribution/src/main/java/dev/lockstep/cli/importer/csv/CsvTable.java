@@ -126,7 +126,8 @@ final class CsvTable {
       position.meaning.decide(shown, layout.delimiter());
     }
     if (fault != null) {
-      // Exclude the last row before checking whether it holds the sums of the others.
+      // The last row is invalid, which is acceptable if it is a row of totals. Exclude it from the
+      // data, then compare it with the sums of the other rows.
       noRows.put(last.place().line(), "totals");
       if (!hasTotals(last)) {
         throw fault;

@@ -38,6 +38,9 @@ final class GivenDates implements Spelling {
   private final DateTimeFormatter formatter;
 
   /**
+   * Creates a parser for a {@code --date-format} value.
+   *
+   * @param isDay whether the column holds dates, so that a time of midnight is dropped
    * @throws IllegalArgumentException if there is no such format
    */
   GivenDates(String format, boolean isDay) {

@@ -20,7 +20,9 @@ final class StoredText {
   private final Charset charset;
 
   /**
-   * @param charset the encoding of texts that are not valid UTF-8
+   * Creates a reader of column values.
+   *
+   * @param charset the encoding of strings that are not valid UTF-8
    */
   StoredText(Charset charset) {
     this.charset = charset;

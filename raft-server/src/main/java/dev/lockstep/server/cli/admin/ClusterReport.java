@@ -207,7 +207,10 @@ public record ClusterReport(List<Member> members) {
     return problems;
   }
 
-  /** Describes the members that block a format upgrade; see {@code FormatPlan}. */
+  /**
+   * Describes the members that keep the cluster from upgrading to a newer data format, because they
+   * run an older version or do not respond. Returns empty if no upgrade is blocked.
+   */
   private Optional<String> formatProblem() {
     long agreed = members.stream().mapToLong(m -> m.number("format.agreed")).max().orElse(0);
     long newest = members.stream().mapToLong(m -> m.number("format")).max().orElse(0);

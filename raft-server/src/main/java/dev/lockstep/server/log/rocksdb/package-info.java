@@ -1,2 +1,5 @@
-/** Logs of format 1, which are kept in RocksDB. Loaded only while such a log is converted. */
+/**
+ * Reads and writes Raft logs in the old format 1, which is stored in RocksDB. Loaded only to
+ * convert a log between formats.
+ */
 package dev.lockstep.server.log.rocksdb;

@@ -89,8 +89,8 @@ public final class CondemnedStates {
     }
     List<Path> generations = StateDirectory.numberedIn(state);
     if (!generations.isEmpty()) {
-      // Delete older generations of the database file first, or one of them would become the live
-      // database after a crash.
+      // The highest-numbered directory holds the live database. Delete the older directories first,
+      // or one of them would become the live database after a crash.
       for (Path former : generations.subList(0, generations.size() - 1)) {
         disk.deleteTree(former);
       }

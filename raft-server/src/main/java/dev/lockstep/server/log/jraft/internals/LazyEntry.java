@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 
 /**
- * A data entry that is read from the log only when its data is needed. SOFAJRaft fetches a whole
- * entry even if it wants only the term; see {@link TermCache}.
+ * A Raft log entry that loads its data only on first use. This saves a read when SOFAJRaft fetches
+ * an entry just to learn its term; see {@link TermCache}.
  */
 public final class LazyEntry extends LogEntry {
   private final LongFunction<LogEntry> log;

@@ -168,8 +168,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Takes SOFAJRaft's lock if the request can be handled without blocking. A new term needs a disk
-   * write, and an election may hold the lock for long.
+   * Tries to take SOFAJRaft's lock for an AppendEntries request without blocking. Fails if the lock
+   * is busy, as during an election, or if handling the request could block, as when a new term must
+   * be written to disk.
    *
    * @return false if the request must be handled on a thread that may block
    */
@@ -201,7 +202,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     }
   }
 
-  /** Like {@link #beginAppend}, but blocks until the lock is available. */
+  /**
+   * Takes SOFAJRaft's lock for a large AppendEntries request. Unlike {@link #beginAppend}, blocks
+   * until the lock is available.
+   */
   public void awaitAppend(AppendEntriesRequest request) {
     writeLock.lock();
     appendingTerm = request.getTerm();
@@ -209,9 +213,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Whether this member is appending entries from the term's leader right now. If so, a heartbeat
-   * can be answered without the lock. On a busy machine, copying 32 MiB can outlast the leader's
-   * timeout.
+   * Whether this member is currently appending entries from the leader of {@code term}. If so, that
+   * leader's heartbeats can be answered without SOFAJRaft's lock, which the append holds. Waiting
+   * for a 32 MiB append on a busy machine could make a heartbeat time out.
    */
   public boolean isAppendingIn(long term) {
     return appendingTerm == term && storedTerm.getAsLong() == term && appendingTerm == term;
@@ -295,7 +299,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     }
   }
 
-  /** Restarts the replicator of a follower, if this member leads. */
+  /**
+   * Restarts log replication to the given member. Does nothing unless this member is the leader.
+   */
   public void replicateAnew(ReplicatorGroup replicators, PeerId other) {
     writeLock.lock();
     try {
@@ -365,8 +371,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   public void handleRequestVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
     Runnable count = () -> super.handleRequestVoteResponse(voter, term, response);
     if (response.getGranted() && term != inheritedTerm) {
-      // Count the vote on a pool thread instead of the timer thread, because becoming leader blocks
-      // while connecting to the followers.
+      // Count the vote on a pool thread. The vote may make this member the leader, and connecting
+      // to the followers would then block the timer thread.
       getTimerManager()
           .schedule(
               () -> ThreadPoolsFactory.runInThread(getGroupId(), count),

@@ -5,13 +5,14 @@ import io.netty.util.concurrent.FastThreadLocal;
 import java.lang.ref.WeakReference;
 
 /**
- * Limits the bytes in flight to one follower. SOFAJRaft limits only the number of requests, and
- * builds them all at once for a lagging follower. With large entries that takes hundreds of
- * megabytes, under a lock that heartbeats need.
+ * Limits the unacknowledged bytes sent to one follower. SOFAJRaft limits only the number of
+ * requests, and builds them all at once for a lagging follower. With large entries, that takes
+ * hundreds of megabytes and holds a lock that heartbeats need.
  *
- * <p>SOFAJRaft reads the limit before each further request, on the thread that sent the previous
- * one, so a thread-local identifies the connection. Call {@link #forget} before delivering a
- * response, because SOFAJRaft then uses the limit for a different check.
+ * <p>This class therefore reports a request limit of 0 while the follower's connection is full. A
+ * thread-local identifies that connection, because SOFAJRaft reads the limit on the thread that
+ * sent the previous request. Call {@link #forget} before passing a response to SOFAJRaft, which
+ * then uses the limit for a different check.
  */
 public final class SendWindow extends RaftOptions {
   /** The reference is weak because SOFAJRaft's pool threads outlive a closed node. */

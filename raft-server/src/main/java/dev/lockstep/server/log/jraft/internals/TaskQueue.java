@@ -32,7 +32,8 @@ public final class TaskQueue {
   private TaskQueue() {}
 
   /**
-   * Submits the group. Never throws: rejected proposals are failed instead.
+   * Submits a group of proposals to SOFAJRaft. Never throws: a proposal that SOFAJRaft rejects is
+   * completed with a failure.
    *
    * @param before called for each proposal before it is submitted
    */
