@@ -77,8 +77,8 @@ final class DateTimes {
   }
 
   /**
-   * Undoes the time zone conversion added by {@link #timestamp}, and returns the UTC value. Returns
-   * other nodes unchanged.
+   * If the expression is a timestamp literal that was translated to local time, returns its
+   * original UTC value. Returns other expressions unchanged.
    */
   private static SqlNode inUtc(SqlNode node) {
     return node instanceof SqlCall call && call.operandCount() == 3 && call.operand(2) == LOCAL_TIME

@@ -158,7 +158,10 @@ final class Laterals {
     return Nodes.call("json_each", array);
   }
 
-  /** Returns the expression with its references to lateral columns replaced. */
+  /**
+   * Returns the expression with each reference to a LATERAL subquery's column replaced by SQL that
+   * reads the value from {@code json_each}.
+   */
   SqlNode in(SqlNode expression) {
     return expression == null ? null : expression.accept(new Substitution());
   }
@@ -169,7 +172,10 @@ final class Laterals {
     return Nodes.list(result);
   }
 
-  /** Replaces lateral columns in a select list, keeping the column names as aliases. */
+  /**
+   * Translates a select list's references to the columns of LATERAL subqueries. Each translated
+   * column keeps its name as an alias.
+   */
   SqlNodeList items(SqlNodeList items) {
     List<SqlNode> result = new ArrayList<>();
     for (SqlNode item : items) {

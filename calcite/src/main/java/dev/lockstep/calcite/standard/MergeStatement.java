@@ -251,8 +251,8 @@ final class MergeStatement {
   }
 
   /**
-   * Returns an expression for the first key column that raises an error if a row would be updated
-   * twice, or if a new row's key already exists.
+   * Returns SQL for the value of the first key column. The SQL raises an error if the MERGE would
+   * update a row twice, or insert a key that already exists.
    */
   private String checkedKey(String keyList, Map<String, String> inserted) {
     String first = quoted(keys.get(0));

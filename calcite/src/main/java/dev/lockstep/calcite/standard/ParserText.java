@@ -58,7 +58,8 @@ public record ParserText(String text, List<Slot> slots) {
   }
 
   /**
-   * Returns the collation name encoded in a subscript.
+   * Returns the collation name from the array subscript that stands in for {@code COLLATE name},
+   * which Calcite cannot parse.
    *
    * @throws IllegalArgumentException for a real subscript, which SQLite does not support
    */
@@ -72,7 +73,10 @@ public record ParserText(String text, List<Slot> slots) {
     throw new IllegalArgumentException("SQLite has no arrays and maps");
   }
 
-  /** Returns the cast type encoded in a subscript, or null. */
+  /**
+   * Returns the type name if this array subscript stands for an {@code x::type} cast; otherwise
+   * null.
+   */
   static String castType(SqlNode item) {
     String text = Casts.textOf(item);
     return text != null && text.startsWith(CAST) ? text.substring(CAST.length()) : null;
@@ -187,8 +191,8 @@ public record ParserText(String text, List<Slot> slots) {
     }
 
     /**
-     * Writes the type of a {@code ::} cast as a subscript, and returns the index of the type's last
-     * token.
+     * Writes the cast in {@code x::type} as an array subscript {@code x['…']} that holds the type's
+     * name, for Calcite to parse. Returns the index of the type's last token.
      */
     private int writeCast(int first) {
       int last = isWord(first + 1, "PRECISION") || isWord(first + 1, "VARYING") ? first + 1 : first;

@@ -338,9 +338,9 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // If no request is running, use the latest one. It may be a write that has been proposed to the
-    // Raft log. Such a write can still be aborted if the log returns it unexecuted, for example
-    // because it is too costly.
+    // If no request is running, use the latest one, which may be a write waiting in the Raft log.
+    // An abort still takes effect if that write ends up not being executed, for example because it
+    // is too costly.
     return present == null ? latest : present;
   }
 

@@ -123,7 +123,7 @@ final class StateSource {
     return used;
   }
 
-  /** Removes the copy. */
+  /** Deletes this connection's copy of the database, and stops any copying in progress. */
   void close() {
     // Set the flag before locking. A thread that is copying the database holds the lock, and would
     // finish the whole copy unless it sees the flag.

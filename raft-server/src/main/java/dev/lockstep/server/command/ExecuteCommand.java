@@ -142,7 +142,7 @@ public record ExecuteCommand(
         triggerDigest);
   }
 
-  /** Returns a copy with the given {@link Command#triggerDigest}. */
+  /** Returns a copy that carries the given hash of the database's triggers and views. */
   public ExecuteCommand withTriggerDigest(int digest) {
     return new ExecuteCommand(
         database,

@@ -85,8 +85,8 @@ public record StatementCommand(
      */
     GENERATED_KEYS(2),
     /**
-     * Like {@link #RESULT}, but without a size limit: only the count and digest of the rows are
-     * kept in memory. Used only in transactions.
+     * A result without a size limit. Only the count and hash of its rows are kept in memory. Used
+     * only in transactions.
      */
     ANY_SIZE(3);
 

@@ -16,7 +16,10 @@ import dev.lockstep.server.command.Digest;
 public record CheckpointReport(
     long index, Digest results, Digest content, String table, byte[] place, byte[] next) {
 
-  /** Returns both digests as the string that replicas compare. */
+  /**
+   * Joins the hash of the command results and the hash of the table content into the string that
+   * replicas compare.
+   */
   public String value() {
     return results + "/" + content;
   }

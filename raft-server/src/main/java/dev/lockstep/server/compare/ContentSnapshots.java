@@ -273,7 +273,8 @@ public final class ContentSnapshots implements AutoCloseable {
     } catch (ProtocolException e) {
       LOG.error("the checkpoint at index {} has no place", next.state().index(), e);
     } catch (OutOfMemoryError e) {
-      // The thread must survive to release pinned snapshots, or the WAL would keep growing.
+      // Keep this thread alive despite the error. It releases the open database snapshots, which
+      // would otherwise make the WAL grow forever.
       LOG.warn("the content at index {} is not compared, for want of memory", next.state().index());
     }
   }

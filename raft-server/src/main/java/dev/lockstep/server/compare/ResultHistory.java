@@ -33,8 +33,8 @@ public final class ResultHistory {
   private long count;
 
   /**
-   * Restarts the history at a state loaded from disk, unless the history already ends at that
-   * index.
+   * Clears the history and restarts it from a database state loaded from disk. Does nothing if the
+   * history already ends at that state's log index.
    */
   public synchronized void continueAt(AppliedState state) {
     if (count == 0 || get(count - 1, INDEX) != state.index()) {

@@ -48,7 +48,10 @@ public final class OperationBudget {
 
   private OperationBudget() {}
 
-  /** Whether replicas count operations in the format that the cluster has agreed on. */
+  /**
+   * Whether the cluster's current log format makes replicas count and limit each command's SQLite
+   * operations.
+   */
   public static boolean applies(StateConnection connection) {
     return connection.hasAgreedOn(FORMAT) && !connection.hasAgreedOn(UNCOUNTED_FORMAT);
   }
@@ -62,9 +65,8 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns a lower bound for a write's limit on SQLite operations. The limit is normally derived
-   * from the leader's trial run of the write. The lower bound is needed because that run may have
-   * been incomplete.
+   * Returns the minimum budget of SQLite operations for a write. The leader normally measures the
+   * budget in a trial run, but an incomplete run would give too low a figure.
    */
   public static long untried(ExecuteCommand command) {
     return 10 * ofFormat(command);
@@ -110,13 +112,13 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns a reduced operation limit, for use when operations are counted only approximately. That
-   * happens when a command runs in a batch on cached statements: the count may be too high, or up
-   * to a tenth too low. A command that exceeds the reduced limit is rerun alone for an exact count.
+   * Returns a command's limit on SQLite operations, minus a safety margin for inexact counting.
+   * Counts are inexact when commands run in a batch on cached statements: they may be too high, or
+   * up to 10% too low. A command that exceeds the reduced limit is rerun alone for an exact count.
    *
-   * <p>A transaction gets only half of its budget. A replica of an older version may skip queries
-   * whose data has not changed, which lowers its count by up to a tenth of the budget; without the
-   * wider margin, replicas could disagree on the result.
+   * <p>For a transaction the margin is 50%. Replicas of an older version may skip queries whose
+   * data has not changed, and so count up to another 10% of the limit less. With a smaller margin,
+   * replicas could disagree on the result.
    */
   public static long unchecked(Command command) {
     long budget = of(command);

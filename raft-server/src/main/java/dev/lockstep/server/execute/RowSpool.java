@@ -87,8 +87,8 @@ public final class RowSpool implements RowSink, AutoCloseable {
   }
 
   /**
-   * Accounts for {@code more} bytes. Throws if the free disk space is less than about the file's
-   * size, so that a query cannot fill the disk.
+   * Records that the temporary file grows by {@code more} bytes. Throws if the free disk space is
+   * less than about the file's size, so that a query cannot fill the disk.
    */
   private void takeRoom(int more) throws IOException {
     bytes += more;

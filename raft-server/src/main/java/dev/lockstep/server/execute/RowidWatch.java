@@ -97,8 +97,8 @@ final class RowidWatch {
    */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
-    // Treat the execution as a plain append only if no trigger changed rows, since a trigger can
-    // set any rowid.
+    // Check whether the statement merely appended a row. That is certain only if no trigger changed
+    // rows, since a trigger can store any rowid.
     boolean plain = appends && changes <= 1 && total - totalBefore == changes;
     farFromIt &= plain;
     if (farFromIt) {

@@ -5,8 +5,8 @@ import dev.lockstep.server.command.Command;
 /**
  * Identifies a committed schema.
  *
- * @param version SQLite's schema cookie, which differs between nodes
- * @param triggerDigest see {@link Command#triggerDigest}; 0 until the cluster's log format supports
- *     the digest
+ * @param version SQLite's schema version counter, which differs between nodes
+ * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 until
+ *     the cluster's log format supports it
  */
 public record SchemaStamp(int version, int triggerDigest) {}

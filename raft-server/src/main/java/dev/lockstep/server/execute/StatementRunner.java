@@ -38,9 +38,9 @@ public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
   /**
-   * The largest {@code changes()} value that is cheap to restore on the SQLite connection.
-   * Restoring a value of n requires changing n rows. Up to this limit, that costs no more than
-   * checking whether the schema calls {@code changes()} at all.
+   * Up to this value, a session's {@code changes()} count is restored without first checking
+   * whether the schema uses it. Restoring a count of n means changing n rows, which for small n
+   * costs no more than the check.
    */
   private static final int FEW_CHANGES = 200;
 
@@ -150,7 +150,9 @@ public final class StatementRunner {
       return script;
     }
 
-    /** SQLite's count of all changes when the statement in progress began. */
+    /**
+     * Returns the value of SQLite's {@code total_changes()} at the start of the current statement.
+     */
     long totalChangesBefore() {
       return totalChangesBefore;
     }
@@ -178,7 +180,10 @@ public final class StatementRunner {
     return new Run(script, resultBytesMax, totalChanges, true);
   }
 
-  /** Sets the destination for the rows of {@link Rows#ANY_SIZE} results. */
+  /**
+   * Sets the destination for the rows of results that are streamed, because they may be too large
+   * for memory.
+   */
   public void sendRowsTo(RowSink newSink) {
     sink = newSink;
   }
@@ -453,7 +458,8 @@ public final class StatementRunner {
     }
 
     /**
-     * Builds the result. Streamed rows are represented by their count and digest in an empty batch.
+     * Builds the statement's result. If the rows were streamed instead of buffered, the result
+     * contains only their count and hash.
      */
     StatementResult.RowSet toRowSet() throws StatementRefused {
       if (digest != null) {

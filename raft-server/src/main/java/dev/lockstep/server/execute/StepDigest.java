@@ -4,7 +4,10 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 
-/** Computes the digest of a result that a client saw, reusing one buffer. Not thread-safe. */
+/**
+ * Hashes the result of one request in a transaction, so that a replay can be compared with what the
+ * client saw. Reuses one buffer; not thread-safe.
+ */
 public final class StepDigest {
   private static final int BUFFER_BYTES_KEPT = 1 << 20;
 

@@ -44,8 +44,8 @@ public final class BatchText {
   }
 
   /**
-   * Splits the analysis of a script that was joined from a batch into one analysis per original SQL
-   * string. Each analysis gets one statement, and the last gets all remaining statements.
+   * Splits the combined analysis of a batch into one analysis for each of its {@code calls} SQL
+   * strings. Each gets one statement, except the last, which gets all remaining statements.
    */
   public static List<Analysis> divide(Analysis whole, int calls) {
     List<AnalyzedStatement> statements = whole.statements();

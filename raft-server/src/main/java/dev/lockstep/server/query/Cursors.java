@@ -71,7 +71,10 @@ public final class Cursors {
     return take(id, QueryCursor.class);
   }
 
-  /** Like {@link #take(long)}, for a cursor that reads from a spool file. */
+  /**
+   * Reserves a cursor whose rows are in a temporary file for the caller's exclusive use. Returns
+   * null if there is no such cursor, or it is already in use.
+   */
   SpooledRows takeSpooled(long id) {
     return take(id, SpooledRows.class);
   }

@@ -69,7 +69,8 @@ public final class Freshness {
   }
 
   /**
-   * Like {@link #await(Request, Execute)}, but need not wait for a long write to other tables.
+   * Waits until this node satisfies the read's consistency level, and returns the minimum log index
+   * that the read must see. Need not wait for a slow write to tables that the queries do not read.
    *
    * @param queries all queries that will run on the snapshot, or null if they are not known yet
    */
@@ -116,8 +117,8 @@ public final class Freshness {
   }
 
   /**
-   * Waits for the read index to be applied. Whenever the replica stalls, checks whether the
-   * unapplied log entries affect the queries at all.
+   * Waits until the read index is applied, or until it is clear that the unapplied log entries do
+   * not affect the queries. The latter is checked whenever applying stalls.
    *
    * @return an earlier state in which the queries return the same results as at the read index, or
    *     null if the caller must wait for that index
@@ -140,7 +141,8 @@ public final class Freshness {
         noteIfStalled(state);
       }
     } catch (SQLException | ProtocolException e) {
-      // The same error will be reported when the entries are applied or the queries run.
+      // Fall back to waiting. The error need not be thrown here, because it will recur when the log
+      // entries are applied or the queries run.
       LOG.debug("a read waits, because the entries before it cannot be examined", e);
       return null;
     }

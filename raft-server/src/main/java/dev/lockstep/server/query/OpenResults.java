@@ -85,7 +85,10 @@ public final class OpenResults implements AutoCloseable {
     return whole(TransactionLimits.RESULT_BYTES_MAX);
   }
 
-  /** Reads the remaining rows of each result until it has at least the given size. */
+  /**
+   * Returns the results after reading more rows into each, until it is complete or holds at least
+   * {@code bytes} bytes.
+   */
   public List<StatementResult> whole(int bytes) throws SQLException {
     List<StatementResult> whole = new ArrayList<>(results.size());
     for (int i = 0; i < results.size(); i++) {

@@ -515,7 +515,7 @@ public record Plan(
   }
 
   /**
-   * Returns the statements in their form for the log.
+   * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param zone the client's time zone; null for UTC
    */

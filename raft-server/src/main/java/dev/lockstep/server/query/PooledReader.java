@@ -46,7 +46,10 @@ final class PooledReader {
     return file;
   }
 
-  /** Opens or reuses a snapshot for one request, with the checks of {@link PinnedState#of}. */
+  /**
+   * Opens or reuses a database snapshot for one request. Throws if the snapshot is older than the
+   * log index {@code indexMin}, or if {@code health} reports a failure.
+   */
   PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
     if (pinned) {
       queries++;

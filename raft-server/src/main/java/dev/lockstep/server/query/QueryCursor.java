@@ -55,7 +55,10 @@ public final class QueryCursor implements OpenRows {
   private static final int COPIES_MAX =
       (int) Math.max(1, Runtime.getRuntime().maxMemory() / 4 / Limits.ROW_BYTES_MAX);
 
-  /** Enforces {@link #COPIES_MAX}; null if the heap is large enough. */
+  /**
+   * Limits how many rows are copied from SQLite to the heap at once; null if the heap is large
+   * enough to need no limit.
+   */
   private static final Semaphore COPIES = COPIES_MAX < 7 ? new Semaphore(COPIES_MAX) : null;
 
   private final ReaderPool.Lease lease;
@@ -77,10 +80,13 @@ public final class QueryCursor implements OpenRows {
   /** The size of the largest row so far, used as an estimate for later rows. */
   private long rowBytesMax;
 
-  /** The bytes that this cursor has reserved from {@link ReaderPool.Lease#openRows}. */
+  /**
+   * The bytes of memory budget that this cursor has reserved for the large values that SQLite holds
+   * between fetches.
+   */
   private long heldBytes;
 
-  /** Releases the memory reserved for the query's sorts, or null. */
+  /** The action that releases the memory reserved for the query's sorts; null if there is none. */
   private Runnable onRelease;
 
   private QueryCursor(
@@ -290,9 +296,9 @@ public final class QueryCursor implements OpenRows {
     memory.close();
     try {
       if (closed) {
-        // The cursor was closed during the prefetch, which interrupted its SQLite connection.
-        // Release the query before ahead.fail() lets other requests use that connection; otherwise
-        // the interrupt could abort their statements.
+        // Closing the cursor during a prefetch interrupts the SQLite connection. End the query now,
+        // before ahead.fail() frees the connection; otherwise the interrupt could abort another
+        // request's statement.
         release();
       }
     } finally {

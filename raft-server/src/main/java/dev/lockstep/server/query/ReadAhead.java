@@ -96,7 +96,10 @@ final class ReadAhead {
     return reading;
   }
 
-  /** Ends the read-ahead with a failure, which may be null. */
+  /**
+   * Ends prefetching, and records the error that stopped it. {@code cause} is null if there was no
+   * error.
+   */
   synchronized void fail(Throwable cause) {
     failure = cause;
     reading = false;
@@ -121,9 +124,9 @@ final class ReadAhead {
   }
 
   /**
-   * Sleeps briefly if the client fetches a long result faster than it is prefetched, so that
-   * several batches accumulate. Otherwise the prefetching thread would spend a tenth of its time
-   * waking the fetching thread for each batch.
+   * Sleeps briefly so that several batches of rows can accumulate, if the client is fetching faster
+   * than rows are prefetched. Waking this thread for every batch would take a tenth of the
+   * prefetching thread's time.
    */
   void gather() {
     if (isOutrun()) {

@@ -268,8 +268,9 @@ public final class ReaderPool implements AutoCloseable {
     }
 
     /**
-     * Fixes the committed state that this lease's queries see; see {@link PooledReader#pin} for the
-     * parameters. The connection must already have been obtained with {@link #reader()}.
+     * Opens or reuses the database snapshot that this lease's queries see. Throws if it is older
+     * than the log index {@code indexMin}, or if {@code health} reports a failure. Call {@link
+     * #reader()} first.
      */
     PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
       return reader.pin(indexMin, health);

@@ -60,7 +60,9 @@ public final class Reads {
    * result. Further rows of the result can still be read during the call.
    */
   public interface ResultFilter {
-    /** Returns the answer, or null to discard the result. */
+    /**
+     * Turns a query's result into the response for the client. Returns null to discard the result.
+     */
     ServerMessage apply(ServerMessage.Executed executed, OpenResults results)
         throws SQLException, RefusedException;
   }

@@ -8,7 +8,10 @@ final class RowsMemory implements WireWriter.Growth, AutoCloseable {
   private final MemoryBudget budget;
   private long taken;
 
-  /** The bytes charged to the budget: 0 while the result is small, then all of {@link #taken}. */
+  /**
+   * The bytes reserved from the memory budget. Small results reserve nothing; larger results
+   * reserve their full size.
+   */
   private long held;
 
   RowsMemory(MemoryBudget budget) {

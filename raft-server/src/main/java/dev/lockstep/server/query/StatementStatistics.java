@@ -39,8 +39,7 @@ public final class StatementStatistics {
   public static final int TEXT_CHARACTERS_MAX = 4_096;
 
   /**
-   * The divisor that sets how much is evicted when the statistics are full: 10 frees a tenth of the
-   * capacity.
+   * When the statistics are full, entries are evicted to free 1/{@code MAKES_ROOM} of the capacity.
    */
   private static final int MAKES_ROOM = 10;
 

@@ -63,9 +63,8 @@ public final class Statements {
   }
 
   /**
-   * Returns the plan's only INSERT if the leader may have to generate its primary keys; otherwise
-   * null. That can be necessary while open transactions have reserved keys, which the INSERT must
-   * not reuse.
+   * Returns the plan's single INSERT if the leader may have to choose its primary keys, to avoid
+   * keys that open transactions have reserved. Returns null otherwise.
    */
   private Plan.Statement drawingInsert(Plan plan) {
     return database.transactions().keys().isEmpty() ? null : plan.soleInsert();

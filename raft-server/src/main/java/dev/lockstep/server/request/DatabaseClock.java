@@ -31,7 +31,10 @@ public final class DatabaseClock {
    */
   private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
 
-  /** How long a jump above {@link #FAR_LEAP_MILLIS} must persist to be accepted. */
+  /**
+   * How long a single-node cluster ignores a very large forward jump of the system clock before
+   * accepting the new time.
+   */
   private static final long FAR_LEAP_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /**

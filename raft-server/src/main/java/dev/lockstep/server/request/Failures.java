@@ -162,7 +162,8 @@ public final class Failures {
         switch (SqlState.of(lost.sqlState())) {
           case CANNOT_CONNECT_NOW -> FailureKind.NOT_LEADER;
           case ADMIN_SHUTDOWN, IO_ERROR -> FailureKind.UNAVAILABLE;
-          // A full disk may last for hours, on the next leader too, so tell the client at once.
+          // Report a full disk to the client at once instead of trying another node. The condition
+          // may last for hours, and may affect the next leader too.
           case DISK_FULL -> FailureKind.BUSY;
           default -> FailureKind.TRANSACTION_LOST;
         };

@@ -29,8 +29,8 @@ final class MemoryGauge {
   private long residentBytes;
 
   /**
-   * The process's resident memory size without queries. Set whenever the size is measured while no
-   * query is using memory, and lowered if a later measurement is smaller.
+   * The baseline: the process's resident memory size when last measured with no query using memory,
+   * or any smaller size measured since.
    */
   private long quietBytes;
 

@@ -117,7 +117,7 @@ public final class QueryMemoryGuard {
   /** Whether a query has started since the last periodic check. */
   private volatile boolean used;
 
-  /** The latest value of {@link MemoryGauge#grownBytes}. */
+  /** The sum of all increases in the process's resident memory size, as last measured. */
   private volatile long grownBytes;
 
   /**
@@ -158,7 +158,8 @@ public final class QueryMemoryGuard {
     }
 
     /**
-     * Returns the memory limits to pass to {@link dev.lockstep.sql.connection.SqliteReader#within}.
+     * Returns the memory limits that a read-only SQLite connection must enforce while it runs this
+     * query.
      */
     public QueryMemory room() {
       return memory == null ? UNCOUNTED : this;
@@ -323,7 +324,10 @@ public final class QueryMemoryGuard {
     return (int) Math.min(QueryMemory.VALUE_BYTES_MAX, room / (largeValues + 1));
   }
 
-  /** Divides the query memory: 1/8 for medium values, 3/8 for large values, and half for sorts. */
+  /**
+   * Divides the memory available to queries: 1/8 for medium-sized texts and blobs, 3/8 for large
+   * ones, and half for sorting.
+   */
   private void shareOut(boolean oneByOne) {
     roomBytes = gauge.roomBytes();
     long eighth = roomBytes / 8;

@@ -97,7 +97,10 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome.run(NO_INTERRUPT);
   }
 
-  /** Makes the event loop send the answer, because the executing thread has more work to do. */
+  /**
+   * Leaves it to the event loop to send this request's answer. Call when the executing thread,
+   * which would otherwise send it, has more work to do.
+   */
   public final void leaveSending() {
     carrier = null;
   }
@@ -162,7 +165,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   /**
    * Waits for a future, with a timeout.
    *
-   * @return whether {@link #await(CompletableFuture)} would now end without waiting
+   * @return true if the future is done, or was cancelled because the request was aborted; false on
+   *     timeout
    */
   public final boolean await(CompletableFuture<?> event, long millis) {
     cancelAtEnd(event);

@@ -100,9 +100,10 @@ public final class RequestOutcome {
   }
 
   /**
-   * Enters the waiting state with an abort handler.
+   * Marks the request as waiting, and registers a handler to call if it is aborted.
    *
-   * @return false if the request is {@link #over}, in which case the caller must not answer it
+   * @return false if the request is already answered, interrupted or claimed; the caller must then
+   *     not answer it
    */
   public boolean await(Waiting waiting) {
     return goOn(waiting);
@@ -160,8 +161,8 @@ public final class RequestOutcome {
   }
 
   /**
-   * Returns whether work on the request should stop, because the request is answered or
-   * interrupted, or the exclusive right to answer it has been claimed.
+   * Returns whether work on the request should stop. That is so once the request is answered or
+   * interrupted, or someone has claimed the exclusive right to answer it.
    */
   public boolean over() {
     return !isOpen(state.get());
@@ -209,7 +210,10 @@ public final class RequestOutcome {
     return false;
   }
 
-  /** Returns the reason for an abort that arrived after {@link #claim}, or null. */
+  /**
+   * Returns the reason for an abort that came too late, because the right to answer the request was
+   * already claimed. Returns null if there was no such abort.
+   */
   public Failure regret() {
     return state.get() instanceof Regretted regretted ? regretted.why() : null;
   }

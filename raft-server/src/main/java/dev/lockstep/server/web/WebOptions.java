@@ -47,7 +47,10 @@ public record WebOptions(
     return new WebOptions("127.0.0.1", port, null, false, false, List.of(), List.of());
   }
 
-  /** Whether the port refuses everybody while the cluster has no users. */
+  /**
+   * Whether the web port must reject all callers until the cluster has a user account. True if
+   * other machines can reach the port, unless {@code insecure} is set.
+   */
   public boolean requiresUsers() {
     return !insecure && (behindProxy || !isLoopback(bind));
   }

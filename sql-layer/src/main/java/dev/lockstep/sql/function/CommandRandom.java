@@ -116,7 +116,10 @@ final class CommandRandom {
     return drawn < 0 ? -(drawn & Long.MAX_VALUE) : drawn;
   }
 
-  /** Fills the array with random bytes: AES blocks with a key, little-endian longs without. */
+  /**
+   * Fills the array with random bytes. Uses AES if the database has a secret key, and otherwise
+   * SplitMix64 values in little-endian order.
+   */
   void fill(byte[] bytes) {
     if (key == null) {
       fillWithDraws(bytes);

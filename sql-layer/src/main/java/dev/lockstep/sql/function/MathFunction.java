@@ -118,7 +118,9 @@ public enum MathFunction {
       return log2(x * 0x1p54) - 54;
     }
     double fraction = StrictMath.scalb(x, -exponent);
-    if (fraction > 0x1.6a09e667f3bcdp0) { // the square root of two
+    if (fraction
+        > 0x1.6a09e667f3bcdp0) { // The fraction exceeds the square root of two. Halve it to bring
+      // it closer to 1.
       fraction /= 2;
       exponent++;
     }

@@ -19,10 +19,11 @@ import java.util.Set;
 import org.sqlite.Function;
 
 /**
- * Implements {@code nextval(name)}. Returns the next of the {@link ReservedNumbers}, or else
- * updates the sequence's table in a nested statement that is rolled back with its caller. Works in
- * VALUES, defaults and triggers, but only on the writer; a SELECT that only fetches a value is
- * translated to an UPDATE.
+ * Implements {@code nextval(name)}. Returns a value reserved in advance, if there is one. Otherwise
+ * it updates the sequence's table, and that update is rolled back if the calling statement is.
+ *
+ * <p>Works in VALUES, defaults and triggers, but only on the write connection. A SELECT that merely
+ * fetches the next value is translated to an UPDATE.
  */
 public final class NextValueFunction extends JavaFunction {
   public static final String NAME = "nextval";
@@ -43,7 +44,8 @@ public final class NextValueFunction extends JavaFunction {
   private final StatementContext context;
 
   /**
-   * Whether a call is in progress. Guards against infinite recursion through a sequence's trigger.
+   * Whether a {@code nextval()} call is in progress. Prevents infinite recursion if a trigger on
+   * the sequence's table calls {@code nextval()} again.
    */
   private boolean taking;
 

@@ -37,7 +37,10 @@ public enum RefusedFunction {
 
   /** Where a function is refused, and how. */
   public enum Scope {
-    /** Always refused: has effects outside the database. SQLite allows only direct calls. */
+    /**
+     * Always refused, because the function has effects outside the database. SQLite itself forbids
+     * it in views, triggers and other schema objects.
+     */
     OUTSIDE,
     /**
      * The function is refused in all statements. A virtual table supplies its own implementation,

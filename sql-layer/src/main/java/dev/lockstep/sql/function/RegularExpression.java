@@ -34,8 +34,9 @@ final class RegularExpression {
   private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
 
   /**
-   * Matches pattern syntax that may include letters other than Latin, Greek and Cyrillic. RE2/J
-   * uses the JDK's case mapping, and only for these scripts are all JDK versions known to agree.
+   * Detects regular expressions that may contain letters outside the Latin, Greek and Cyrillic
+   * scripts. RE2/J uses the JDK's case mapping, which for such letters may differ between JDK
+   * versions.
    */
   private static final Pattern UNSTABLE_CASE =
       Pattern.compile(

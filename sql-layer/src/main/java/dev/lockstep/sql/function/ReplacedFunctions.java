@@ -46,7 +46,10 @@ public final class ReplacedFunctions implements AutoCloseable {
      * between nodes are refused.
      */
     OF_THE_CONNECTION,
-    /** All three session functions return the values in the {@link StatementContext}. */
+    /**
+     * {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} return the client
+     * session's values, taken from the {@link StatementContext}.
+     */
     OF_THE_CLIENT
   }
 
@@ -152,8 +155,7 @@ public final class ReplacedFunctions implements AutoCloseable {
   }
 
   /**
-   * Makes the functions that return SQLite's version fail at run time, like {@link
-   * #registerRefused}.
+   * Replaces the SQL functions that return SQLite's version with functions that fail when called.
    */
   public static void refuseVersions(Connection connection) throws SQLException {
     for (RefusedFunction function : RefusedFunction.values()) {

@@ -93,7 +93,11 @@ public final class StatementContext {
     return valueBytesMax;
   }
 
-  /** Sets the time zone of {@code localtime}; see {@code ScriptConnection.setZone}. */
+  /**
+   * Sets the time zone of the {@code localtime} date modifier.
+   *
+   * @param newZone maps an epoch second to the client's UTC offset in seconds; null for UTC
+   */
   public void setZone(LongToIntFunction newZone) {
     zone = newZone;
   }
@@ -165,13 +169,19 @@ public final class StatementContext {
     return (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
   }
 
-  /** See {@code ScriptConnection.deferCaptureErrors}. */
+  /**
+   * Sets whether change feed triggers save their first error for {@link #captureError} instead of
+   * raising it. Also clears the saved error.
+   */
   public void deferCaptureErrors(boolean defer) {
     defersCaptureErrors = defer;
     captureError = null;
   }
 
-  /** Keeps the first error of a feed's trigger. Returns false if the caller must raise it now. */
+  /**
+   * Saves the first error of a change feed's trigger, to be reported later. Returns false if errors
+   * are not being deferred, so that the caller must raise it now.
+   */
   boolean defer(String error) {
     if (defersCaptureErrors && captureError == null) {
       captureError = error;
@@ -179,7 +189,10 @@ public final class StatementContext {
     return defersCaptureErrors;
   }
 
-  /** Returns the deferred error with its SQLSTATE, encoded as one string; null if there is none. */
+  /**
+   * Returns the saved error of a change feed's trigger, with its SQLSTATE, as one string; null if
+   * there is none.
+   */
   public String captureError() {
     return captureError;
   }

@@ -85,7 +85,10 @@ final class ZoneModifiers {
     }
   }
 
-  /** Returns a {@code +HH:MM:SS} modifier, which shifts the time without side effects. */
+  /**
+   * Returns a {@code +HH:MM:SS} date modifier that shifts a time by this many seconds. Unlike
+   * {@code N seconds}, this form does not affect a later {@code floor} modifier.
+   */
   private static String clock(Long seconds) {
     if (seconds == null) {
       return NO_TIME;
@@ -100,7 +103,10 @@ final class ZoneModifiers {
         size % 60);
   }
 
-  /** Returns a modifier that shifts the time and has the side effect of {@link #FORGET_FLOOR}. */
+  /**
+   * Returns an {@code N seconds} date modifier. Besides shifting the time, it makes SQLite forget
+   * any month overflow that a later {@code floor} modifier would undo.
+   */
   private static String seconds(Long seconds) {
     return seconds == null ? NO_TIME : seconds + " seconds";
   }
@@ -142,7 +148,10 @@ final class ZoneModifiers {
         || DateFunction.startsText(modifier, "weekday ");
   }
 
-  /** Whether the modifier works only in the first position. */
+  /**
+   * Whether this date modifier, such as {@code unixepoch}, works only as the first modifier of a
+   * call.
+   */
   private static boolean isFirstOnly(Object modifier) {
     return DateFunction.isText(modifier, "auto")
         || DateFunction.isText(modifier, "unixepoch")

@@ -35,9 +35,9 @@ final class Dependents {
   }
 
   /**
-   * Refuses to create a table or view with a name that an existing view or trigger already refers
-   * to. Checking at creation rather than at DROP lets tools that empty a schema drop views in any
-   * order, and then tables in any order.
+   * Refuses to create a table or view under a name that an existing view or trigger refers to. The
+   * check is made on CREATE, not on DROP, so that tools can empty a schema by dropping all views
+   * and then all tables, each in any order.
    */
   void checkNewName(String name) throws StatementException, SQLException {
     for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger")) {

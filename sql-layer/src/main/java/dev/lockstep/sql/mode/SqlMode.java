@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  * mode change invalidates all schema caches.
  */
 public final class SqlMode {
-  /** The first format of the log that has the standard mode. */
+  /** The first log format version that supports the standard SQL mode. */
   public static final int FORMAT = 3;
 
   public static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";

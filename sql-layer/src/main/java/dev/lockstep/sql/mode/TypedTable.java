@@ -188,8 +188,8 @@ final class TypedTable {
       if (unconverted.callsNodeFunctions()) {
         throw notPortable("the generated column " + name + "." + column, "declare it STORED");
       }
-      // Do not convert the generated value to the column's type. The column's CHECK then rejects
-      // any value that would have needed converting.
+      // Converting the value would need Lockstep's functions, which a virtual column must not call.
+      // Leave it unconverted; the column's CHECK rejects values that do not fit.
       value = unconverted;
     }
     if (!isSameExpression(unconverted.sql(), original)) {

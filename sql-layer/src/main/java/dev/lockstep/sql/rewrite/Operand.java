@@ -49,7 +49,10 @@ record Operand(
     return new Operand(node, text, other);
   }
 
-  /** Returns a replacement for this operand, with the given SQL wrapped in a {@link TypeMarker}. */
+  /**
+   * Returns a copy of this operand with new SQL and a new type. The SQL is wrapped in a {@link
+   * TypeMarker}, a cast that records the type.
+   */
   Operand marked(String text, OperandType other) {
     return with(TypeMarker.around(text, other), other);
   }

@@ -164,9 +164,8 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
-    // An unknown value widens the range, and normally marks it as open (wider than the rows really
-    // read). If the value is a parameter or literal, do not mark the range: it must still be
-    // locked.
+    // Mark the key range as open (wider than the rows really read) if the key's value is unknown.
+    // Parameters and literals are exempt, so that their ranges are still locked.
     open |=
         value == SqliteValues.UNKNOWN
             && cell == SqliteValues.UNKNOWN

@@ -55,7 +55,10 @@ public final class ChangeCapture {
     this.writer = writer;
   }
 
-  /** Starts a capture for a whole batch. Call before the statement is prepared and run. */
+  /**
+   * Starts recording the rows that a statement reads and changes, across all its rows of
+   * parameters. Call before the statement is prepared and run.
+   */
   public void begin(StatementRanges ranges, List<Object[]> parameterRows) throws SQLException {
     abort();
     List<Object[]> rows = StatementRanges.orNone(parameterRows);
@@ -129,8 +132,8 @@ public final class ChangeCapture {
       }
       Set<KeyRange> changes = new LinkedHashSet<>();
       List<KeyRange> tableEnds = new ArrayList<>(0);
-      // rowCount does not count rows that REPLACE deletes. Such a delete appears as a second
-      // element of statement.writes, so in that case rows may have changed even if rowCount is 0.
+      // Rows may have changed even if rowCount is 0, because it omits rows that REPLACE deletes. A
+      // statement that can delete such rows has a second element in statement.writes.
       if (rowCount > 0 || statement.writes.size() > 1) {
         for (ChangedTable table : tables) {
           if (undone) {

@@ -45,8 +45,8 @@ final class ChangedTable {
   private final long updated;
 
   /**
-   * Whether the predicted ranges give all indexed values of each changed row, so that the rows need
-   * not be read.
+   * Whether the key ranges predicted before execution already give the exact value of every indexed
+   * column of each changed row. If so, the rows need not be read.
    */
   private final boolean coarseIsExact;
 

@@ -72,7 +72,9 @@ public final class KeyRange {
     return table;
   }
 
-  /** Whether the two ranges may share a column of a row. This relation is symmetric. */
+  /**
+   * Whether the two ranges may have both a row and a column in common. This relation is symmetric.
+   */
   public boolean overlaps(KeyRange other) {
     if (table == null || other.table == null) {
       return true;

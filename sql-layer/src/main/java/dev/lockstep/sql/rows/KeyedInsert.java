@@ -18,8 +18,8 @@ public final class KeyedInsert {
   public static final int ROWS_MAX = 1_000;
 
   /**
-   * Matches the subquery that computes the key in the SQL of {@link #atLeast}. The SQL of {@link
-   * #exact} has a plain {@code ?} in that place.
+   * Matches the subquery that {@link #atLeast} puts in place of the INSERT's key. The subquery
+   * yields the bound key only if it is greater than all keys in the table.
    */
   private static final Pattern AT_LEAST =
       Pattern.compile(
@@ -77,8 +77,8 @@ public final class KeyedInsert {
   }
 
   /**
-   * Converts SQL returned by {@link #atLeast} to the matching {@link #exact} form. Returns null for
-   * any other SQL.
+   * Converts an INSERT from {@link #atLeast} into one that stores exactly the bound key, by
+   * replacing the subquery for the key with {@code ?}. Returns null for any other SQL.
    */
   static String exactFormOf(String sql) {
     Matcher key = AT_LEAST.matcher(sql);

@@ -164,9 +164,9 @@ final class RangeFinder {
     }
     for (Scan scan : found) {
       Table table = scan.table;
-      // Count the indexed columns as read, because their values identify the changed row. If the
-      // write changes an indexed column, count all columns as read: readers that find the row under
-      // its new value depend on all earlier changes to the row.
+      // Count the indexed columns as read, because they identify the changed row. If the write
+      // changes one of them, count all columns as read. Another transaction can then find the row
+      // by its new indexed value, and depends on every earlier change to that row.
       scan.columns |=
           (columns & table.indexed & ~Table.EXISTS) == 0 ? columns | table.indexed : Table.ALL;
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
@@ -268,8 +268,8 @@ final class RangeFinder {
   }
 
   /**
-   * Whether a register holds the unchanged old value of a field. Adds the instructions that carry
-   * the value into the register to {@code path}.
+   * Whether an update leaves a field of the row unchanged, that is, the bytecode register to be
+   * stored holds the field's old value. Adds the instructions that copy that value to {@code path}.
    */
   private boolean isKept(
       Instruction store, int field, int register, Instruction use, Set<Instruction> path) {

@@ -21,7 +21,8 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, bool
 
   /**
    * Returns the INSERT rewritten to take its key as a parameter, for use in a transaction. Returns
-   * null if the statement cannot safely store its row under exactly the key passed.
+   * null if it cannot be rewritten, or could overwrite another writer's row, as an upsert or
+   * REPLACE can.
    */
   public KeyedInsert exactInsert() {
     return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;

@@ -62,7 +62,8 @@ public final class RowAccesses {
     for (Row column : columns) {
       List<SqlToken> tokens = SqlTokens.of(column.text(1));
       String sequence = NextValueFunction.calledAt(column.text(1), tokens, 0, tokens.size());
-      // SQLite ignores the default of an INTEGER PRIMARY KEY.
+      // Do not count a nextval() default on an INTEGER PRIMARY KEY, because SQLite ignores that
+      // default.
       if (sequence != null
           && !given.contains(column.text(0))
           && !column.text(0).equals(table.rowidName)) {

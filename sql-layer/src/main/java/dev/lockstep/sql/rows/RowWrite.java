@@ -3,9 +3,9 @@ package dev.lockstep.sql.rows;
 import java.util.List;
 
 /**
- * One operation of a statement that changes rows.
+ * One insert, update or delete operation within a statement.
  *
- * @param rows a prediction that encloses each changed row, before and after the change
+ * @param rows the predicted range of the changed rows, covering both their old and new values
  * @param hooked whether SQLite's update hook reports these rows
  * @param newRowids for an insert, the rowids that SQLite may generate
  */

@@ -25,7 +25,9 @@ final class Scan {
     }
   }
 
-  /** The column equals one of the terms. */
+  /**
+   * The condition that an indexed column, numbered {@code axis}, equals one of the given values.
+   */
   record Equal(int axis, List<Term> terms) implements Condition {}
 
   /**

@@ -52,7 +52,12 @@ final class ScanFinder {
     this.data = data;
   }
 
-  /** Returns the scans that contain the rows found by the seek instruction at the given index. */
+  /**
+   * Returns the scans that describe the rows found by a seek (a bytecode instruction that searches
+   * a table or index).
+   *
+   * @param seek the instruction's index
+   */
   List<Scan> scansOf(int seek) {
     List<Scan> found = new ArrayList<>();
     collect(seek, new HashSet<>(), found);
@@ -342,8 +347,8 @@ final class ScanFinder {
   private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
     Instruction firstPass = firstOfTwoPasses(seek);
     if (firstPass != null) {
-      // SQLite scans the index twice, once for NULLs and once for other values. The key's last
-      // field is that NULL, so only the earlier fields constrain both passes.
+      // SQLite scans this index in two passes: one for NULLs and one for other values. The search
+      // key's last field differs between the passes, so use only the fields before it.
       for (int field = 0; field < keyLength(firstPass) - 1; field++) {
         addEqual(
             scan,
@@ -354,7 +359,8 @@ final class ScanFinder {
     }
     Instruction end = endTest(seek);
     if (end != null && code.get(end.at() - 1).opcode().matches("If|IfNot")) {
-      // Leave the scan unbounded, because some rows may bypass the end test.
+      // Assume that the whole index is scanned, because the bytecode may skip the end-of-range test
+      // for some rows.
       return;
     }
     int startLength = keyLength(seek);

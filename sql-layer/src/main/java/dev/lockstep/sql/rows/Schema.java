@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The tables and indexes of one schema version, each read when needed. For one thread at a time.
+ * Loads and caches the table and index metadata of one schema version on demand. Not thread-safe.
  */
 public final class Schema {
   /**

@@ -56,7 +56,10 @@ public final class StatementRanges {
   /** For each table, the columns that the statement's updates set. */
   private final Map<Table, Long> updated;
 
-  /** The scans whose ranges can be narrowed by querying the database. */
+  /**
+   * The scans whose key ranges can be narrowed by first running a query, for example to find a
+   * join's keys or the last row within a LIMIT.
+   */
   private final Set<Scan> resolvable;
 
   private final Set<String> appendedTables;
@@ -105,15 +108,17 @@ public final class StatementRanges {
     } catch (NotUnderstoodException e) {
       return wholeTables(code, schema);
     } catch (RuntimeException e) {
-      // Ranges are advisory, so the statement can still run with whole-table ranges.
+      // Do not fail the statement because of this analysis. It is always safe to assume that the
+      // statement uses every row of its tables.
       LOG.warn("Cannot find the key ranges of a statement, which counts as using whole tables", e);
       return wholeTables(code, schema);
     }
   }
 
   /**
-   * Removes the upper bound from the inserted rowid. A {@link KeyedInsert#atLeast} statement is
-   * analysed as if it stored exactly the given key, but may store a greater key.
+   * Widens the predicted rowid of an insert from "exactly the given key" to "that key or greater".
+   * A {@link KeyedInsert#atLeast} statement needs this, because it is analysed as if it stored the
+   * exact key.
    */
   private void allowGreaterRowid() {
     for (RowWrite write : writes) {
@@ -152,8 +157,8 @@ public final class StatementRanges {
         return true;
       }
     }
-    // Exclude the JSON table functions. EXPLAIN identifies a virtual table only by its memory
-    // address, so compile a query on each function to learn its address.
+    // Do not count JSON table functions as virtual tables. EXPLAIN identifies a virtual table only
+    // by its memory address, so compile a query on each function to learn its address.
     for (int i = 0; i < TABLE_FUNCTIONS.size() && !virtualTables.isEmpty(); i++) {
       Instruction.explain(
               schema.connection(), "SELECT 1 FROM temp." + TABLE_FUNCTIONS.get(i) + "('1')")
@@ -216,10 +221,10 @@ public final class StatementRanges {
   }
 
   /**
-   * Returns the read set, narrowed by querying the state before the statement runs. Ranges of
-   * joins, correlated subqueries and cascades are resolved if their keys come from few rows, and
-   * the range of {@code ORDER BY … LIMIT} ends at its last row. Prepares statements on the
-   * connection only if {@link #needsLookups}.
+   * Returns the key ranges that the statement will read, narrowed by querying the database first.
+   * The queries find the keys of joins, correlated subqueries and cascades that involve few rows,
+   * and the last row of an {@code ORDER BY … LIMIT}. The connection is used only if {@link
+   * #needsLookups}.
    */
   public List<KeyRange> reads(List<Object[]> parameterRows, ScriptConnection on)
       throws SQLException {
@@ -232,7 +237,10 @@ public final class StatementRanges {
         .toList();
   }
 
-  /** Whether querying the database could narrow the read set. */
+  /**
+   * Whether extra queries, for example for a join's keys, could narrow the key ranges that the
+   * statement is known to read.
+   */
   public boolean needsLookups() {
     return !resolvable.isEmpty();
   }

@@ -137,7 +137,10 @@ final class Table {
     return this == other || axesText().equals(other.axesText());
   }
 
-  /** Returns the axes as an interned string, which is quick to compare in every test of a lock. */
+  /**
+   * Returns the list of indexed columns as an interned string, so that lock checks can compare two
+   * lists quickly.
+   */
   private String axesText() {
     String text = axesText;
     if (text == null) {

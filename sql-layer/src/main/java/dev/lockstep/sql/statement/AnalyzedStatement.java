@@ -308,7 +308,10 @@ public record AnalyzedStatement(
     return nodeValues != NodeValues.NONE;
   }
 
-  /** Whether the statement acquires or releases named locks. No other query counts as a write. */
+  /**
+   * Whether the statement acquires or releases named locks. These are the only queries that count
+   * as writes.
+   */
   public boolean usesNamedLocks() {
     return kind == StatementKind.QUERY && writes;
   }

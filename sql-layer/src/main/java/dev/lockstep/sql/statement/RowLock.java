@@ -123,7 +123,10 @@ public record RowLock(
     return false;
   }
 
-  /** Like {@link #query}, with the row keys appended as extra columns. */
+  /**
+   * Returns the query without the rows that other transactions have locked ({@code taken}), and
+   * with each row's keys as extra columns.
+   */
   public String withKeys(Map<String, ? extends Collection<?>> taken) {
     return from(itemsAndKeys(), "NOT IN", taken);
   }
@@ -150,7 +153,7 @@ public record RowLock(
     for (Key key : keys) {
       Collection<?> rows = byTable.get(key.table());
       if (rows != null) {
-        // An outer join can produce rows whose key is NULL.
+        // Let rows with a NULL key pass the filter, since an outer join can produce them.
         where
             .append(where.isEmpty() ? "" : " AND ")
             .append("(%s IS NULL OR %s %s (".formatted(key.expression(), key.expression(), in))

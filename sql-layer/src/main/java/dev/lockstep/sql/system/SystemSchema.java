@@ -28,9 +28,10 @@ public final class SystemSchema {
   }
 
   /**
-   * Attaches the schema with empty tables. The connection may be inside a snapshot.
+   * Attaches the system schema, with empty tables, to a connection that may have an open snapshot.
    *
-   * @param content serves the cancel functions; null if statements are only compiled
+   * @param content carries out calls of the SQL cancel functions; null if statements are only
+   *     compiled
    */
   public static SystemSchema attach(Connection connection, SystemContent content)
       throws SQLException {

@@ -18,7 +18,7 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
    */
   public enum Variant {
     PLAIN,
-    /** {@code CHAR(n)}, whose trailing blanks mean nothing. */
+    /** {@code CHAR(n)}, in which trailing spaces are ignored. */
     FIXED_LENGTH,
     /** {@code TIMESTAMP WITH TIME ZONE}, whose literals may have an offset. */
     WITH_ZONE
@@ -92,7 +92,10 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
     return rowidOrStrict && type.kind == Kind.INTEGER ? BIGINT : type;
   }
 
-  /** The type of a declaration; {@link #ANY} if it is empty or unknown. */
+  /**
+   * Parses a declared SQL type such as {@code DECIMAL(10,2)}. Returns {@link #ANY} if the
+   * declaration is empty or unknown.
+   */
   public static ColumnType of(String declaration) {
     Matcher numbers = NUMBERS.matcher(declaration);
     boolean sized = numbers.find();

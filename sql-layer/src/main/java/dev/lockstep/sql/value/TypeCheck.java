@@ -34,7 +34,7 @@ public final class TypeCheck {
     return "CHECK (" + MARKER + type.sql() + " */ " + condition.replace("$", quoted) + ")";
   }
 
-  /** Whether the text of a constraint comes from {@link #constraint}. */
+  /** Whether a constraint's SQL is a CHECK that this class generated to enforce a column's type. */
   public static boolean isTypeCheck(String constraint) {
     return constraint.startsWith("CHECK (" + MARKER);
   }

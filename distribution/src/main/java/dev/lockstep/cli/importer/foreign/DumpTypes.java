@@ -11,7 +11,7 @@ final class DumpTypes {
   private DumpTypes() {}
 
   /**
-   * Reads a type of PostgreSQL into a column.
+   * Parses a PostgreSQL type declaration, and sets the column's type accordingly.
    *
    * @param userTypes finds a domain or an enum; returns null for other names
    */
@@ -70,7 +70,7 @@ final class DumpTypes {
     };
   }
 
-  /** Reads a type of MySQL into a column. */
+  /** Parses a MySQL type declaration, and sets the column's type accordingly. */
   static void readMySql(DumpTokens in, DumpColumn column) {
     in.skip("NATIONAL");
     String type = in.keyword();

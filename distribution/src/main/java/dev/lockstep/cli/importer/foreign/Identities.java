@@ -48,10 +48,10 @@ final class Identities {
                 sequence.name.toString());
       }
     } else if (sequence.identityOf != null || context.isMySql() && !sequence.isDeclared) {
-      // Report that the column loses its automatic numbering. A nextval() default fails in two
-      // cases. First, the sequence may have become another table's AUTOINCREMENT counter. Second,
-      // the column may use MySQL's AUTO_INCREMENT. Unlike a default, AUTO_INCREMENT also replaces
-      // NULL and advances past explicit values.
+      // The column loses its automatic numbering, because a nextval() default cannot provide it.
+      // Either the sequence has become another table's AUTOINCREMENT counter, or the column uses
+      // MySQL's AUTO_INCREMENT, which, unlike a default, also replaces NULL and advances past
+      // explicit values.
       context.report().leftOut("the numbering of " + table.nameOf(column));
       sequence.isDropped = !sequence.isExisting;
       column.sequence = null;

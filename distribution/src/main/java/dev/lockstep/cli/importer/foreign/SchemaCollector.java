@@ -15,7 +15,7 @@ import java.io.IOException;
 final class SchemaCollector {
   private static final String PRIVILEGES = "owners and privileges";
 
-  /** The commands of psql that write nothing. */
+  /** The psql backslash commands that change no data. */
   private static final String[] HARMLESS_COMMANDS = {
     "restrict", "unrestrict", "c", "connect", "encoding", "set", "echo", "timing"
   };

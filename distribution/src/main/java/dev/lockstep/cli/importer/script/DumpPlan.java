@@ -117,7 +117,7 @@ final class DumpPlan {
     return makesTables && !needsCluster;
   }
 
-  /** Whether the database has a table that the file does not drop. */
+  /** Whether this table exists in the target database and is not dropped by the file. */
   boolean isPresent(String table) {
     return present.containsKey(SqlNames.lower(table));
   }

@@ -11,7 +11,10 @@ import java.time.Duration;
 final class LiveTotal {
   private LiveTotal() {}
 
-  /** Watches until there are that many shipments, and describes the last result. */
+  /**
+   * Follows a live query until there are at least {@code shipments} shipments. Returns a message
+   * with their total amount and the number of updates received.
+   */
   static String watch(String url, int shipments) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         LiveQuery total =

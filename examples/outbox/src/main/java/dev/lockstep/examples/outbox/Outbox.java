@@ -87,7 +87,8 @@ public final class Outbox {
           () -> {
             Transactions.update(shop, "INSERT INTO orders VALUES (?, ?)", id, PRICE);
             Transactions.update(shop, "INSERT INTO outbox VALUES (?, ?)", id, PRICE);
-            // The feed keeps the message, so the table needs no cleanup job.
+            // Delete the row at once. The change feed has recorded the insert, so the message is
+            // not lost and the table never grows.
             Transactions.update(shop, "DELETE FROM outbox WHERE order_id = ?", id);
           });
     }

@@ -12,7 +12,10 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.Properties;
 
-/** The same JDBC code reads from a node and from a replica. Only two properties differ. */
+/**
+ * An example that runs the same JDBC query against the cluster and against a local replica. Only
+ * two connection properties differ.
+ */
 public final class LocalCatalog {
   private static final int READS = 2_000;
 
@@ -38,7 +41,8 @@ public final class LocalCatalog {
     replica.setProperty("replicaFeed", "catalog");
     try (Connection connection = DriverManager.getConnection(url, replica);
         Statement statement = connection.createStatement()) {
-      // Only the measurement needs this wait: nodes answer until the copy is ready.
+      // Wait for the local replica, so that the timing below measures local reads. Applications
+      // need not wait, because reads go to the cluster until the replica is ready.
       while (!ReplicaStatus.of(connection).orElseThrow().ready()) {
         Thread.sleep(10);
       }

@@ -20,7 +20,7 @@ public final class Range {
     return number;
   }
 
-  /** Like {@link #check(String, long, long, long)}, for an int. */
+  /** Returns the number, or throws if it is not between {@code min} and {@code max}, inclusive. */
   public static int check(String option, int number, int min, int max) {
     return (int) check(option, (long) number, min, max);
   }
@@ -33,7 +33,7 @@ public final class Range {
     return number;
   }
 
-  /** Like {@link #positive(String, long)}, for an int. */
+  /** Returns the number, or throws if it is less than 1. */
   public static int positive(String option, int number) {
     return (int) positive(option, (long) number);
   }

@@ -12,7 +12,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints all settings of a node, made from the options of {@code start}. */
+/**
+ * The {@code lockstep settings} command, which prints a settings file that lists every option of
+ * {@code lockstep start} with its default.
+ */
 @Command(
     name = "settings",
     description =

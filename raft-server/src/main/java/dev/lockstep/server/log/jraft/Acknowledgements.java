@@ -10,9 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The highest index that each peer acknowledged while this member was leader. Only committed
- * entries count, since every later log contains them. A peer that restarts with a shorter log must
- * have been restored from old files. One thread updates; any thread may read.
+ * Tracks the highest log index that each follower acknowledged while this member was leader. A
+ * follower that restarts with a shorter log must have been restored from old files. Only committed
+ * entries count, because Raft may legitimately discard others. One thread updates; any thread may
+ * read.
  */
 final class Acknowledgements {
   private final Map<PeerId, Long> indexes = new ConcurrentHashMap<>();
@@ -38,7 +39,10 @@ final class Acknowledgements {
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns the index for an address in the output of {@link #toString}, or 0 if absent. */
+  /**
+   * Looks up a member's last acknowledged log index in a space-separated list of {@code
+   * address=index} pairs. Returns 0 if the address is not listed.
+   */
   static long indexIn(String text, String address) {
     for (String member : text.split(" ")) {
       if (member.startsWith(address + "=")) {

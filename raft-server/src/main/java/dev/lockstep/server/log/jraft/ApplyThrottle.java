@@ -10,10 +10,13 @@ import java.util.function.LongSupplier;
  * SOFAJRaft's apply thread.
  */
 final class ApplyThrottle {
-  /** The minimum interval between throttled batches. */
+  /**
+   * The minimum time between applying two batches of log entries on a follower that serves no
+   * reads.
+   */
   static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
-  /** How long a read suspends throttling. */
+  /** How long after a read this follower applies log entries without delaying them. */
   static final long READ_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LongSupplier nanoTime;

@@ -12,8 +12,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Splits SOFAJRaft's committed entries into bounded batches. SOFAJRaft's iterator advances lazily,
- * so at the end of a batch it still points to the last entry, which can then be marked as applied.
+ * Splits SOFAJRaft's committed log entries into batches of limited size. SOFAJRaft's iterator is
+ * advanced as late as possible: it must still point to a batch's last entry when that entry is
+ * marked as applied.
  */
 final class CommittedBatch implements Iterator<CommittedEntry> {
   static final int ENTRIES_MAX = 1_024;
@@ -33,7 +34,10 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     this.log = log;
   }
 
-  /** Begins the next batch, if there is anything left; waits until its first entry is durable. */
+  /**
+   * Begins the next batch of committed log entries, and waits until its first entry is on disk.
+   * Returns false if no entries are left.
+   */
   boolean begin() {
     if (standsOnGiven) {
       engine.commit();

@@ -50,7 +50,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   private final Runnable snapshotDue;
   private final ApplyThrottle pace = new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
 
-  /** The size of the state, cached to avoid a system call per batch. */
+  /**
+   * The size of the state machine's data in bytes. Cached to avoid a system call for each batch of
+   * log entries.
+   */
   private final Supplier<Long> stateBytes;
 
   /** Set once SOFAJRaft has started: from then on a loaded snapshot came from the leader. */

@@ -304,8 +304,8 @@ public final class JRaftLog implements ReplicatedLog {
     proposals.sweep();
     lookAtOthers();
     LogStatus known = board.get();
-    // Correct the status by polling. SOFAJRaft reports leader changes on the apply thread, which is
-    // blocked while the disk is full.
+    // Ask SOFAJRaft who the leader is, in case the recorded status is stale. Its notifications
+    // arrive on the apply thread, which is blocked while the disk is full.
     if (known.leads() && !node.isLeader(false)) {
       board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
     } else if (known.role() == LogStatus.Role.FOLLOWER && !known.leader().equals(leader())) {
@@ -467,7 +467,8 @@ public final class JRaftLog implements ReplicatedLog {
       storage.log().describe(values);
       storage.snapshots().describe(values);
     } catch (IllegalStateException e) {
-      // SOFAJRaft has stopped. Other status values give the reason.
+      // SOFAJRaft has stopped, so omit the log indexes. The node's status already shows why it
+      // stopped.
       LOG.debug("the indexes of {} are not available", options.group(), e);
     }
   }

@@ -113,7 +113,8 @@ final class LeaderFailureDetector {
     LOG.info("the leader {} is gone: this member stands for election", dead);
     long current = candidate.stand(term);
     if (current > term && attempts > 1) {
-      // Another member has started an election. Retry later, as its votes may be in flight.
+      // Another member has already started an election, and may yet win it. Wait before trying
+      // again.
       later(() -> stand(current, dead, attempts - 1), 2 * staggerMillis);
     }
   }

@@ -174,7 +174,10 @@ public final class DataDirectory implements AutoCloseable {
     identity = changed;
   }
 
-  /** Deletes the identity file, unless the database's directory already exists. */
+  /**
+   * Deletes the identity file, so that another node can use this data directory. Does nothing if
+   * the database's subdirectory already exists.
+   */
   public void disown(String database) throws IOException {
     if (!Files.exists(databaseOf(database))) {
       Files.deleteIfExists(path.resolve(IDENTITY_FILE));
@@ -207,8 +210,8 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns the directory that keeps wrong database files after a copy from another node has
-   * replaced them.
+   * Returns the directory where a faulty database file is kept after it has been replaced with
+   * another node's copy.
    */
   public Path condemnedOf(String database) {
     return path.resolve(database).resolve("condemned");

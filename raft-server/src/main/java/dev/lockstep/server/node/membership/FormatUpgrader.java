@@ -57,7 +57,7 @@ public final class FormatUpgrader implements InitialFormat {
 
   @Override
   public boolean isPending() {
-    // The database's clock stays at 0 until a client's first command is applied.
+    // A clock of 0 identifies a new database, to which no client command has been applied yet.
     return !initialRaiseTried
         && replica.lastClockMillis() == 0
         && replica.format() < config.formatMax();

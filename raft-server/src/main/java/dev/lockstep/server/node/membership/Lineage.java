@@ -30,7 +30,7 @@ public final class Lineage implements ClusterIdentityCheck {
   private final Supplier<MemberList> list;
 
   /**
-   * Creates a lineage that follows the member list.
+   * Creates a cluster identity check based on the current member list.
    *
    * @param list supplies the latest member list known to this node
    */

@@ -287,10 +287,9 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the new member list shows that this node used to have another data directory, and so
-   * has lost its data. The evidence is a different directory id (incarnation) under this node's
-   * name. Returns false if the current list already has a directory id for this node. See {@link
-   * #loss}.
+   * Whether the new member list has a different data directory id (incarnation) under this node's
+   * name, which shows that this node has lost its data. Applies only while the current list has no
+   * directory id for this node.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -478,7 +477,10 @@ public final class Members implements ReplicaListener {
         .orElse(0);
   }
 
-  /** Returns how the log should choose its Raft configuration if it is opened now. */
+  /**
+   * Returns how this node gets its initial Raft configuration: as the only voter, by being added to
+   * a cluster, or by founding a cluster with the other members.
+   */
   public Beginning beginning() {
     if (identity().alone() || isSoleAndMoved()) {
       return Beginning.ALONE;

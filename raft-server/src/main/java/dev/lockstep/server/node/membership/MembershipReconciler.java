@@ -151,7 +151,10 @@ public final class MembershipReconciler implements AutoCloseable {
     values.put("format.waitsFor", log.status().leads() ? formats.waitsFor() : "");
   }
 
-  /** Returns a warning if the log's status values show that it was restored from an old copy. */
+  /**
+   * Returns a warning if the Raft log lacks entries that this node once had, which suggests that
+   * its data directory was restored from an old copy.
+   */
   private static Optional<String> olderCopy(Map<String, String> values) {
     return Optional.ofNullable(values.get("log.lost"))
         .map(
@@ -196,8 +199,7 @@ public final class MembershipReconciler implements AutoCloseable {
     boolean goOn =
         pace.rest(
             log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
-    // Record that the leader was known until now: losing the leader would have ended the wait above
-    // early.
+    // There was a leader throughout the wait above, because losing the leader ends that wait.
     leaderSeenNanos = System.nanoTime();
     return goOn;
   }
@@ -456,9 +458,8 @@ public final class MembershipReconciler implements AutoCloseable {
         throw e;
       }
       if (joins) {
-        // Fetch the member list now instead of waiting for replication. This node keeps asking to
-        // join until it sees itself in the list, and could miss that moment if it is removed again
-        // soon.
+        // Fetch the member list now instead of waiting for replication. If this node were removed
+        // before it saw itself in the list, it would ask to join again.
         askOthers();
       }
       // Give the updated member list time to arrive through the log.
@@ -530,9 +531,10 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Returns the error message for a node whose data does not belong to the running cluster,
-   * according to {@link Lineage}. The mismatch also occurs if the cluster's first leader was
-   * removed before it had learned the other members' data directory ids.
+   * Returns the error message for a node whose data does not belong to the running cluster: either
+   * the node was removed, or its data is from an earlier cluster. {@link Lineage} also reports a
+   * mismatch if the first leader was removed before it learned the other members' data directory
+   * ids.
    */
   static String strangerText(Identity own, ServerMessage.Members said) {
     if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {

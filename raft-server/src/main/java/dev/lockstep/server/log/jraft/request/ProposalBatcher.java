@@ -30,7 +30,10 @@ public final class ProposalBatcher {
   private List<PendingProposal> waiting = new ArrayList<>();
   private int underWay;
 
-  /** The delay of the most recently queued proposal. */
+  /**
+   * The most recently queued proposal's rule for how long to wait for other proposals to join its
+   * batch.
+   */
   private CommitDelay delay = CommitDelay.NONE;
 
   /** The earliest deadline of the queued proposals. */
@@ -137,7 +140,10 @@ public final class ProposalBatcher {
     return group;
   }
 
-  /** Whether the batch should wait for more proposals. If so, sets the alarm. */
+  /**
+   * Whether the batch should wait for more proposals. If so, starts a timer for the batch's
+   * deadline.
+   */
   private boolean isDelayed() {
     long nanos = dueNanos - nanoTime.getAsLong();
     if (nanos <= 0 || delay.isServedBy(waiting.size())) {

@@ -42,8 +42,8 @@ public final class ReadIndexBatcher {
   private static final long LOOK_MILLIS = 1;
 
   /**
-   * A special {@link #era} value for reads in a cluster with only one voter. Such reads need no
-   * heartbeats and are not batched.
+   * Used in place of an {@link #era} number to mark reads in a cluster with only one voter. Such
+   * reads need no heartbeats and are not batched.
    */
   private static final int ALONE = -1;
 

@@ -119,7 +119,8 @@ public final class EngineStorage implements JRaftServiceFactory {
   }
 
   /**
-   * Checks that the log or a snapshot reaches the state's applied index.
+   * Throws if the state machine has applied entries that are in neither the Raft log nor a
+   * snapshot.
    *
    * @param lastIndex the last index of the log
    */

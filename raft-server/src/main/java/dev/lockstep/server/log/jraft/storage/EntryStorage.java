@@ -63,9 +63,9 @@ public final class EntryStorage implements LogStorage {
   private int memoryTries = MEMORY_TRIES;
 
   /**
-   * Why the log has failed, or null. Set under this object's lock, like {@link #whenBroken}. A
-   * thread that waits for an entry to become durable must check this field and give up: after a
-   * failure nothing more is written, and SOFAJRaft needs that thread to stop the member.
+   * Why the log has failed, or null. Set under this object's lock. A thread that waits for an entry
+   * to reach the disk must give up once this is set: nothing more will be written, and SOFAJRaft
+   * needs that thread in order to shut down.
    */
   private volatile String broken;
 
@@ -185,7 +185,10 @@ public final class EntryStorage implements LogStorage {
     return written ? entries.size() : 0;
   }
 
-  /** Appends, retrying when memory runs out. The log rejects a retry after a partial write. */
+  /**
+   * Appends entries to the log, retrying if memory runs out. Retrying is safe, because the log
+   * rejects further appends after a partial write.
+   */
   private void write(List<LogEntry> entries) throws IOException {
     int tries = 0;
     while (true) {

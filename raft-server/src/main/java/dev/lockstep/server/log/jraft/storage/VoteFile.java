@@ -160,9 +160,9 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Whether the vote is for this member itself although the member is no longer a candidate. That
-   * happens if the election times out while the vote is being written to disk. SOFAJRaft would
-   * still count the vote, and a one-node cluster would then fail to start.
+   * Whether this member is voting for itself in an election that has already ended. That happens if
+   * the election times out while the vote is being written to disk. SOFAJRaft would still count the
+   * vote, and a one-node cluster would then fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())

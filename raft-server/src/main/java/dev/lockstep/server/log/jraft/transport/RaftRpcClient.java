@@ -176,7 +176,8 @@ public final class RaftRpcClient implements RpcClient {
   public Object invokeSync(Endpoint to, Object request, InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (options.server().isEventLoop()) {
-      // Waiting would deadlock the event loop. Start connecting; SOFAJRaft retries.
+      // Waiting for a response on the event loop would deadlock. Only start connecting and fail
+      // this call; SOFAJRaft will retry it.
       urgent.to(to);
       throw new RemotingException("not connected to " + to + " yet");
     }
