@@ -118,9 +118,8 @@ public enum MathFunction {
       return log2(x * 0x1p54) - 54;
     }
     double fraction = StrictMath.scalb(x, -exponent);
-    if (fraction
-        > 0x1.6a09e667f3bcdp0) { // The fraction exceeds the square root of two. Halve it to bring
-      // it closer to 1.
+    // Halve a fraction above the square root of two, to bring it closer to 1.
+    if (fraction > 0x1.6a09e667f3bcdp0) {
       fraction /= 2;
       exponent++;
     }
