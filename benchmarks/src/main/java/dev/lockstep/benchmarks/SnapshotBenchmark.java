@@ -248,7 +248,10 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     measure("after the installation", cluster, seconds / 2, () -> false);
   }
 
-  /** Returns the generation of a node's state, which increases with each installed snapshot. */
+  /**
+   * Returns the number of the subdirectory that holds a node's current database file. The number
+   * increases with each installed snapshot.
+   */
   private static long generation(Path state) {
     try (Stream<Path> entries = Files.list(state)) {
       return entries
@@ -258,7 +261,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
           .max()
           .orElse(0);
     } catch (IOException e) {
-      // The directory was listed while a generation was being replaced.
+      // The node was replacing its database while the directory was being listed.
       return 0;
     }
   }

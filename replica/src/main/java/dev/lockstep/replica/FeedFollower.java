@@ -138,7 +138,8 @@ final class FeedFollower {
       current.start(audit);
       while (current.catchUp()) {
         if (audit) {
-          // The audit is complete only now, because catching up compares the row counts.
+          // Record the periodic verification of the replica's file as done. Its last step,
+          // comparing row counts with the cluster, happens in catchUp().
           auditedNanos = auditClock.getAsLong();
           audit = false;
         }

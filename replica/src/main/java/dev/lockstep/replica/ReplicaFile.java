@@ -63,7 +63,10 @@ final class ReplicaFile implements AutoCloseable {
     this.writer = writer;
   }
 
-  /** Opens a file, which may be empty. From then on a deferred transaction is always open. */
+  /**
+   * Opens the replica's file, which may be empty. The connection always keeps a transaction open,
+   * in SQLite's DEFERRED mode.
+   */
   static ReplicaFile open(Path path) throws SQLException {
     String version = SqliteVersion.requireSafe();
     if (SqliteVersion.isOlder(version, OLDEST_TESTED_SQLITE)) {

@@ -47,8 +47,10 @@ final class ServedCopy {
   }
 
   /**
-   * Opens the existing file, or rolls the open file back to its last commit. Returns whether the
-   * file is a complete copy of the cluster, feed and schema that {@code origin} identifies.
+   * Opens the replica's existing file, or rolls it back to its last commit if it is already open.
+   * Returns whether the file is complete and was copied from {@code origin}.
+   *
+   * @param origin identifies the source: a cluster, a change feed and a schema
    */
   boolean resume(String origin) throws SQLException {
     if (file != null) {
@@ -60,7 +62,9 @@ final class ServedCopy {
     return file != null && file.isCopyOf(origin);
   }
 
-  /** Replaces the file by a new copy; see {@link ReplicaFile#copy}. */
+  /**
+   * Replaces the replica's file with a new one, and copies the feed's tables into it from a node.
+   */
   void replace(Connection node, FeedSchema schema, String origin, long feedPosition)
       throws SQLException, IOException {
     close();

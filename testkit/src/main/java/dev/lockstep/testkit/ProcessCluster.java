@@ -109,7 +109,10 @@ public final class ProcessCluster implements AutoCloseable {
     return addNode(known, node(known).member().host());
   }
 
-  /** Like {@link #addNode(String)}, but contacts the known node under the given host name. */
+  /**
+   * Starts a new node that joins through the node {@code known}, reaching it under the given host
+   * name. Returns the new node's id.
+   */
   public String addNode(String known, String host) throws IOException {
     List<Integer> ports = FreePorts.find(2);
     String id = "n" + ++lastNode;

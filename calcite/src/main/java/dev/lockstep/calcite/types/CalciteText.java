@@ -150,7 +150,10 @@ final class CalciteText {
     }
   }
 
-  /** Writes a sample literal of the same type: a 32-bit integer, a 64-bit integer or a real. */
+  /**
+   * Writes a placeholder for a numeric literal, since only its type matters: 1 for a 32-bit
+   * integer, 10000000000 for a 64-bit integer, or 1e0 for a real.
+   */
   private void writeNumber(String source) {
     String digits = source.replace("_", "");
     boolean hexadecimal = digits.startsWith("0x") || digits.startsWith("0X");

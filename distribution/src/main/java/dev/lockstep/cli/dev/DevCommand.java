@@ -93,7 +93,8 @@ public final class DevCommand implements Callable<Integer> {
     System.getProperties().putIfAbsent("lockstep.log.level", "WARN");
     // SOFAJRaft logs errors while the nodes start one by one. Lockstep logs real faults itself.
     System.getProperties().putIfAbsent("lockstep.log.level.engine", "OFF");
-    // The first statements of a cold JVM are often slow. The console still lists slow statements.
+    // Turn off the slow statement log, since the first statements in a cold JVM are often slow. The
+    // browser console still lists slow statements.
     System.getProperties().putIfAbsent("lockstep.log.level.slow", "OFF");
   }
 

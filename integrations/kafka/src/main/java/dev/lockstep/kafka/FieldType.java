@@ -81,7 +81,10 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
     return optional(SchemaBuilder.bytes(), byte[].class, value -> value);
   }
 
-  /** In SQLite's mode, Hibernate stores a UUID as 16 bytes. */
+  /**
+   * Returns a UUID value as a string. Also accepts a 16-byte blob, which is how Hibernate stores a
+   * UUID outside the standard SQL mode.
+   */
   private static String uuid(Object value) {
     if (value instanceof byte[] bytes && bytes.length == 2 * Long.BYTES) {
       ByteBuffer halves = ByteBuffer.wrap(bytes);

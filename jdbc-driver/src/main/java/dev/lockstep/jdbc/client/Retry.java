@@ -29,12 +29,16 @@ final class Retry {
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long such a query must have blocked to show that its node was healthy. A shorter attempt
-   * may just be a slow failure, such as that of a silent or cut-off node.
+   * How long a long-polling query (WAIT clause) must have blocked to show that its node was
+   * healthy. A shorter attempt may just have failed slowly, for example on a silent or partitioned
+   * node.
    */
   private static final long HEALTHY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
-  /** How many shorter attempts in a row may restart the failover timeout. */
+  /**
+   * How many times in a row a long-polling query (WAIT clause) may restart the failover timeout
+   * after blocking for less than a minute.
+   */
   private static final int RESTARTS_MAX = 10;
 
   private final Operation operation;

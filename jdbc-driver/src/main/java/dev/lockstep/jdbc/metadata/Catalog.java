@@ -362,7 +362,10 @@ final class Catalog {
     return namePattern == null ? "%" : namePattern;
   }
 
-  /** Escapes a name for use as a pattern. Null and "%" match all names. */
+  /**
+   * Returns a LIKE pattern that matches exactly this name. As an exception, null and "%" yield a
+   * pattern that matches all names.
+   */
   private static String exactly(String name) {
     return name == null || name.equals("%")
         ? "%"

@@ -431,7 +431,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
   }
 
-  /** See {@link dev.lockstep.server.state.WalCheckpoints#isWalLong}. */
+  /** Returns whether SQLite's WAL file is large enough to need a reset. */
   public boolean isWalLong() {
     return writer.isWalLong();
   }

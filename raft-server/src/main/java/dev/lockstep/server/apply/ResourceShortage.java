@@ -31,7 +31,10 @@ final class ResourceShortage {
   /** The error message while a lack of memory prevents applying entries, otherwise null. */
   private volatile String noMemory;
 
-  /** When the entry after {@link #noMemoryIndex} first failed for lack of memory. */
+  /**
+   * The time at which the current log entry first failed for lack of memory. {@link #noMemoryIndex}
+   * is the last index applied before that entry.
+   */
   private volatile long noMemoryNanos;
 
   private long noMemoryIndex;

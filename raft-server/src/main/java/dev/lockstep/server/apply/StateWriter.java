@@ -67,7 +67,8 @@ final class StateWriter {
    */
   private volatile long lastChangeIndex;
 
-  // The last values reported to listeners. Confined to the apply thread.
+  // This field and the next hold the values last reported to listeners. Confined to the apply
+  // thread.
   private long toldSchemaVersion;
 
   private MemberList toldMembers;
@@ -294,8 +295,8 @@ final class StateWriter {
   }
 
   /**
-   * Reopens the database file if {@link #beginAnew} failed to do so. Returns false if memory is
-   * still too short.
+   * Reopens the database file if it is still closed after an out-of-memory error. Returns false if
+   * there is still too little memory.
    */
   boolean readAgain() {
     access.lock().lockForApply();

@@ -67,7 +67,7 @@ public final class WriterAccess {
     closed();
   }
 
-  /** Begins a SQLite transaction on the committed state. */
+  /** Rolls back any open SQLite transaction, and begins a new one that {@code newUser} owns. */
   public void begin(Object newUser, boolean foreignKeys) throws SQLException {
     rollback();
     // Record the owner before BEGIN. SQLite may open the transaction and still report an interrupt,

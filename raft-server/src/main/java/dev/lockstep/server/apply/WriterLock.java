@@ -44,14 +44,18 @@ public final class WriterLock {
   private Interruptible running;
 
   /**
-   * The id of the thread running the work. {@link #toldNanos} is its CPU time at the first
-   * interrupt. Both are guarded by {@link #monitor}.
+   * The id of the thread that is running interruptible work on the write connection. {@link
+   * #toldNanos} is that thread's CPU time at the first interrupt. Both are guarded by {@link
+   * #monitor}.
    */
   private long thread;
 
   private long toldNanos = NOT_TOLD;
 
-  /** When the work started. Guarded by {@link #monitor}, like {@link #lookedNanos}. */
+  /**
+   * The time at which the lock holder's current work started. This field and {@link #lookedNanos}
+   * are guarded by {@link #monitor}.
+   */
   private long runningSinceNanos;
 
   private long lookedNanos;

@@ -99,9 +99,9 @@ public final class PointInTime {
   }
 
   /**
-   * Chooses from each node's archive the newest base backup that is not after the target. All
-   * candidates belong to the newest log that existed at the target time. The archive that reaches
-   * farthest comes first.
+   * Returns the base backups from which the restore could start: for each node, its newest backup
+   * at or before the target. If several clusters have used the same name, only the newest that
+   * existed at the target time counts. The node whose archive reaches farthest comes first.
    *
    * @throws BackupException if there is no candidate, or the archive holds differently named
    *     clusters
@@ -233,7 +233,10 @@ public final class PointInTime {
     return ArchiveDirectory.areOfOneLog(one.file().getParent(), other.file().getParent(), fetcher);
   }
 
-  /** Fetches the newest intact base backup that is not newer than the given one. */
+  /**
+   * Fetches and verifies the given base backup. If it is damaged, returns the newest intact backup
+   * before it.
+   */
   private BackupFile whole(BackupFile newest) throws IOException {
     List<BackupFile> bases =
         new ArrayList<>(ArchiveDirectory.bases(newest.file().getParent(), damage -> {}));
@@ -258,7 +261,7 @@ public final class PointInTime {
     BackupFile base = whole(newest);
     BackupManifest manifest = base.manifest();
     Path work = file.resolveSibling(file.getFileName() + ".replay");
-    // Use the directory layout that a replica expects, with the backup as generation 1.
+    // A replica expects its database file in a numbered subdirectory, so put the backup in "1".
     Path first = Files.createDirectories(work.resolve("1"));
     try {
       Files.copy(base.file(), StateCopy.fileIn(first));

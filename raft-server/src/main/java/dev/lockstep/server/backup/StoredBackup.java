@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A backup in an object store. Its database file and manifest get a random suffix, so that
- * concurrent backups cannot mix; older versions added none. The manifest is uploaded last and marks
- * the backup as complete. Not thread-safe.
+ * A backup in an object store. The names of its database file and manifest end in a random suffix,
+ * so that concurrent backups cannot mix their files. Backups by older versions have no suffix. The
+ * manifest is uploaded last and marks the backup as complete. Not thread-safe.
  */
 public final class StoredBackup {
   private static final String NUMBER = "\\.[0-9a-f]{32}";

@@ -60,7 +60,9 @@ public final class ReadLease {
     return new Question(term, epoch, nanoTime.getAsLong(), wallMillis.getAsLong());
   }
 
-  /** Renews the lease after a majority has acknowledged the round. */
+  /**
+   * Renews the lease after a majority has acknowledged a round of heartbeats ({@code question}).
+   */
   public synchronized void confirm(Question question) {
     if (question.epoch() == epoch
         && changesOfMembers == 0

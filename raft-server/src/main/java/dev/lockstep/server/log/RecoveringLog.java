@@ -326,7 +326,10 @@ public final class RecoveringLog implements ReplicatedLog {
       super(machine);
     }
 
-    /** Marks the log as open, and handles a stop that happened during opening. */
+    /**
+     * Marks the log as open. If SOFAJRaft already stopped while the log was opening, reports that
+     * now.
+     */
     void opened() {
       open = true;
       tell();

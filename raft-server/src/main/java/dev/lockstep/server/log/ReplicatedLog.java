@@ -154,10 +154,16 @@ public interface ReplicatedLog extends AutoCloseable {
     /** Whether a client's proposal is waiting for the hold to close. */
     boolean isWaitedFor();
 
-    /** Sets the one thread whose proposals bypass the hold; null for none. */
+    /**
+     * Sets the one thread whose proposals go straight to the log instead of being queued; null for
+     * none.
+     */
     void letPass(Thread proposer);
 
-    /** Fails as BUSY the proposals that have waited this long. They never enter the log. */
+    /**
+     * Rejects with BUSY the proposals that have been queued for {@code millis}. They never enter
+     * the log.
+     */
     void giveUpAfter(long millis);
 
     /** Submits the queued proposals to the log. Idempotent. */

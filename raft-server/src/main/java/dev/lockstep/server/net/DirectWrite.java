@@ -27,7 +27,10 @@ final class DirectWrite {
 
   private final Socket socket;
 
-  /** The event loop's writes that wait while a worker uses the socket; null if no worker does. */
+  /**
+   * The writes that the event loop has postponed because a worker thread is using the socket. Null
+   * if no worker is using it.
+   */
   private List<Runnable> deferred;
 
   DirectWrite(Socket socket) {

@@ -117,7 +117,7 @@ public final class ApplyingMark implements AutoCloseable {
    * Returns the index of the log entry that a process was applying when it exited; 0 if there was
    * none, or if the entry has been applied since.
    *
-   * @param state the directory that holds the generations of the database file
+   * @param state the replica's state directory
    */
   public static long read(Path state) throws IOException {
     Path file = fileOf(state);

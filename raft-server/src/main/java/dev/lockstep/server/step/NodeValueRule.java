@@ -11,10 +11,10 @@ import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
 /**
- * Forbids a transaction to write after a query that mixes table rows with node-specific values,
- * such as a join with a system table. Replicas cannot validate such a query. A write based on its
- * result could therefore cause a lost update. A ranked search is exempt, because the leader can
- * rerun it at commit.
+ * Prevents a transaction from writing after it has run a query that mixes table rows with
+ * node-specific values, such as a join with a system table. Replicas cannot validate such a query,
+ * so a write based on its result could cause a lost update. A ranked full-text search is exempt,
+ * because the leader can rerun it at commit.
  *
  * <p>The query is recorded in the transaction, so the driver replays it after a failover and the
  * new leader enforces the rule too.

@@ -154,7 +154,9 @@ public final class ReadOnlyTransactions {
   /** An action that reads from the transaction's snapshot. */
   private interface Work {
     /**
-     * @param indexMin the minimum applied index of the snapshot
+     * Runs the action.
+     *
+     * @param indexMin the log index that the snapshot must at least include
      */
     ServerMessage run(ReaderPool.Lease lease, OpenResults results, long indexMin)
         throws SQLException, RefusedException;
@@ -289,8 +291,9 @@ public final class ReadOnlyTransactions {
     try (results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Cancellation.ENDLESS);
       if (plan.joinsSystemTables()) {
-        // Count a query that joins system tables, but do not rerun it: its rows change constantly,
-        // and it may terminate other connections.
+        // Skip the replay of a query that joins system tables, and only advance the statement
+        // count. The query's rows change constantly, and running it may terminate other
+        // connections.
         snapshot.setStatementsRun(snapshot.statementsRun() + 1);
         return true;
       }
@@ -310,7 +313,8 @@ public final class ReadOnlyTransactions {
       if (e.failure().kind() == FailureKind.UNAVAILABLE) {
         throw e;
       }
-      // The statement was accepted originally, so a table must have been dropped or replaced.
+      // The replay was rejected although the original statement was accepted, so a table must have
+      // been dropped or replaced.
       return false;
     }
   }

@@ -303,7 +303,10 @@ public final class WritingTransactions {
     }
   }
 
-  /** Closes the transaction's large results, which a commit would leave open. Never blocks. */
+  /**
+   * Closes the cursors of the transaction's large results, since committing does not close them.
+   * Never blocks.
+   */
   void closeResults() {
     latest.results().closeAll();
   }

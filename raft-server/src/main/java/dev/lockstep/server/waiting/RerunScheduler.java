@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class RerunScheduler {
   /**
-   * Limits the CPU time spent on rerunning queries with a WAIT clause that then have to keep
-   * waiting. The value 4 means a quarter of one processor.
+   * Divides one processor's time to get the CPU budget for rerunning WAIT queries: 4 means a
+   * quarter. The budget covers reruns after which the query still has to wait.
    */
   private static final int PROCESSOR_PARTS = 4;
 

@@ -82,7 +82,8 @@ public final class WaitingQueries implements ReplicaListener {
   void watch(WaitingQuery query, Plan plan) {
     watches.watch(query, tablesOf(plan));
     if (database.analyzer().schemaVersion() != plan.schemaVersion()) {
-      // The schema changed before the watch began, so the query may read other tables now.
+      // The schema has changed since planning, so the query may now read other tables. Watch all
+      // tables.
       watches.watch(query, null);
     }
   }

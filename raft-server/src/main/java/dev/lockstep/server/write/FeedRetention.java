@@ -47,9 +47,9 @@ public final class FeedRetention {
   private volatile long proceededNanos = System.nanoTime();
 
   /**
-   * The last log index that this class has accounted for. A change at a higher index suggests that
-   * clients are writing. Advanced each time expired changes may be deleted, and again if that
-   * deletion is the very next log entry.
+   * The log index above which a change is assumed to be a client's write. It is set to the applied
+   * index before expired changes are deleted. If that deletion is the very next log entry, this
+   * index advances to include it.
    */
   private volatile long knownChangeIndex;
 

@@ -31,7 +31,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   private final NamedLockWaiters waits;
   private final Request request;
 
-  /** Answers the request if an attempt does not enter the log. */
+  /** The callback that answers the request if its command could not be appended to the log. */
   private final PendingWrite.Proposer refusals;
 
   /** Encodes the command, given whether it should wait for the lock. */

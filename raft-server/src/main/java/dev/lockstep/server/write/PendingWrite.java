@@ -17,7 +17,10 @@ import dev.lockstep.server.request.Request;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** A proposed write. Its completion answers the request and releases its {@link Admission}. */
+/**
+ * A write that was proposed to the log and awaits its outcome. On completion it answers the
+ * client's request, and stops counting toward the {@link Admission} limits.
+ */
 public final class PendingWrite implements CommandProposal {
   /**
    * The callbacks of a write's proposer. One of the completion methods is called, once, on the

@@ -51,6 +51,8 @@ final class SequenceCache {
   private long term;
 
   /**
+   * Creates an empty cache.
+   *
    * @param leads tests whether this node is the leader in the given Raft term
    */
   SequenceCache(LongPredicate leads, LongSupplier nanoTime) {
@@ -125,7 +127,10 @@ final class SequenceCache {
     return asked != null && nanoTime.getAsLong() - asked < LATELY_NANOS ? BUSY_COUNT : IDLE_COUNT;
   }
 
-  /** Stores the values reserved in this term, and serves the waiting requests. */
+  /**
+   * Fills the cache with sequence values reserved in the given Raft term, and serves the requests
+   * that were waiting for them.
+   */
   synchronized void fill(long inTerm, List<NumberRange> ranges) {
     term = inTerm;
     ranges.forEach(range -> left.put(range.sequence(), range));

@@ -178,8 +178,8 @@ final class SequenceCachingBarrier implements LogHold.Source {
     }
 
     /**
-     * Gives the unused values back to their sequences. The calling thread must own the monitor of
-     * {@code hold} and be allowed to bypass the barrier. Idempotent.
+     * Gives the reserved but unused values back to their sequences. The caller must be synchronized
+     * on {@code hold}, and must be the thread that may write while others are blocked. Idempotent.
      */
     private CompletableFuture<?> giveBack() {
       List<NumberRange> unused = hasStock ? stock.close() : List.of();

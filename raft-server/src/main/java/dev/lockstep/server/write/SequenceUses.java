@@ -58,9 +58,9 @@ public final class SequenceUses {
   }
 
   /**
-   * Returns the names that follow FROM, JOIN, UPDATE or INTO. Other names are ignored, because a
-   * column is often named like its sequence. A missed table can cause a serialization failure or a
-   * gap in the sequence.
+   * Guesses the tables that the SQL uses, by collecting the names after FROM, JOIN, UPDATE or INTO.
+   * Other names are ignored, because a column is often named like its sequence. Overlooking a
+   * sequence's table can cause a serialization failure or a gap in the sequence.
    */
   private static Set<String> named(String sql) {
     Set<String> tables = new HashSet<>();

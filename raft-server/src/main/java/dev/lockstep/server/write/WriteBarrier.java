@@ -346,7 +346,10 @@ final class WriteBarrier implements LogHold.Source {
     }
   }
 
-  /** An entry that only renews a session. Once it is applied, all earlier proposals are too. */
+  /**
+   * A harmless log entry, a session renewal, that is proposed in order to wait for earlier
+   * proposals. Once it has been applied, so have they.
+   */
   private record Barrier(byte[] command, CompletableFuture<LogFailure> failure)
       implements CommandProposal {
     @Override

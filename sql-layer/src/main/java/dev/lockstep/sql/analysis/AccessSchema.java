@@ -264,7 +264,8 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Returns a virtual table's name: empty if every user may read the table, null if it is unknown.
+   * Returns the name of the virtual table that EXPLAIN shows at this memory address. Returns an
+   * empty string if every user may read the table, or null if the address is unknown.
    */
   private String nameOf(String address) throws SQLException {
     if (namesByAddress == null) {

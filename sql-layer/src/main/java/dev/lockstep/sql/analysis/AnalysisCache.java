@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>Thread-safe.
  */
 final class AnalysisCache {
-  /** The limits of each generation, in entries and in characters of SQL. */
+  /**
+   * The size limits for each of the cache's two generations (young and old): the number of entries
+   * and, below, the total length of their SQL.
+   */
   static final int ANSWERS_MAX = 8_192;
 
   static final long CHARACTERS_MAX = 16L << 20;

@@ -151,7 +151,8 @@ final class AnalysisConnection implements AutoCloseable {
       return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
-        // The statement was analysed under another schema and will report the error when it runs.
+        // The schema has changed since the statement was analysed. The compile error is reported
+        // when the statement runs.
         return RowAccess.UNKNOWN;
       }
       throw e;

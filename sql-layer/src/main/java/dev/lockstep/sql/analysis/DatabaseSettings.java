@@ -87,8 +87,8 @@ public record DatabaseSettings(Map<String, String> values) {
   }
 
   /**
-   * Creates the settings table if missing. Call before a {@linkplain #isChange change}, in its
-   * transaction.
+   * Creates the settings table if it is missing. Call before running an ALTER DATABASE statement,
+   * in the same transaction.
    */
   public static void createTable(SqliteWriter writer) throws SQLException {
     writer.createInternalTable(

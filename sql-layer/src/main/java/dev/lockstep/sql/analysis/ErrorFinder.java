@@ -133,9 +133,10 @@ final class ErrorFinder {
   }
 
   /**
-   * Finds the first occurrence that causes the error, by binary search.
+   * Uses binary search to find the first of the SQL fragments in {@code parts} that causes the
+   * compile error.
    *
-   * @param text builds a statement in which only the occurrences up to a given index can cause the
+   * @param text builds a statement in which only the fragments up to a given index can cause the
    *     error
    */
   private Part first(String message, List<Part> parts, IntFunction<String> text)
@@ -213,10 +214,11 @@ final class ErrorFinder {
   }
 
   /**
-   * Returns the first occurrence of a name that still causes the error when all later occurrences
-   * are replaced with {@code harmless}, or null if none is found.
+   * Finds which occurrence of a name causes a compile error. Returns the first occurrence for which
+   * the error remains after all later ones are replaced with {@code harmless}, or null if none is
+   * found.
    *
-   * @param unknown the start of SQLite's message for an unknown name at this position
+   * @param unknown the prefix of SQLite's error for an unknown name, such as "no such function: "
    */
   private Part oneOf(
       StatementShape shape, String message, List<Part> parts, String harmless, String unknown)

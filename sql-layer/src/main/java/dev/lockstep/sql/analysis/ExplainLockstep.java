@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Analyses the statement after EXPLAIN LOCKSTEP. Details that depend on the context, such as read
- * consistency, are added elsewhere.
+ * Analyses {@code EXPLAIN LOCKSTEP statement}, which describes how Lockstep would run a statement.
+ * Details that depend on the context, such as read consistency, are added elsewhere.
  */
 public final class ExplainLockstep {
   public static final String WORD = "LOCKSTEP";

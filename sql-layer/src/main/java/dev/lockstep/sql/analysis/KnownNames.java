@@ -101,7 +101,7 @@ final class KnownNames {
     }
     for (SystemTable table : SystemTable.values()) {
       if (names(shape, table.sqlName())) {
-        // Adds nothing if the system schema is not attached.
+        // columns() returns an empty list if the system schema is not attached.
         names.addAll(columns(table.sqlName(), SystemTable.SCHEMA));
       }
     }

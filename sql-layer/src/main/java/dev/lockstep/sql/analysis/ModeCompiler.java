@@ -16,7 +16,6 @@ import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.standard.ColumnTyping;
 import dev.lockstep.sql.standard.SequenceUpdate;
 import dev.lockstep.sql.standard.Words;
-import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
@@ -71,8 +70,8 @@ final class ModeCompiler {
   }
 
   /**
-   * Returns the schema's digest, or 0 if none of the statements relies on the schema; see {@link
-   * Analysis#schemaDigest}.
+   * Returns a checksum of the schema, which keeps statements that were rewritten for one schema
+   * from running under another. Returns 0 if none of the statements depends on the schema.
    */
   int schemaDigest(List<AnalyzedStatement> text) throws SQLException {
     if (text.stream().noneMatch(this::reliesOnSchema)) {
@@ -187,8 +186,8 @@ final class ModeCompiler {
   }
 
   /**
-   * Returns a computed column with its type declared, if clients cannot infer that type from the
-   * values. Returns other columns unchanged.
+   * Sets the declared type of a computed column if clients could not infer that type from the
+   * values, as for BOOLEAN or DATE. Returns other columns unchanged.
    */
   private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
     return switch (type.kind()) {

@@ -152,7 +152,8 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   /**
-   * Executes DDL that only adds an object, and so does not need a complete {@code sqlite_schema}.
+   * Executes DDL that only adds an object. Such DDL works even while this class has temporarily
+   * removed rows from {@code sqlite_schema} for speed.
    */
   void create(String definition) throws SQLException {
     execute(definition);
@@ -187,8 +188,8 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   /**
-   * Restores the {@code sqlite_schema} rows that were set aside, as ALTER, DROP and schema queries
-   * require.
+   * Restores the rows that this class temporarily removed from {@code sqlite_schema} to speed up
+   * CREATE. ALTER, DROP and schema queries need those rows.
    *
    * @return whether any rows were missing
    */

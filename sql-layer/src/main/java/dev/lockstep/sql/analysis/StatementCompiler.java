@@ -236,7 +236,8 @@ public final class StatementCompiler {
 
   /**
    * Adds a foreign key check, where needed, to the DELETE that implements TRUNCATE. The check reads
-   * {@code foreign_keys}, which is safe to replicate because the log entry fixes that setting.
+   * {@code PRAGMA foreign_keys}. All replicas get the same value, because the log entry carries
+   * that setting.
    */
   private AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
     String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
@@ -458,8 +459,8 @@ public final class StatementCompiler {
     NodeValues read =
         FunctionRules.check(
             program, virtualTables, locks || stores(shape, program), !feedRoots.isEmpty());
-    // Ignore node-local values in writes: SQLite itself reads some, such as root page numbers, for
-    // ALTER and DROP.
+    // For a write, ignore reads of values that differ between nodes. SQLite itself reads such
+    // values, like root page numbers, to run ALTER and DROP.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
     boolean insert =
         shape.kind() == StatementKind.DML

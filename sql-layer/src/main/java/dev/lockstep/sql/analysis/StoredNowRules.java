@@ -37,7 +37,10 @@ final class StoredNowRules {
 
   private StoredNowRules() {}
 
-  /** Checks an INSERT that is known to compile. */
+  /**
+   * Throws if the INSERT stores a literal such as {@code 'now'} that an index, constraint or
+   * generated column would read as the current time. The INSERT must be known to compile.
+   */
   static void check(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
     if (!insertsPresent(shape)) {

@@ -130,8 +130,9 @@ public final class TextAnalysis {
   }
 
   /**
-   * Analyses a statement on the schema copy. Errors are thrown without their probe (the EXPLAIN
-   * that reproduces the error), which would not apply to the real schema.
+   * Analyses a statement on the schema copy. An error normally carries an EXPLAIN statement that
+   * reproduces it (its probe). This method removes the probe, which would not apply to the real
+   * schema.
    */
   private static List<AnalyzedStatement> analyze(
       SchemaCopy copy, StatementCompiler compiler, String piece)
@@ -146,7 +147,8 @@ public final class TextAnalysis {
                   && !AccessStatements.isMeantBy(shape);
           default -> false;
         };
-    // The standard mode reads view definitions from sqlite_schema, which must then be complete.
+    // Restore the rows that the schema copy has removed from sqlite_schema for speed. The standard
+    // SQL mode always needs them, because it reads view definitions there.
     if (!ordinary || compiler.mode().isStandard()) {
       copy.list();
     }
@@ -170,8 +172,8 @@ public final class TextAnalysis {
         FeedStatement.parse(definition.sql()).define(copy.connection());
       } else {
         copy.list();
-        // Run DROP with foreign keys off, because the client may have turned them off; see
-        // MissingParent.
+        // Run DROP with foreign keys off. The client may have turned them off, and must then be
+        // able to drop a parent table.
         copy.execute("PRAGMA foreign_keys = " + !definition.word(0).equals("DROP"));
         copy.execute(definition.sql());
         copy.execute("PRAGMA foreign_keys = ON");

@@ -79,9 +79,9 @@ record UnknownName(Kind kind, String message, int start, int end, String table) 
   }
 
   /**
-   * Returns the error message with the end of the unknown name replaced by {@code other}.
+   * Returns the error message as it would read if {@code part} were renamed to {@code other}.
    *
-   * @param part the suffix of the name to replace
+   * @param part the end of the unknown name, such as the column in {@code table.column}
    */
   String messageWith(String part, String other) {
     return message.substring(0, end - part.length()) + other + message.substring(end);

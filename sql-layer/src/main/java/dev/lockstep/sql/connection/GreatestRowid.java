@@ -189,7 +189,8 @@ public final class GreatestRowid {
   }
 
   /**
-   * Returns the table whose {@link #watch} trigger caused the failure, or null for other failures.
+   * Returns the table named in a "maximum rowid assigned" error, which the triggers created by
+   * {@link #watch} raise. Returns null for any other error.
    */
   public static String seenIn(SQLException failure) {
     String message = SqlErrors.classify(failure).error().message();

@@ -23,21 +23,30 @@ final class PlanReuse {
   private static final String TABLES_WITH_PARTIAL_INDEX =
       "SELECT tbl_name FROM main.sqlite_schema WHERE type = 'index' AND sql LIKE '%where%'";
 
-  /** Finds tables by index name, as SQLite does. A WITHOUT ROWID table counts as its own index. */
+  /**
+   * A query for the tables that have planner samples in {@code sqlite_stat4}. Like SQLite, it
+   * matches samples by index name; a WITHOUT ROWID table counts as its own index.
+   */
   private static final String TABLES_WITH_SAMPLES =
       "SELECT tbl_name FROM main.sqlite_schema"
           + " WHERE name COLLATE NOCASE IN (SELECT idx FROM main.sqlite_stat4)";
 
   private final Connection connection;
 
-  /** The root pages of the tables with a partial index or samples, and of all their indexes. */
+  /**
+   * The root pages of the tables whose query plans must not be reused, and of their indexes. These
+   * tables have a partial index, or samples in {@code sqlite_stat4}.
+   */
   private Set<Integer> unsafeRoots;
 
   PlanReuse(Connection connection) {
     this.connection = connection;
   }
 
-  /** Returns whether SQLite notices every parameter change that needs another plan for this SQL. */
+  /**
+   * Returns whether this statement's query plan can be reused with new parameter values. True if
+   * SQLite reliably detects when the values need a different plan.
+   */
   boolean isSafeFor(String sql) throws SQLException {
     try {
       if (unsafeRoots == null) {
@@ -62,7 +71,11 @@ final class PlanReuse {
     return roots;
   }
 
-  /** Returns the root pages of the tables that a subquery or list names, and of their indexes. */
+  /**
+   * Returns the root page numbers of the given tables and of their indexes.
+   *
+   * @param tables an SQL subquery or list of table names, for use in {@code IN (...)}
+   */
   private Set<Integer> rootsOf(String tables) throws SQLException {
     String sql =
         "SELECT rootpage FROM main.sqlite_schema WHERE tbl_name COLLATE NOCASE IN (" + tables + ")";

@@ -39,7 +39,8 @@ public interface QueryMemory {
   int valueBytesMax();
 
   /**
-   * Raises {@link #valueBytesMax}, which must be below {@link #VALUE_BYTES_MAX}. May block.
+   * Raises the query's size limit for a text, blob or row. Call only while that limit is below
+   * {@link #VALUE_BYTES_MAX}. May block.
    *
    * @return false if the query must be aborted instead
    */

@@ -29,7 +29,10 @@ final class ReaderProgress extends ProgressHandler {
     setHandler(connection, OPERATIONS_BETWEEN_LOOKS, this);
   }
 
-  /** Charges the forecast memory of sorts to the given budget, until the next {@link #install}. */
+  /**
+   * Starts estimating how much memory the connection's sorts need, and reserving it from the budget
+   * {@code newRoom}. This lasts until the next {@link #install}.
+   */
   void follow(Connection connection, SortForecast newSort, QueryMemory newRoom)
       throws SQLException {
     sort = newSort;

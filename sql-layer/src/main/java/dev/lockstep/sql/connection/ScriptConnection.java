@@ -54,9 +54,10 @@ public interface ScriptConnection {
   }
 
   /**
-   * Sets whether the triggers of feeds keep their first error for {@link #captureError} instead of
-   * raising it, and clears that error. SQLite orders those triggers and a RETURNING clause by a
-   * memory address. If both raised errors, replicas could report different ones.
+   * Sets whether errors in change feed triggers are deferred, and clears any deferred error. While
+   * deferring, the first error is saved for {@link #captureError} instead of being raised. SQLite
+   * runs these triggers and a RETURNING clause in an order that depends on a memory address. If
+   * both raised errors, replicas could report different ones.
    */
   default void deferCaptureErrors(boolean defer) {}
 

@@ -77,7 +77,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     this.connection = connection;
   }
 
-  /** Opens the file, which must exist, read-only and with query_only. */
+  /** Opens an existing database file read-only, with {@code PRAGMA query_only} set. */
   public static SqliteReader open(Path file) throws SQLException {
     SqliteReader reader = new SqliteReader(Connections.reader(file));
     try {

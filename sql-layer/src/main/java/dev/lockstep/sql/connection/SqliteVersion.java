@@ -26,9 +26,9 @@ public final class SqliteVersion {
   private SqliteVersion() {}
 
   /**
-   * Returns the version, such as {@code 3.54.1}. Opens no file.
+   * Checks and returns the SQLite version, such as {@code 3.54.1}. Opens no file.
    *
-   * @throws SQLException with the remedy, if the version is known to be unsafe
+   * @throws SQLException if that version can corrupt databases; the message says how to upgrade
    */
   public static String requireSafe() throws SQLException {
     try (Connection connection = Connections.memory()) {

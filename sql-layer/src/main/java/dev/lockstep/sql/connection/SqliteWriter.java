@@ -346,8 +346,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Stops recompiling statements whose query plan is still valid. Call only once replicas no longer
-   * enforce a budget of operations, because SQLite counts the work of compiling too.
+   * Lets cached statements keep a valid query plan instead of being recompiled. Must not be called
+   * while replicas limit a command's number of SQLite operations, because compiling adds to that
+   * number.
    */
   public void reusePlans() {
     statements.reusePlans();
@@ -450,7 +451,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   /**
    * Returns the number of rows changed since the connection was opened, including changes by
-   * triggers and foreign key actions, but not the rows that feeds have captured.
+   * triggers and foreign key actions. Rows added to change feeds do not count.
    */
   @Override
   public long totalChanges() throws SQLException {

@@ -52,7 +52,10 @@ final class StatementCache implements AutoCloseable {
   private static final class Entry {
     final PreparedStatement statement;
 
-    /** The verdict of {@link PlanReuse#isSafeFor}; null until the statement is used again. */
+    /**
+     * Whether the statement can safely keep its query plan when its parameters change. Null until
+     * the statement's second use.
+     */
     Boolean reusesPlan;
 
     Entry(PreparedStatement statement) {

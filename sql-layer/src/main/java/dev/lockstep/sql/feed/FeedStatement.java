@@ -56,7 +56,10 @@ public final class FeedStatement {
         && (first.isWord(sql, "CREATE") || first.isWord(sql, "ALTER") || first.isWord(sql, "DROP"));
   }
 
-  /** Whether the statement is an ALTER FEED without ON, which cannot copy a table into the feed. */
+  /**
+   * Whether the statement is an ALTER FEED without an ON clause. Such a statement changes only the
+   * retention period, and copies no rows into the feed.
+   */
   public static boolean altersOnlyRetention(String sql) {
     if (!isMeantBy(sql)) {
       return false;

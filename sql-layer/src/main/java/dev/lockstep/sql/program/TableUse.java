@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The lower-case names of the tables that one statement reads and writes under one schema. These
- * are the tables that the statement's bytecode opens, so views, triggers and cascades are covered,
- * and an index counts as its table. Key ranges are only advisory, but these sets decide what a read
- * may see, and therefore do not rely on flow analysis.
+ * The lower-case names of the tables that one statement reads and writes under one schema. The sets
+ * include every table that the bytecode opens, so views, triggers and cascades are covered, and an
+ * index counts as its table. They decide what a read may see, and so do not rely on the data flow
+ * analysis used for key ranges, which are only advisory.
  *
  * @param reads null if the result may depend on more than the rows of user tables
  * @param writes null if the statement may change more than rows, or tables that its bytecode does

@@ -143,7 +143,8 @@ final class ValueFlow {
       sources.clear();
       branching.clear();
       follow(program, new HashSet<>());
-      // Constants may be listed after their use, so a second pass is needed.
+      // Scan the bytecode a second time, because it may list a constant after the instruction that
+      // uses it.
       follow(program, calls);
     }
     calls.removeIf(call -> call.first() == 0 || call.second() == 0);

@@ -26,7 +26,8 @@ public final class SqlTokens {
    * would see a named parameter.
    */
   public static List<SqlToken> withCasts(String text) {
-    // Tokens hold only offsets, so they are valid for the original text too.
+    // Mask "::" with two other symbols. Tokens store only offsets, which the masking does not
+    // change.
     return of(text.replace("::", "~~"));
   }
 

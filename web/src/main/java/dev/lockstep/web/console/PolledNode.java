@@ -62,7 +62,7 @@ final class PolledNode implements AutoCloseable {
     try {
       return probe.members();
     } catch (IOException e) {
-      // The next request reports why the node does not answer.
+      // Ignore the error: the next status request reports why the node does not answer.
       return List.of();
     }
   }

@@ -45,9 +45,9 @@ public final class StandardValues {
   private final Map<String, ColumnType> types = new HashMap<>();
 
   /**
-   * Prepares the conversion for one table.
+   * Creates a converter for the values of one table.
    *
-   * @param definitions a database that has the table
+   * @param definitions the database from which the table's column types are read
    */
   public StandardValues(
       TargetSettings target, Connection definitions, String table, ImportReport report)

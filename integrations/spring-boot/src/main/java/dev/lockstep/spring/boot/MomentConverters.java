@@ -87,7 +87,10 @@ final class MomentConverters {
     }
   }
 
-  /** Reads a time from a TIMESTAMP column. Older rows hold an instant on an arbitrary day. */
+  /**
+   * Reads a time of day from a TIMESTAMP column. Also handles older rows that store the time with
+   * an arbitrary date; these are read in the JVM's time zone.
+   */
   @ReadingConverter
   private record ReadTimeOfTimestamp(ZoneId zone) implements Converter<Timestamp, LocalTime> {
     /** The date that the driver assigns to a time without a date. */

@@ -7,7 +7,8 @@ import java.util.zip.CRC32C;
  * The header that precedes an entry's data.
  *
  * @param length the length of the data in bytes
- * @param checksum CRC-32C of the segment's generation, the other fields and the data
+ * @param checksum the CRC-32C of the segment file's random id (its generation), the other fields
+ *     and the data
  */
 record RecordHeader(int length, long index, long term, Entry.Type type, int checksum) {
   static final int BYTES = 25;

@@ -25,7 +25,10 @@ final class SegmentWriter implements AutoCloseable {
   private final ByteBuffer buffer;
   private final Disk.Handle file;
 
-  /** The file offset for the buffer's content. Between batches, all earlier bytes are synced. */
+  /**
+   * The file offset at which the buffer will be written. Between batches of entries, all bytes
+   * before this offset have been fsynced.
+   */
   private int position;
 
   SegmentWriter(Disk disk, String name, SegmentHeader segment, OffsetTable table, int position)

@@ -309,10 +309,10 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * Whether to postpone a checkpoint in favor of open transactions. Like any log entry, a
-   * checkpoint forces an open transaction to rerun its requests, and counts as a write that waits
-   * for the transaction. The many checkpoints needed for a large database would thus abort a long
-   * transaction even if no other client writes.
+   * Whether to postpone a checkpoint, the log entry at which replicas compare a range of rows. Like
+   * any write, a checkpoint makes an open transaction rerun its requests, and uses up the time for
+   * which that transaction may block others. A large database needs many checkpoints, which could
+   * abort a long transaction even if no other client writes.
    *
    * @param changed whether anything was written since the last checkpoint
    * @param millis the time since the last checkpoint

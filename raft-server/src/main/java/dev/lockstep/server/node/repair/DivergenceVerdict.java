@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of comparing the members' digests at one checkpoint. The majority is taken to be
- * right.
+ * The result of comparing hashes (digests) of the members' data at one log index. The majority is
+ * taken to be right.
  *
  * @param digests the digests reported by the majority; empty if there is no majority
  */

@@ -72,7 +72,8 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     if (reader == null) {
       return null;
     }
-    // The new reader takes over the original reader's reference count, and releases it on close.
+    // Leave the original reader open. The new reader takes over its reference to the snapshot, and
+    // releases that reference on close.
     ServedSnapshot given =
         new ServedSnapshot(this, throttle, address, options, reader.getPath(), machine::isTrusted);
     return given.init(null) ? given : reader;
