@@ -177,20 +177,25 @@ final class Lookups {
                 && (between.high().isEmpty() || interval.high() != SqliteValues.UNKNOWN)));
   }
 
+  /**
+   * Appends the condition that a column lies in an interval. The unary plus hides each parameter
+   * from SQLite's planner, which would otherwise recompile the query for every value once ANALYZE
+   * has run.
+   */
   private static void addCondition(
       String column, Interval interval, StringBuilder sql, List<Object> arguments) {
     if (interval.isPoint()) {
-      sql.append(" AND ").append(column).append(" IS ?");
+      sql.append(" AND ").append(column).append(" IS +?");
       arguments.add(interval.low());
       return;
     }
     if (interval.low() != null) {
-      sql.append(" AND ").append(column).append(interval.lowExcluded() ? " > ?" : " >= ?");
+      sql.append(" AND ").append(column).append(interval.lowExcluded() ? " > +?" : " >= +?");
       arguments.add(interval.low());
     }
     if (interval.high() != SqliteValues.UNKNOWN) {
       boolean withNull = interval.low() == null && !interval.lowExcluded();
-      sql.append(" AND (").append(column).append(interval.highExcluded() ? " < ?" : " <= ?");
+      sql.append(" AND (").append(column).append(interval.highExcluded() ? " < +?" : " <= +?");
       sql.append(withNull ? " OR " + column + " IS NULL)" : ")");
       arguments.add(interval.high());
     }
