@@ -1,12 +1,16 @@
 package dev.lockstep.sql.connection;
 
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -18,74 +22,132 @@ import java.util.Set;
  * certain values of another. That happens with partial indexes and with the samples in {@code
  * sqlite_stat4}. For example, SQLite 3.54.1 keeps using an index {@code WHERE a = 5 AND b = 7}
  * after the parameter for {@code b} has become 8, and returns wrong rows.
+ *
+ * <p>It also happens with a subquery that only some plans compile. SQLite 3.54.1 overlooks a new
+ * LIMIT or pattern there, if it has already noted that parameter for a comparison elsewhere.
+ *
+ * <p>Only nodes that have the statement in their cache make this check, so the check must have no
+ * visible effect. It therefore searches the SQL text for table names: an EXPLAIN of a write would
+ * reset {@code changes()} to 0. Triggers need no search, because they cannot have parameters.
  */
 final class PlanReuse {
-  private static final String TABLES_WITH_PARTIAL_INDEX =
-      "SELECT tbl_name FROM main.sqlite_schema WHERE type = 'index' AND sql LIKE '%where%'";
+  private static final String HAS_PARTIAL_INDEX = "type = 'index' AND sql LIKE '%where%'";
 
-  /**
-   * A query for the tables that have planner samples in {@code sqlite_stat4}. Like SQLite, it
-   * matches samples by index name; a WITHOUT ROWID table counts as its own index.
-   */
-  private static final String TABLES_WITH_SAMPLES =
-      "SELECT tbl_name FROM main.sqlite_schema"
-          + " WHERE name COLLATE NOCASE IN (SELECT idx FROM main.sqlite_stat4)";
+  /** A condition for the indexes that have planner samples in {@code sqlite_stat4}. Like SQLite, it matches samples by index name; a WITHOUT ROWID table counts as its own index. */
+  private static final String HAS_SAMPLES =
+      "name COLLATE NOCASE IN (SELECT idx FROM main.sqlite_stat4)";
+
+  /** The keywords whose parameter SQLite may compile into the plan as a constant. */
+  private static final Set<String> INLINING = Set.of("limit", "like", "glob");
+
+  /** SQLite keeps a single note for all parameters from this number on. */
+  private static final int FIRST_SHARED_NUMBER = 32;
 
   private final Connection connection;
 
-  /**
-   * The root pages of the tables whose query plans must not be reused, and of their indexes. These
-   * tables have a partial index, or samples in {@code sqlite_stat4}.
-   */
-  private Set<Integer> unsafeRoots;
+  /** The lower-case names of the tables whose query plans must not be reused, and of the views on them. These tables have a partial index, or samples in {@code sqlite_stat4}. */
+  private Set<String> unsafeNames;
 
   PlanReuse(Connection connection) {
     this.connection = connection;
   }
 
-  /**
-   * Returns whether this statement's query plan can be reused with new parameter values. True if
-   * SQLite reliably detects when the values need a different plan.
-   */
+  /** Returns whether this statement's query plan can be reused with new parameter values. True if SQLite reliably detects when the values need a different plan. */
   boolean isSafeFor(String sql) throws SQLException {
+    if (mayInlineInSubquery(sql) && sharesParameterNotes(sql)) {
+      return false;
+    }
     try {
-      if (unsafeRoots == null) {
-        unsafeRoots = findUnsafeRoots();
+      if (unsafeNames == null) {
+        unsafeNames = findUnsafeNames();
       }
-      return unsafeRoots.isEmpty() || !Program.explain(connection, sql).touches(unsafeRoots);
+      return !mentions(sql, unsafeNames);
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // Do not let this error become the statement's result. Only nodes that have the statement in
-      // their cache make this check, so replicas would get different results.
+      // Do not let this error become the statement's result, which would differ between replicas.
       return false;
     }
   }
 
-  private Set<Integer> findUnsafeRoots() throws SQLException {
-    Set<Integer> roots = rootsOf(TABLES_WITH_PARTIAL_INDEX);
-    if (!rootsOf("'sqlite_stat4'").isEmpty()) {
-      roots.addAll(rootsOf(TABLES_WITH_SAMPLES));
+  private static boolean mayInlineInSubquery(String sql) {
+    int depth = 0;
+    boolean hasSubquery = false;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      if (token.isSymbol(sql, '(')) {
+        depth++;
+      } else if (token.isSymbol(sql, ')')) {
+        depth--;
+      } else if (depth > 0 && token.isName()) {
+        hasSubquery |= token.isWord(sql, "SELECT");
+        if (hasSubquery && INLINING.contains(SqlNames.lower(token.unquoted(sql)))) {
+          return true;
+        }
+      }
     }
-    return roots;
+    return false;
   }
 
-  /**
-   * Returns the root page numbers of the given tables and of their indexes.
-   *
-   * @param tables an SQL subquery or list of table names, for use in {@code IN (...)}
-   */
-  private Set<Integer> rootsOf(String tables) throws SQLException {
-    String sql =
-        "SELECT rootpage FROM main.sqlite_schema WHERE tbl_name COLLATE NOCASE IN (" + tables + ")";
-    Set<Integer> roots = new HashSet<>();
+  /** Whether two placeholders may share one of SQLite's notes. Named ones are assumed to. */
+  private static boolean sharesParameterNotes(String sql) {
+    Set<Integer> notes = new HashSet<>();
+    int greatest = 0;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      if (token.type() != SqlToken.Type.VARIABLE) {
+        continue;
+      }
+      String text = token.unquoted(sql);
+      if (!text.matches("\\?\\d{0,9}")) {
+        return true;
+      }
+      int number = text.equals("?") ? greatest + 1 : Integer.parseInt(text.substring(1));
+      greatest = Math.max(greatest, number);
+      if (!notes.add(Math.min(number, FIRST_SHARED_NUMBER))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Set<String> findUnsafeNames() throws SQLException {
+    Set<String> names = new HashSet<>(definitions(HAS_PARTIAL_INDEX).keySet());
+    if (!definitions("name = 'sqlite_stat4'").isEmpty()) {
+      names.addAll(definitions(HAS_SAMPLES).keySet());
+    }
+    Map<String, String> views = definitions("type = 'view'");
+    for (int known = 0; known < names.size(); ) {
+      known = names.size();
+      for (Map.Entry<String, String> view : views.entrySet()) {
+        if (mentions(view.getValue(), names)) {
+          names.add(view.getKey());
+        }
+      }
+    }
+    return names;
+  }
+
+  /** Whether any token is one of the names. Strings count, because SQLite accepts them as names. */
+  private static boolean mentions(String sql, Set<String> names) {
+    SqlTokens tokens = new SqlTokens(sql);
+    for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
+      if (names.contains(SqlNames.lower(token.unquoted(sql)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the SQL of matching schema objects, by the lower-case name of their table or view. */
+  private Map<String, String> definitions(String condition) throws SQLException {
+    String sql = "SELECT tbl_name, sql FROM main.sqlite_schema WHERE " + condition;
+    Map<String, String> definitions = new HashMap<>();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       while (rows.next()) {
-        roots.add(rows.getInt(1));
+        definitions.put(SqlNames.lower(rows.getString(1)), rows.getString(2));
       }
     }
-    return roots;
+    return definitions;
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -74,6 +75,58 @@ class PlanReuseTest {
     assertThat(plans.isSafeFor(BY_BOTH)).isFalse();
     assertThat(plans.isSafeFor("SELECT b FROM v WHERE a = ?")).isFalse();
     assertThat(plans.isSafeFor("SELECT * FROM other WHERE id = ?")).isTrue();
+  }
+
+  @Test
+  void tableIsRecognizedInAnySpellingAndBehindViews() throws SQLException {
+    define("CREATE INDEX partly ON t (c) WHERE a = 5 AND b = 7");
+    define("CREATE VIEW \"out\"\"er\" AS SELECT * FROM Middle");
+    define("CREATE VIEW middle AS SELECT * FROM [T]");
+    define("CREATE VIEW unrelated AS SELECT * FROM other");
+
+    PlanReuse plans = new PlanReuse(writer.connection());
+
+    for (String name : List.of("main.T", "'t'", "`t`", "[out\"er]")) {
+      assertThat(plans.isSafeFor("SELECT * FROM " + name + " WHERE a = ?")).as(name).isFalse();
+    }
+    assertThat(plans.isSafeFor("SELECT * FROM unrelated WHERE id = ?")).isTrue();
+  }
+
+  @Test
+  void cachedWriteSeesTheChangesOfThePreviousStatement() throws SQLException {
+    define("CREATE INDEX partly ON t (c) WHERE a = 5");
+
+    for (long base : new long[] {10, 20, 30}) {
+      writer.execute("UPDATE t SET c = c + 1");
+      assertThat(rows("INSERT INTO other VALUES (? + changes()) RETURNING id", base))
+          .containsExactly(base + 2);
+    }
+  }
+
+  /** SQLite compiles the subquery only if it sorts, which it does only for a small outer LIMIT. */
+  @Test
+  void limitOfASubqueryFollowsAParameterThatIsAlsoCompared() throws SQLException {
+    define("CREATE INDEX by_a ON t (a)");
+    writer.execute("UPDATE t SET c = 'text'");
+    String sql =
+        "SELECT id FROM t WHERE c = ?1 AND a > 0"
+            + " ORDER BY id, b IN (SELECT b FROM t LIMIT ?1) LIMIT ?2";
+
+    assertThat(rows(sql, 2L, 1L)).isEmpty();
+    assertThatThrownBy(() -> rows(sql, "text", 1L)).hasMessageContaining("datatype mismatch");
+  }
+
+  @Test
+  void limitOfASubqueryIsSafeOnlyWithDistinctParameters() throws SQLException {
+    PlanReuse plans = new PlanReuse(writer.connection());
+    String sql = "SELECT id FROM t WHERE c = %s AND b IN (SELECT b FROM t LIMIT %s)";
+
+    assertThat(plans.isSafeFor(sql.formatted("?", "?"))).isTrue();
+    assertThat(plans.isSafeFor(sql.formatted("?31", "?"))).isTrue();
+    assertThat(plans.isSafeFor(sql.formatted("?32", "?"))).isFalse();
+    assertThat(plans.isSafeFor(sql.formatted("?", "?1"))).isFalse();
+    assertThat(plans.isSafeFor(sql.formatted(":n", ":n"))).isFalse();
+    assertThat(plans.isSafeFor("SELECT id FROM t WHERE c = ?1 LIMIT ?1")).isTrue();
   }
 
   private void define(String sql) throws SQLException {
