@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lockstep's own tables in a SQLite file. */
 final class StateConnectionTest {
@@ -50,6 +52,25 @@ final class StateConnectionTest {
     }
     try (StateConnection connection = StateConnection.open(file, options("c1", "shop"))) {
       assertThat(connection.readApplied()).isEqualTo(AppliedState.NONE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "changes(), true",
+    "1+CHANGES/**/(), true",
+    "[changes] (), true",
+    "Total_Changes(), true",
+    "last_insert_rowid(), true",
+    "1 AS recentchanges, false",
+    "1 AS order_changes, false",
+    "1 AS changes_seen, false"
+  })
+  void schemaUsesTheSessionOnlyIfItNamesASessionFunction(String column, boolean expected)
+      throws SQLException {
+    change("CREATE VIEW v AS SELECT " + column + ", 2");
+    try (StateConnection connection = StateConnection.open(file, options("c1", "shop"))) {
+      assertThat(connection.schemaUsesSession()).isEqualTo(expected);
     }
   }
 

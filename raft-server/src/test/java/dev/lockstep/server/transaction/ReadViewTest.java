@@ -85,6 +85,25 @@ final class ReadViewTest extends TransactionFixture {
     assertThat(reader.commit()).isFalse();
   }
 
+  @Test
+  void onlyAReaderOfOneSnapshotCommitsAtOnce() throws Exception {
+    TestTransaction reader = begin(alice, balance(3), balance(4));
+    assertThat(reader.provisional.commitsAtOnce()).isTrue();
+
+    reader.step("INSERT INTO token DEFAULT VALUES");
+    assertThat(reader.provisional.commitsAtOnce()).isFalse();
+  }
+
+  @Test
+  void readerOfTwoSnapshotsDoesNotCommitAtOnce() throws Exception {
+    useUpThePins();
+    TestTransaction reader = begin(alice, balance(3));
+    given(TRANSFER);
+    reader.step(balance(2));
+
+    assertThat(reader.provisional.commitsAtOnce()).isFalse();
+  }
+
   /** Others may have seen the write, at another node, before the transaction began. */
   @Test
   void firstQueryWaitsForTheReadIndexOnce() throws Exception {
@@ -112,6 +131,7 @@ final class ReadViewTest extends TransactionFixture {
     reader.send(() -> reader.provisional.step(List.of(TestReplica.statement(balance(1)))).result());
     given(TRANSFER);
 
+    assertThat(reader.provisional.commitsAtOnce()).isFalse();
     assertThat(reader.provisional.hasReadOneState()).isFalse();
     assertLost("40001", reader::commit);
   }

@@ -33,7 +33,10 @@ import java.util.Set;
 final class PlanReuse {
   private static final String HAS_PARTIAL_INDEX = "type = 'index' AND sql LIKE '%where%'";
 
-  /** A condition for the indexes that have planner samples in {@code sqlite_stat4}. Like SQLite, it matches samples by index name; a WITHOUT ROWID table counts as its own index. */
+  /**
+   * A condition for the indexes that have planner samples in {@code sqlite_stat4}. Like SQLite, it
+   * matches samples by index name; a WITHOUT ROWID table counts as its own index.
+   */
   private static final String HAS_SAMPLES =
       "name COLLATE NOCASE IN (SELECT idx FROM main.sqlite_stat4)";
 
@@ -45,14 +48,20 @@ final class PlanReuse {
 
   private final Connection connection;
 
-  /** The lower-case names of the tables whose query plans must not be reused, and of the views on them. These tables have a partial index, or samples in {@code sqlite_stat4}. */
+  /**
+   * The lower-case names of the tables whose query plans must not be reused, and of the views on
+   * them. These tables have a partial index, or samples in {@code sqlite_stat4}.
+   */
   private Set<String> unsafeNames;
 
   PlanReuse(Connection connection) {
     this.connection = connection;
   }
 
-  /** Returns whether this statement's query plan can be reused with new parameter values. True if SQLite reliably detects when the values need a different plan. */
+  /**
+   * Returns whether this statement's query plan can be reused with new parameter values. True if
+   * SQLite reliably detects when the values need a different plan.
+   */
   boolean isSafeFor(String sql) throws SQLException {
     if (mayInlineInSubquery(sql) && sharesParameterNotes(sql)) {
       return false;

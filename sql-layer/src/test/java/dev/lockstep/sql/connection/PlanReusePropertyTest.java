@@ -44,7 +44,10 @@ class PlanReusePropertyTest {
   };
 
   private static final String[] ENDINGS = {
-    "", " LIMIT ?", " ORDER BY u.b LIMIT ? OFFSET ?", " ORDER BY t.id, t.b IN (SELECT b FROM u LIMIT ?) LIMIT ?"
+    "",
+    " LIMIT ?",
+    " ORDER BY u.b LIMIT ? OFFSET ?",
+    " ORDER BY t.id, t.b IN (SELECT b FROM u LIMIT ?) LIMIT ?"
   };
 
   private final Random random = new Random(1);
