@@ -22,8 +22,6 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
@@ -46,28 +44,22 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final ClusterClient client;
   private final MomentFormat moments;
   private final boolean readsFollowers;
-  private final ExplicitTransaction typed;
-  private final Properties clientInfo = new Properties();
+  private final ExplicitTransaction explicit;
+  private final Savepoints savepoints = new Savepoints(this);
+  private final ClientInfo clientInfo;
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
   private volatile LockstepStatement active;
   private SQLWarning warnings;
 
-  /** Counts transactions, to detect savepoints whose transaction has ended. */
-  private long transaction;
-
-  private int lastSavepoint;
-
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
     this.client = client;
     this.moments = settings.momentFormat();
-    this.typed = new ExplicitTransaction(client);
+    this.explicit = new ExplicitTransaction(client);
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
     this.readsFollowers = settings.get(ConnectionProperty.TARGET_SERVER_TYPE) != ReadTarget.PRIMARY;
-    this.clientInfo.setProperty(
-        ConnectionProperty.APPLICATION_NAME.name(),
-        settings.get(ConnectionProperty.APPLICATION_NAME));
+    this.clientInfo = new ClientInfo(this);
     for (String ignored : settings.warnings()) {
       warn(new SQLWarning(ignored, DriverSqlState.WARNING_IGNORED.code()));
     }
@@ -110,17 +102,14 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Restores the connection's initial state before a pool hands it to the next user. */
   void reset() throws SQLException {
     checkOpen();
-    typed.forget();
-    transaction++;
+    explicit.forget();
+    savepoints.transactionEnded();
     client.rollback();
     client.setForeignKeys(true);
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
-    clientInfo.clear();
-    clientInfo.setProperty(
-        ConnectionProperty.APPLICATION_NAME.name(),
-        settings.get(ConnectionProperty.APPLICATION_NAME));
+    clientInfo.reset();
     warnings = null;
   }
 
@@ -159,52 +148,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     if (control != null) {
       return control(control, request);
     }
-    typed.checkNotLost();
+    explicit.checkNotLost();
     return request.calls().size() == 1
-        ? executeText(statement, request)
+        ? ForeignKeysPragma.execute(client, request, part -> executeNow(statement, part))
         : executeNow(statement, request);
-  }
-
-  /**
-   * Executes one SQL string, handling {@code PRAGMA foreign_keys} as a setting of the connection.
-   */
-  private Execution executeText(LockstepStatement statement, ExecutionRequest request)
-      throws SQLException {
-    String sql = request.calls().get(0).sql();
-    if (!ForeignKeysText.mayBe(sql)) {
-      return executeNow(statement, request);
-    }
-    if (!client.foreignKeys() && ForeignKeysText.isQuestion(sql)) {
-      return executeNow(statement, request.with("SELECT 0 AS foreign_keys"));
-    }
-    List<String> parts = ForeignKeysText.splitBeforeOff(sql);
-    if (parts.size() > 1 && request.calls().get(0).parameterCount() == 0) {
-      List<Execution> executions = new ArrayList<>();
-      for (String part : parts) {
-        executions.add(executeText(statement, request.with(part)));
-      }
-      return Execution.concat(executions);
-    }
-    ForeignKeysText text = ForeignKeysText.of(sql);
-    if (text == null || client.foreignKeys() && !text.switchesOff()) {
-      return executeNow(statement, request);
-    }
-    boolean alone = text.statements().isEmpty();
-    if (alone && request.expectation() == Expectation.ROWS) {
-      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
-    }
-    for (boolean enforced : text.before()) {
-      client.setForeignKeys(enforced);
-    }
-    Execution execution =
-        alone
-            ? Execution.ofNothing(request)
-            : executeNow(statement, request.with(text.statements()))
-                .between(text.before().size(), text.after().size());
-    for (boolean enforced : text.after()) {
-      client.setForeignKeys(enforced);
-    }
-    return execution;
   }
 
   private Execution executeNow(LockstepStatement statement, ExecutionRequest request)
@@ -225,7 +172,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       }
     } finally {
       active = null;
-      typed.executed();
+      explicit.executed();
     }
   }
 
@@ -256,15 +203,15 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
    * application has executed BEGIN.
    */
   boolean isTransactional() {
-    return !autoCommit || typed.isOpen();
+    return !autoCommit || explicit.isOpen();
   }
 
   /** Executes a BEGIN, COMMIT or ROLLBACK statement. */
   void control(TransactionControl control) throws SQLException {
     if (!autoCommit && control != TransactionControl.BEGIN) {
-      transaction++;
+      savepoints.transactionEnded();
     }
-    typed.control(control, !autoCommit);
+    explicit.control(control, !autoCommit);
   }
 
   /**
@@ -293,7 +240,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public Statement createStatement(int type, int concurrency, int holdability) throws SQLException {
     checkOpen();
     LockstepStatement statement = new LockstepStatement(this);
-    checkKind(statement, type, concurrency, holdability);
+    ResultSetOptions.apply(this, statement, type, concurrency, holdability);
     return statement;
   }
 
@@ -327,42 +274,13 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public PreparedStatement prepareStatement(String sql, int type, int concurrency, int holdability)
       throws SQLException {
     LockstepPreparedStatement statement = prepare(sql, GeneratedKeys.NONE);
-    checkKind(statement, type, concurrency, holdability);
+    ResultSetOptions.apply(this, statement, type, concurrency, holdability);
     return statement;
   }
 
   private LockstepPreparedStatement prepare(String sql, GeneratedKeys keys) throws SQLException {
     checkOpen();
     return new LockstepPreparedStatement(this, sql, keys);
-  }
-
-  /** Applies the result set options. An unsupported type is downgraded with a warning, per JDBC. */
-  private void checkKind(LockstepStatement statement, int type, int concurrency, int holdability)
-      throws SQLException {
-    checkConstant(type, ResultSet.TYPE_FORWARD_ONLY, ResultSet.TYPE_SCROLL_SENSITIVE);
-    checkConstant(concurrency, ResultSet.CONCUR_READ_ONLY, ResultSet.CONCUR_UPDATABLE);
-    checkConstant(
-        holdability, ResultSet.HOLD_CURSORS_OVER_COMMIT, ResultSet.CLOSE_CURSORS_AT_COMMIT);
-    if (type != ResultSet.TYPE_FORWARD_ONLY) {
-      statement.scroll();
-    }
-    if (concurrency == ResultSet.CONCUR_UPDATABLE) {
-      statement.makeUpdatable();
-    }
-    if (type == ResultSet.TYPE_SCROLL_SENSITIVE) {
-      SQLWarning warning =
-          new SQLWarning(
-              "results do not show later changes: TYPE_SCROLL_INSENSITIVE is used instead",
-              DriverSqlState.WARNING_DOWNGRADED.code());
-      statement.warn(warning);
-      warn(warning);
-    }
-  }
-
-  private static void checkConstant(int value, int min, int max) throws SQLException {
-    if (value < min || value > max) {
-      throw DriverSqlState.INVALID_ARGUMENT.exception("unknown constant " + value);
-    }
   }
 
   @Override
@@ -384,8 +302,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     checkOpen();
     if (enable && !autoCommit) {
       commit();
-    } else if (!enable && autoCommit && typed.isOpen()) {
-      typed.control(TransactionControl.COMMIT, false);
+    } else if (!enable && autoCommit && explicit.isOpen()) {
+      explicit.control(TransactionControl.COMMIT, false);
     }
     autoCommit = enable;
   }
@@ -393,14 +311,14 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void commit() throws SQLException {
     checkManual("commit");
-    transaction++;
+    savepoints.transactionEnded();
     client.commit();
   }
 
   @Override
   public void rollback() throws SQLException {
     checkManual("roll back");
-    transaction++;
+    savepoints.transactionEnded();
     client.rollback();
   }
 
@@ -419,38 +337,19 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private Savepoint savepoint(String name) throws SQLException {
     checkManual("set a savepoint");
-    LockstepSavepoint savepoint = new LockstepSavepoint(++lastSavepoint, name, transaction);
-    run("SAVEPOINT " + savepoint.quotedName());
-    return savepoint;
+    return savepoints.set(name);
   }
 
   @Override
   public void rollback(Savepoint savepoint) throws SQLException {
     checkManual("roll back to a savepoint");
-    run("ROLLBACK TO " + usable(savepoint).quotedName());
+    savepoints.rollbackTo(savepoint);
   }
 
   @Override
   public void releaseSavepoint(Savepoint savepoint) throws SQLException {
     checkManual("release a savepoint");
-    LockstepSavepoint own = usable(savepoint);
-    run("RELEASE " + own.quotedName());
-    own.released();
-  }
-
-  private LockstepSavepoint usable(Savepoint savepoint) throws SQLException {
-    if (!(savepoint instanceof LockstepSavepoint own)) {
-      throw DriverSqlState.INVALID_SAVEPOINT.exception(
-          "not a savepoint of this driver: " + savepoint);
-    }
-    own.checkUsableIn(transaction);
-    return own;
-  }
-
-  private void run(String sql) throws SQLException {
-    try (Statement statement = createStatement()) {
-      statement.execute(sql);
-    }
+    savepoints.release(savepoint);
   }
 
   private void checkManual(String what) throws SQLException {
@@ -628,46 +527,18 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public Properties getClientInfo() throws SQLException {
     checkOpen();
-    Properties copy = new Properties();
-    copy.putAll(clientInfo);
-    return copy;
+    return clientInfo.getAll();
   }
 
-  /**
-   * Returns a client info property. Also accepts the names {@code timeZone} and {@code sqlMode},
-   * since ORMs need to know how values are stored.
-   */
   @Override
   public String getClientInfo(String name) throws SQLException {
     checkOpen();
-    if (ConnectionProperty.SQL_MODE.name().equals(name)) {
-      if (!isStandardMode()) {
-        // Send a dummy request, so that the connection notices if the database's SQL mode has
-        // changed.
-        client.describe("", 0, readOnly);
-      }
-      return isStandardMode() ? "standard" : "sqlite";
-    }
-    return ConnectionProperty.TIME_ZONE.name().equals(name)
-        ? moments.zone().getId()
-        : clientInfo.getProperty(name);
+    return clientInfo.get(name);
   }
 
-  /** Sets {@code ApplicationName}. Any other property is ignored with a warning. */
   @Override
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
-    if (isClosed()) {
-      throw new SQLClientInfoException(
-          "the connection is closed", DriverSqlState.CLOSED.code(), Map.of());
-    }
-    if (!ConnectionProperty.APPLICATION_NAME.name().equals(name)) {
-      warn(
-          new SQLWarning(
-              "the client property '" + name + "' is ignored",
-              DriverSqlState.WARNING_IGNORED.code()));
-      return;
-    }
-    clientInfo.setProperty(name, value == null ? "" : value);
+    clientInfo.set(name, value);
   }
 
   @Override
@@ -689,7 +560,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     warnings = null;
   }
 
-  private void warn(SQLWarning warning) {
+  void warn(SQLWarning warning) {
     if (warnings == null) {
       warnings = warning;
     } else if (warnings != warning) {

@@ -2,35 +2,22 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
-import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.link.Clusters;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.jdbc.link.Links;
-import dev.lockstep.jdbc.link.NetworkTimeoutException;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.FailureKind;
-import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Described;
-import dev.lockstep.protocol.ServerMessage.Done;
-import dev.lockstep.protocol.ServerMessage.Executed;
-import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Rows;
-import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.StatementResult.RowSet;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -52,6 +39,9 @@ public final class ClusterClient implements AutoCloseable {
   private final Links links;
   private final ReentrantLock lock = new ReentrantLock();
   private final ClientState state;
+  private final RequestSender sender;
+  private final TransactionRunner transactions;
+  private final CursorFetcher cursors;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean released = new AtomicBoolean();
 
@@ -60,17 +50,6 @@ public final class ClusterClient implements AutoCloseable {
    * {@code lockstep_lock}). {@code NONE} until the connection requests such a lock.
    */
   private volatile SessionId lockSession = SessionId.NONE;
-
-  /**
-   * The retry loop of the request in progress, or null. Written only while holding {@code lock}.
-   */
-  private volatile Exchange current;
-
-  /**
-   * The operation that is currently converting the transaction from read-only to read-write, or
-   * null. This field is written only while holding {@code lock}.
-   */
-  private volatile TransactionUpgrade upgrade;
 
   /**
    * Whether this client shares its {@link Cluster} object (the known leader, members and log index)
@@ -90,6 +69,9 @@ public final class ClusterClient implements AutoCloseable {
             : new Cluster(options.seeds());
     this.state = new ClientState(cluster);
     this.links = new Links(options, cluster);
+    this.sender = new RequestSender(options, state, links, this::abort);
+    this.transactions = new TransactionRunner(this, state, links, sender);
+    this.cursors = new CursorFetcher(this, state, links, sender);
   }
 
   /**
@@ -164,7 +146,7 @@ public final class ClusterClient implements AutoCloseable {
           ConditionalDefinitions.run(
               request,
               () ->
-                  exchange(
+                  sender.exchange(
                       new AutocommitExecute(state, request, options),
                       request.timeoutMillis(),
                       follower));
@@ -176,7 +158,7 @@ public final class ClusterClient implements AutoCloseable {
           LockLeases.shared().drop(this);
         }
       }
-      return new Execution(request, executed(answer), null, answer.link());
+      return new Execution(request, sender.executed(answer), null, answer.link());
     } finally {
       lock.unlock();
     }
@@ -192,80 +174,10 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      boolean first = state.transaction == null;
-      if (first) {
-        state.transaction = new Transaction(state, options, request);
-      }
-      Transaction transaction = state.transaction;
-      transaction.checkNotEnded();
-      Execution local =
-          replicaReads == null ? null : replicaReads.executeStep(request, first, follower);
-      if (local != null) {
-        return local;
-      }
-      if (transaction.streamed() == null) {
-        boolean streams = transaction.prefersStreaming(request);
-        try {
-          return step(transaction, request, follower);
-        } catch (SQLException e) {
-          if (e.getErrorCode() != Limits.RESULT_TOO_LARGE
-              || !(transaction.becomeReadOnly(request) || streams)) {
-            throw e;
-          }
-        }
-      }
-      return transaction.streamed() == null
-          ? step(transaction, request, follower)
-          : stepWhileStreaming(transaction, request);
+      return transactions.execute(request, follower);
     } finally {
       lock.unlock();
     }
-  }
-
-  /**
-   * Executes a request after the driver has made the transaction read-only in order to stream a
-   * large result. If the request turns out to be a write, the node rejects it. This method then
-   * makes the transaction read-write again and resends the request.
-   */
-  private Execution stepWhileStreaming(Transaction transaction, ExecutionRequest request)
-      throws SQLException {
-    ExecutionRequest reading = request.forReading();
-    try {
-      Execution execution = step(transaction, reading, false);
-      if (transaction.endsWith(reading)) {
-        transaction.streamed().add(request, execution);
-      }
-      return execution;
-    } catch (SQLException e) {
-      if (request.readOnly() || !DriverSqlState.READ_ONLY.code().equals(e.getSQLState())) {
-        transaction.streamed().add(request, e, transaction.endsWith(reading));
-        throw e;
-      }
-    }
-    upgrade = new TransactionUpgrade(this, state, transaction, request);
-    try {
-      return upgrade.run();
-    } finally {
-      upgrade = null;
-    }
-  }
-
-  /**
-   * Executes one request in the transaction, without switching the transaction between read-only
-   * and read-write. The caller must hold {@code lock}.
-   */
-  Execution step(Transaction transaction, ExecutionRequest request, boolean follower)
-      throws SQLException {
-    Exchange.Answer answer =
-        exchange(
-            new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
-            request.timeoutMillis(),
-            follower && transaction.isReadOnly());
-    Execution execution = new Execution(request, executed(answer), transaction, answer.link());
-    if (answer.message() instanceof Stepped step) {
-      transaction.took(request, step, execution.cursors());
-    }
-    return execution;
   }
 
   /** Commits the current transaction, if any. The transaction ends even if the commit fails. */
@@ -273,40 +185,10 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      Transaction transaction = state.transaction;
-      if (transaction == null) {
-        return;
-      }
-      transaction.checkNotEnded();
-      if (transaction.isReadOnly() || transaction.isEmpty()) {
-        // A read-only or empty transaction has nothing to commit, so end it with a rollback.
-        giveUp(transaction);
-        return;
-      }
-      ServerMessage answer = commit(transaction);
-      if (!(answer instanceof Done done)) {
-        throw unexpected(answer);
-      }
-      state.applied(done.appliedIndex());
+      transactions.commit();
     } finally {
       state.transaction = null;
       lock.unlock();
-    }
-  }
-
-  private ServerMessage commit(Transaction transaction) throws SQLException {
-    try {
-      return exchange(new CommitTransaction(state, transaction), 0, false).message();
-    } catch (SQLException e) {
-      try {
-        if (!isClosed()) {
-          // After a cancelled commit the node may still hold the transaction and its locks.
-          giveUp(transaction);
-        }
-      } catch (SQLException silence) {
-        e.addSuppressed(silence);
-      }
-      throw e;
     }
   }
 
@@ -319,12 +201,7 @@ public final class ClusterClient implements AutoCloseable {
   public void endTransaction(SQLException reason) throws SQLException {
     lock.lock();
     try {
-      Transaction transaction = state.transaction;
-      if (transaction != null) {
-        Link link = transaction.link();
-        transaction.endedBy(reason);
-        rollback(transaction, link);
-      }
+      transactions.fail(reason);
     } finally {
       lock.unlock();
     }
@@ -339,43 +216,11 @@ public final class ClusterClient implements AutoCloseable {
     try {
       checkOpen();
       if (state.transaction != null) {
-        giveUp(state.transaction);
+        transactions.rollback(state.transaction);
       }
     } finally {
       state.transaction = null;
       lock.unlock();
-    }
-  }
-
-  /**
-   * Rolls the transaction back on the node that runs it, if any. The caller must hold {@code lock}.
-   */
-  void giveUp(Transaction transaction) throws SQLException {
-    rollback(transaction, transaction.link());
-  }
-
-  /**
-   * Sends a rollback to the node that runs the transaction.
-   *
-   * @param link the connection to that node, or null if there is none
-   */
-  private void rollback(Transaction transaction, Link link) throws SQLException {
-    if (replicaReads != null) {
-      replicaReads.endTransaction();
-    }
-    if (link == null) {
-      return;
-    }
-    try {
-      ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
-      if (!(links.call(link, rollback, 0) instanceof Done)) {
-        // The node did not confirm the rollback. Closing the socket ends the transaction anyway.
-        links.leave(link);
-      }
-    } catch (NetworkTimeoutException e) {
-      throw silence(e);
-    } catch (IOException e) {
-      links.lost(link);
     }
   }
 
@@ -400,22 +245,7 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      if (enforced || !state.foreignKeys) {
-        state.foreignKeys = enforced;
-        return;
-      }
-      Transaction transaction = state.transaction;
-      boolean leaves = transaction != null && transaction.foreignKeys();
-      if (leaves) {
-        ForeignKeysTrial.run(this, state);
-      }
-      exchange(new SwitchForeignKeysOff(), 0, false);
-      // Update the transaction only after the node has accepted the setting, so that a rejection
-      // leaves the transaction unchanged.
-      if (leaves) {
-        transaction.leaveForeignKeys();
-      }
-      state.foreignKeys = false;
+      transactions.setForeignKeys(enforced);
     } finally {
       lock.unlock();
     }
@@ -474,7 +304,8 @@ public final class ClusterClient implements AutoCloseable {
    */
   Described describeAtNode(String sql, int statement, boolean readOnly) throws SQLException {
     ServerMessage answer =
-        exchange(
+        sender
+            .exchange(
                 new IdempotentRequest(new ClientMessage.Describe(sql, statement)),
                 0,
                 readOnly && options.readTarget() != ReadTarget.PRIMARY)
@@ -482,7 +313,7 @@ public final class ClusterClient implements AutoCloseable {
     if (answer instanceof Described described) {
       return described;
     }
-    throw unexpected(answer);
+    throw RequestSender.unexpected(answer);
   }
 
   /**
@@ -493,8 +324,9 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      Exchange.Answer answer = exchange(IdempotentRequest.ofLinearizableQuery(sql), 0, false);
-      return executed(answer).results().get(0).rows().batch();
+      Exchange.Answer answer =
+          sender.exchange(IdempotentRequest.ofLinearizableQuery(sql), 0, false);
+      return sender.executed(answer).results().get(0).rows().batch();
     } finally {
       lock.unlock();
     }
@@ -510,20 +342,7 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       checkOpen();
-      Rows pending = result.takePending();
-      if (pending != null) {
-        return pending;
-      }
-      Cursor cursor = result.current();
-      if (cursor.failure() != null && !cursor.isHeld()) {
-        throw DriverSqlState.NO_CURRENT_ROW.exception("the result is closed", cursor.failure());
-      }
-      Rows rows = cursor.isHeld() ? fetchHere(cursor, fetchSize) : null;
-      if (rows == null) {
-        rows = fetchElsewhere(cursor, fetchSize);
-      }
-      cursor.received(rows.batch(), rows.last());
-      return rows;
+      return cursors.fetch(result, fetchSize);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DriverSqlState.CANCELED.exception("interrupted while waiting for the cluster", e);
@@ -532,106 +351,13 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Fetches the next rows from the node that holds the server-side cursor. Returns null if that
-   * node is unreachable or can no longer serve the query.
-   */
-  private Rows fetchHere(Cursor cursor, int fetchSize) throws SQLException, InterruptedException {
-    Link link = cursor.link();
-    ClientMessage fetch = new ClientMessage.Fetch(cursor.id(), fetchSize);
-    Retry retry = new Retry(new IdempotentRequest(fetch), options.failoverTimeoutMillis(), 0);
-    while (true) {
-      ServerMessage answer;
-      try {
-        answer = links.call(link, fetch, 0);
-      } catch (NetworkTimeoutException e) {
-        throw silence(e);
-      } catch (IOException e) {
-        DriverLog.fine("a result was lost with its link", e);
-        links.lost(link);
-        return null;
-      }
-      if (answer instanceof Rows rows) {
-        return rows;
-      }
-      if (!(answer instanceof Failure failure)) {
-        throw unexpected(answer);
-      }
-      NodeFailure reason = new NodeFailure(failure);
-      switch (failure.kind()) {
-        case BUSY -> {
-          retry.failed(reason);
-          retry.pause(links.cluster());
-        }
-        case NOT_LEADER, OUTCOME_UNKNOWN, UNAVAILABLE -> {
-          links.leave(link);
-          return null;
-        }
-        default -> {
-          SQLException error = reason.toSqlException();
-          cursor.failed(error);
-          throw error;
-        }
-      }
-    }
-  }
-
-  private Rows fetchElsewhere(Cursor cursor, int fetchSize) throws SQLException {
-    checkOpen();
-    if (!cursor.canMove()) {
-      throw DriverSqlState.TRANSACTION_LOST.exception(
-          "the node with the rest of the result was lost, and a text with several results cannot"
-              + " continue elsewhere; run it again");
-    }
-    ExecutionRequest again = cursor.request().again(fetchSize);
-    RowsSeen seen = cursor.seen();
-    Transaction transaction = cursor.transaction();
-    boolean inTransaction = transaction != null && transaction == state.transaction;
-    if (inTransaction) {
-      transaction.checkNotEnded();
-    } else if (cursor.needsTransaction()) {
-      throw DriverSqlState.NO_CURRENT_ROW.exception(
-          "the node with the rest of the result was lost after its transaction had ended");
-    }
-    Exchange.Answer answer =
-        exchange(
-            inTransaction
-                ? new TransactionStep(state, transaction, again, options, seen)
-                : new ResumedQuery(state, again, options, seen),
-            0,
-            again.readOnly() && options.readTarget() != ReadTarget.PRIMARY);
-    List<StatementResult> results = executed(answer).results();
-    RowSet rows = results.size() == 1 ? results.get(0).rows() : null;
-    if (rows == null || !rows.columns().equals(cursor.columns())) {
-      throw DriverSqlState.TRANSACTION_LOST.exception(
-          "the node of the result was lost, and the result has other columns now");
-    }
-    cursor.movedTo(answer.link(), rows.cursor());
-    return new Rows(rows.batch(), rows.cursor() == 0);
-  }
-
   /** Closes a cursor without waiting for the node's response. */
   public void closeCursor(Cursor cursor) {
     lock.lock();
     try {
-      cursor.closed();
-      cursor.current().closed();
-      release(cursor.current());
+      cursors.close(cursor);
     } finally {
       lock.unlock();
-    }
-  }
-
-  /** Tells the node to close the cursor. The caller holds the lock. */
-  void release(Cursor cursor) {
-    if (cursor.isHeld()) {
-      cursor.detach();
-      try {
-        cursor.link().send(new ClientMessage.CloseCursor(cursor.id()));
-      } catch (IOException e) {
-        DriverLog.fine("a cursor was lost with its link", e);
-        links.lost(cursor.link());
-      }
     }
   }
 
@@ -647,7 +373,8 @@ public final class ClusterClient implements AutoCloseable {
     try {
       locked = lock.tryLock(limitMillis, TimeUnit.MILLISECONDS);
       // A connection that is busy with another thread's long request counts as alive.
-      return !closed.get() && (!locked || answersUntil(deadline));
+      return !closed.get()
+          && (!locked || LivenessCheck.answersUntil(links, options.readTarget(), deadline));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -659,41 +386,6 @@ public final class ClusterClient implements AutoCloseable {
         lock.unlock();
       }
     }
-  }
-
-  private boolean answersUntil(long deadline) throws SQLException, InterruptedException {
-    while (deadline - System.nanoTime() > 0) {
-      Optional<Link> link =
-          options.readTarget() == ReadTarget.PRIMARY
-              ? links.toLeader(deadline, () -> false)
-              : links.toReader(deadline, () -> false);
-      if (link.isEmpty()) {
-        return false;
-      }
-      try {
-        ServerMessage answer = links.call(link.get(), new ClientMessage.Ping(), deadline);
-        if (answer instanceof Done) {
-          return true;
-        }
-        if (answer instanceof Failure failure && failure.kind() == FailureKind.STATEMENT) {
-          // An administrator has terminated this connection on the node. Report the connection as
-          // invalid, and do not reconnect. Reconnecting would resume the open transaction, and the
-          // application's next statement would miss the termination error.
-          return false;
-        }
-        links.leave(link.get());
-      } catch (NetworkTimeoutException e) {
-        links.abort();
-        return false;
-      } catch (IOException e) {
-        DriverLog.fine("a link was lost", e);
-        links.lost(link.get());
-      }
-      if (links.isAborted()) {
-        return false;
-      }
-    }
-    return false;
   }
 
   // ---- callable from any thread
@@ -718,6 +410,19 @@ public final class ClusterClient implements AutoCloseable {
     return links.cluster();
   }
 
+  CursorFetcher cursors() {
+    return cursors;
+  }
+
+  TransactionRunner transactions() {
+    return transactions;
+  }
+
+  /** Returns null if the connection has no local replica. */
+  ReplicaReads replicaReads() {
+    return replicaReads;
+  }
+
   ClientOptions options() {
     return options;
   }
@@ -738,15 +443,8 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Cancels the request in progress, if any. The request then fails with SQLSTATE 57014. */
   public void cancel() throws SQLException {
-    TransactionUpgrade upgrading = upgrade;
-    if (upgrading != null) {
-      upgrading.cancel();
-    }
-    Exchange exchange = current;
-    if (exchange != null) {
-      exchange.cancel();
-    }
-    links.cancel();
+    transactions.cancelUpgrade();
+    sender.cancel();
   }
 
   /**
@@ -783,7 +481,7 @@ public final class ClusterClient implements AutoCloseable {
     try {
       locked = lock.tryLock(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       if (locked) {
-        giveBack();
+        closeSession();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -795,7 +493,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  private void giveBack() {
+  private void closeSession() {
     Link link = links.leaderIfOpen();
     if (link == null) {
       return;
@@ -818,52 +516,9 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  // ---- methods that require the caller to hold the lock
-
-  private Exchange.Answer exchange(Operation operation, int timeoutMillis, boolean follower)
-      throws SQLException {
-    Retry retry = new Retry(operation, options.failoverTimeoutMillis(), timeoutMillis);
-    current = new Exchange(links, state, operation, retry, follower);
-    try {
-      return current.run();
-    } catch (SQLException e) {
-      if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
-        // Close the connection, so that the application cannot run statements that depend on a
-        // write whose outcome is unknown.
-        abort();
-      }
-      throw e;
-    } finally {
-      current = null;
-    }
-  }
-
-  private Executed executed(Exchange.Answer answer) throws SQLException {
-    Executed executed;
-    if (answer.message() instanceof Executed alone) {
-      executed = alone;
-    } else if (answer.message() instanceof Stepped step && step.executed() != null) {
-      executed = step.executed();
-    } else {
-      throw unexpected(answer.message());
-    }
-    state.applied(executed.appliedIndex());
-    return executed;
-  }
-
-  private void checkOpen() throws SQLException {
+  void checkOpen() throws SQLException {
     if (isClosed()) {
       throw DriverSqlState.CLOSED.exception("the connection is closed");
     }
-  }
-
-  private SQLException silence(NetworkTimeoutException e) {
-    abort();
-    return DriverSqlState.CONNECTION_FAILED.exception(
-        "the connection is closed, its network timeout is over: " + e.getMessage(), e);
-  }
-
-  private static SQLException unexpected(ServerMessage answer) {
-    return DriverSqlState.PROTOCOL_VIOLATION.exception("the node answered with " + answer.type());
   }
 }

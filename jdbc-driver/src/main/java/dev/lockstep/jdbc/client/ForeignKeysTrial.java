@@ -56,21 +56,21 @@ final class ForeignKeysTrial {
       return;
     }
     transaction.checkNotEnded();
-    client.step(transaction, CHANGES, false);
+    client.transactions().step(transaction, CHANGES, false);
     if (transaction.hasExecuted(DROP_TABLE)) {
-      client.step(transaction, ORPHANS, false);
+      client.transactions().step(transaction, ORPHANS, false);
     }
-    client.giveUp(transaction);
+    client.transactions().rollback(transaction);
     transaction.leave();
     Transaction copy = transaction.copyWithoutForeignKeys();
     state.transaction = copy;
     try {
-      client.step(copy, CHANGES, false);
+      client.transactions().step(copy, CHANGES, false);
     } catch (SQLTransactionRollbackException differs) {
       throw refusal("the transaction's earlier statements have other results without foreign keys");
     } finally {
       state.transaction = transaction;
-      client.giveUp(copy);
+      client.transactions().rollback(copy);
     }
   }
 

@@ -68,7 +68,8 @@ final class ReplicaTransaction {
   void replay(ClusterClient client, Transaction remote, boolean follower) throws SQLException {
     try {
       for (Step step : steps) {
-        if (!hasRows(client, client.step(remote, step.request(), follower), step.rows())) {
+        if (!hasRows(
+            client, client.transactions().step(remote, step.request(), follower), step.rows())) {
           throw DriverSqlState.TRANSACTION_LOST.exception(
               "the read-only transaction had to move from the replica to a node, and rows that it"
                   + " has read have changed; run it again");

@@ -61,8 +61,10 @@ final class TransactionUpgrade {
    */
   Execution run() throws SQLException {
     StreamedReads reads = reading.streamed();
-    reads.cursors().stream().filter(cursor -> !cursor.isComplete()).forEach(client::release);
-    client.giveUp(reading);
+    reads.cursors().stream()
+        .filter(cursor -> !cursor.isComplete())
+        .forEach(client.cursors()::release);
+    client.transactions().rollback(reading);
     reading.leave();
     state.transaction = writing;
     try {
@@ -85,13 +87,14 @@ final class TransactionUpgrade {
       // still cheaper.)
       state.hadLargeResult(reads.text(), true);
     }
-    return client.step(
-        writing, write.limited(write.fetchSize(), write.maxRows(), millisLeft()), false);
+    return client
+        .transactions()
+        .step(writing, write.limited(write.fetchSize(), write.maxRows(), millisLeft()), false);
   }
 
   private SQLException lose(String why) throws SQLException {
     SQLException conflict = DriverSqlState.TRANSACTION_LOST.exception(why + "; run it again");
-    client.giveUp(writing);
+    client.transactions().rollback(writing);
     writing.lostTo(conflict);
     return conflict;
   }
@@ -105,7 +108,7 @@ final class TransactionUpgrade {
     }
     state.transaction = reading;
     try {
-      client.giveUp(writing);
+      client.transactions().rollback(writing);
     } catch (SQLException silence) {
       reason.addSuppressed(silence);
     }
@@ -115,7 +118,7 @@ final class TransactionUpgrade {
     ExecutionRequest request = again(read);
     Execution execution;
     try {
-      execution = client.step(writing, request, false);
+      execution = client.transactions().step(writing, request, false);
     } catch (SQLException e) {
       return failsSame(read, e);
     }

@@ -1,0 +1,66 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.error.DriverSqlState;
+import java.sql.SQLClientInfoException;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.Map;
+import java.util.Properties;
+
+/** The properties behind {@link java.sql.Connection#getClientInfo()}. */
+final class ClientInfo {
+  private final LockstepConnection connection;
+  private final Properties properties = new Properties();
+
+  ClientInfo(LockstepConnection connection) {
+    this.connection = connection;
+    reset();
+  }
+
+  void reset() {
+    properties.clear();
+    properties.setProperty(
+        ConnectionProperty.APPLICATION_NAME.name(),
+        connection.settings().get(ConnectionProperty.APPLICATION_NAME));
+  }
+
+  Properties getAll() {
+    Properties copy = new Properties();
+    copy.putAll(properties);
+    return copy;
+  }
+
+  /**
+   * Returns a client info property. Also accepts the names {@code timeZone} and {@code sqlMode},
+   * since ORMs need to know how values are stored.
+   */
+  String get(String name) throws SQLException {
+    if (ConnectionProperty.SQL_MODE.name().equals(name)) {
+      if (!connection.isStandardMode()) {
+        // Send a dummy request, so that the connection notices if the database's SQL mode has
+        // changed.
+        connection.client().describe("", 0, connection.isReadOnlyMode());
+      }
+      return connection.isStandardMode() ? "standard" : "sqlite";
+    }
+    return ConnectionProperty.TIME_ZONE.name().equals(name)
+        ? connection.moments().zone().getId()
+        : properties.getProperty(name);
+  }
+
+  /** Sets {@code ApplicationName}. Any other property is ignored with a warning. */
+  void set(String name, String value) throws SQLClientInfoException {
+    if (connection.isClosed()) {
+      throw new SQLClientInfoException(
+          "the connection is closed", DriverSqlState.CLOSED.code(), Map.of());
+    }
+    if (!ConnectionProperty.APPLICATION_NAME.name().equals(name)) {
+      connection.warn(
+          new SQLWarning(
+              "the client property '" + name + "' is ignored",
+              DriverSqlState.WARNING_IGNORED.code()));
+      return;
+    }
+    properties.setProperty(name, value == null ? "" : value);
+  }
+}

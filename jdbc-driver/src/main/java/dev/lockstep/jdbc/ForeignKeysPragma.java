@@ -1,0 +1,63 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.ClusterClient;
+import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.client.ExecutionRequest;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.Expectation;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Executes {@code PRAGMA foreign_keys} in the driver, because it is a setting of the connection.
+ */
+final class ForeignKeysPragma {
+  /** Sends SQL to the cluster. */
+  interface Sender {
+    Execution send(ExecutionRequest request) throws SQLException;
+  }
+
+  private ForeignKeysPragma() {}
+
+  /** Applies the foreign key pragmas in one SQL string, and sends its other statements. */
+  static Execution execute(ClusterClient client, ExecutionRequest request, Sender sender)
+      throws SQLException {
+    String sql = request.calls().get(0).sql();
+    if (!ForeignKeysText.mayBe(sql)) {
+      return sender.send(request);
+    }
+    if (!client.foreignKeys() && ForeignKeysText.isQuestion(sql)) {
+      return sender.send(request.with("SELECT 0 AS foreign_keys"));
+    }
+    List<String> parts = ForeignKeysText.splitBeforeOff(sql);
+    if (parts.size() > 1 && request.calls().get(0).parameterCount() == 0) {
+      List<Execution> executions = new ArrayList<>();
+      for (String part : parts) {
+        executions.add(execute(client, request.with(part), sender));
+      }
+      return Execution.concat(executions);
+    }
+    ForeignKeysText text = ForeignKeysText.of(sql);
+    if (text == null || client.foreignKeys() && !text.switchesOff()) {
+      return sender.send(request);
+    }
+    boolean alone = text.statements().isEmpty();
+    if (alone && request.expectation() == Expectation.ROWS) {
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
+    }
+    for (boolean enforced : text.before()) {
+      client.setForeignKeys(enforced);
+    }
+    Execution execution =
+        alone
+            ? Execution.ofNothing(request)
+            : sender
+                .send(request.with(text.statements()))
+                .between(text.before().size(), text.after().size());
+    for (boolean enforced : text.after()) {
+      client.setForeignKeys(enforced);
+    }
+    return execution;
+  }
+}
