@@ -64,6 +64,26 @@ public final class ChangeFeed implements AutoCloseable {
     return firstPosition(connection, feed, "DESC");
   }
 
+  /**
+   * Returns the names of the tables whose changes a feed captures, or an empty list if {@code
+   * lockstep.feeds} does not list the feed.
+   */
+  public static List<String> tables(Connection connection, String feed) throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t"
+                + " WHERE f.name = ? COLLATE NOCASE")) {
+      statement.setString(1, feed);
+      List<String> tables = new ArrayList<>();
+      try (ResultSet names = statement.executeQuery()) {
+        while (names.next()) {
+          tables.add(names.getString(1));
+        }
+      }
+      return tables;
+    }
+  }
+
   private static long firstPosition(Connection connection, String feed, String order)
       throws SQLException {
     // Only the position is needed. Selecting the other feed columns makes the query fail on an

@@ -7,13 +7,11 @@ import dev.lockstep.sql.mode.StoredDefinition;
 import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,9 +28,6 @@ record FeedSchema(
     List<StoredDefinition> tables,
     List<StoredDefinition> indexes,
     Set<String> withTriggers) {
-
-  private static final String FED_TABLES =
-      "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t WHERE f.name = ? COLLATE NOCASE";
 
   /**
    * Reads the schema of a feed's tables from a node. Fails with an SQLSTATE of class 42 if the feed
@@ -74,16 +69,7 @@ record FeedSchema(
   private static Set<String> readFedTables(Connection node, String feed) throws SQLException {
     // This query fails unless the feed exists and the user may read it.
     ChangeFeed.endPosition(node, feed);
-    Set<String> tables = new HashSet<>();
-    try (PreparedStatement query = node.prepareStatement(FED_TABLES)) {
-      query.setString(1, feed);
-      try (ResultSet row = query.executeQuery()) {
-        while (row.next()) {
-          tables.add(SqlNames.lower(row.getString(1)));
-        }
-      }
-    }
-    return tables;
+    return ChangeFeed.tables(node, feed).stream().map(SqlNames::lower).collect(Collectors.toSet());
   }
 
   private static boolean hasPrimaryKey(StoredDefinition table) {

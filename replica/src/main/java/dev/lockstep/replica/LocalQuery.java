@@ -10,8 +10,8 @@ import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.value.InvalidValueException;
 import dev.lockstep.sql.value.ParameterCheck;
 import dev.lockstep.sql.value.ParameterCoercion;
@@ -81,22 +81,21 @@ final class LocalQuery {
       }
       namesTable |= tables.contains(name);
     }
-    return namesTable && words.isOneOf(0, "SELECT", "WITH");
+    return namesTable
+        && words.isOneOf(0, "SELECT", "WITH")
+        && WaitClause.indexIn(sql, words.tokens()) < 0;
   }
 
   /**
    * Whether the SQL token at {@code index} starts something that only a node can run: a second
-   * statement, a lock clause such as FOR UPDATE, or a WAIT clause.
+   * statement, or a lock clause such as FOR UPDATE.
    */
   private static boolean beginsRemoteClause(Words words, int index) {
     if (index + 1 == words.size()) {
       return false;
     }
-    SqlToken.Type next = words.tokens().get(index + 1).type();
     return words.isSymbol(index, ';')
-        || (words.are(index, "FOR") && words.isOneOf(index + 1, "UPDATE", "SHARE", "NO", "KEY"))
-        || (words.are(index, "WAIT")
-            && (next == SqlToken.Type.NUMBER || next == SqlToken.Type.VARIABLE));
+        || (words.are(index, "FOR") && words.isOneOf(index + 1, "UPDATE", "SHARE", "NO", "KEY"));
   }
 
   /** Compiles a query against the replica's file. Returns empty if a node must run the query. */

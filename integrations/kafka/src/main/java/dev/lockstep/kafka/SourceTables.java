@@ -1,13 +1,12 @@
 package dev.lockstep.kafka;
 
+import dev.lockstep.jdbc.ChangeFeed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -36,16 +35,8 @@ final class SourceTables {
   /** Reads the tables that a feed covers now. */
   static SourceTables read(Connection connection, String feed) throws SQLException {
     Map<String, List<SourceColumn>> tables = new TreeMap<>();
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t WHERE f.name = ? COLLATE"
-                + " NOCASE")) {
-      statement.setString(1, feed);
-      try (ResultSet names = statement.executeQuery()) {
-        while (names.next()) {
-          tables.put(names.getString(1), SourceColumn.ofTable(connection, names.getString(1)));
-        }
-      }
+    for (String table : ChangeFeed.tables(connection, feed)) {
+      tables.put(table, SourceColumn.ofTable(connection, table));
     }
     return new SourceTables(tables);
   }

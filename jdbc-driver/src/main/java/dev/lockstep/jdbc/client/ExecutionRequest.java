@@ -40,6 +40,7 @@ public record ExecutionRequest(
           "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
           Pattern.CASE_INSENSITIVE);
 
+  /** Matches the start of a WAIT clause. Keep it in line with the node's {@code WaitClause}. */
   private static final Pattern WAIT_CLAUSE =
       Pattern.compile(
           "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)",

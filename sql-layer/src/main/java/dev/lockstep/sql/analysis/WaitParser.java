@@ -11,7 +11,6 @@ import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Parses the {@link WaitClause} at the end of a query, such as {@code WAIT 5 SECONDS}. A column or
@@ -36,32 +35,8 @@ final class WaitParser {
 
   /** Returns a parser for the statement, or null if the statement has no WAIT clause. */
   static WaitParser of(StatementShape shape) {
-    for (int i = 1; i + 2 < shape.tokens().size(); i++) {
-      if (isAmount(shape, i + 1)
-          && shape.tokens().get(i).isWord(shape.sql(), "WAIT")
-          && unit(shape.word(i + 2)) != null) {
-        return ExplainLockstep.isMeantBy(shape) ? null : new WaitParser(shape, i);
-      }
-    }
-    return null;
-  }
-
-  private static boolean isAmount(StatementShape shape, int index) {
-    SqlToken.Type type = shape.tokens().get(index).type();
-    // Exclude "wait::int", a cast of a column named wait. The tokenizer mistakes that cast for a
-    // named parameter.
-    return type == SqlToken.Type.NUMBER
-        || (type == SqlToken.Type.VARIABLE && !shape.text(index).startsWith("::"));
-  }
-
-  private static TimeUnit unit(String word) {
-    return switch (word) {
-      case "MILLISECOND", "MILLISECONDS" -> TimeUnit.MILLISECONDS;
-      case "SECOND", "SECONDS" -> TimeUnit.SECONDS;
-      case "MINUTE", "MINUTES" -> TimeUnit.MINUTES;
-      case "HOUR", "HOURS" -> TimeUnit.HOURS;
-      default -> null;
-    };
+    int start = WaitClause.indexIn(shape.sql(), shape.tokens());
+    return start < 0 || ExplainLockstep.isMeantBy(shape) ? null : new WaitParser(shape, start);
   }
 
   /** Analyses the query without its WAIT clause, then attaches the parsed clause to the result. */
@@ -101,7 +76,7 @@ final class WaitParser {
       throw syntaxError(shape.text(next));
     }
     return new WaitClause(
-        amount, unit(shape.word(start + 2)), forChange, fingerprint, parameterCount);
+        amount, WaitClause.unitOf(shape.word(start + 2)), forChange, fingerprint, parameterCount);
   }
 
   private WaitClause.Argument argument(int index) throws StatementException {

@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
@@ -59,8 +60,15 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
   static StatementText of(String sql) {
     Scanner scanner = new Scanner(sql);
     SqlTokens tokens = new SqlTokens(sql);
+    SqlToken beforePrevious = null;
+    SqlToken previous = null;
     for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
       scanner.take(token);
+      if (beforePrevious != null && WaitClause.beginsWith(sql, beforePrevious, previous, token)) {
+        scanner.traits.add(Trait.WAIT);
+      }
+      beforePrevious = previous;
+      previous = token;
     }
     return new StatementText(
         sql, scanner.verb == null ? Verb.OTHER : scanner.verb, scanner.target, scanner.traits);
@@ -172,9 +180,6 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         traits.add(Trait.VALUES);
       } else if (verb == Verb.INSERT && word.equals("UPDATE")) {
         traits.add(Trait.UPSERT);
-      } else if (beforePrevious.equals("WAIT")
-          && word.matches("(MILLISECOND|SECOND|MINUTE|HOUR)S?")) {
-        traits.add(Trait.WAIT);
       }
     }
 

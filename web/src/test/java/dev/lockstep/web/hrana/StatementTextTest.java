@@ -24,6 +24,10 @@ final class StatementTextTest {
           SELECT "Changes" ( ), lockstep_lock('a', 1)               | SELECT [NAMED_LOCK, CHANGES]
           SELECT changes(*), total_changes(ALL)                     | SELECT [CHANGES, TOTAL_CHANGES]
           CREATE VIEW v AS SELECT last_insert_rowid()               | CREATE []
+          SELECT * FROM job wait ? seconds                          | SELECT [WAIT]
+          SELECT 1 WAIT 0.5 HOUR FOR CHANGE                         | SELECT [WAIT]
+          SELECT wait AS seconds FROM job                           | SELECT []
+          SELECT wait::int seconds FROM job                         | SELECT []
           PRAGMA main.'foreign_keys' = off                          | PRAGMA [FOREIGN_KEYS]
           """)
   void verbAndTraitsAreReadFromTheTokens(String sql, String expected) {
