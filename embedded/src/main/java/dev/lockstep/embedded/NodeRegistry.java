@@ -6,6 +6,7 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.Secret;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -147,7 +148,9 @@ final class NodeRegistry {
 
   private static SQLException failed(String place, String why, Exception cause) {
     return new SQLNonTransientConnectionException(
-        "the embedded node of " + place + " cannot start: " + why, "08001", cause);
+        "the embedded node of " + place + " cannot start: " + why,
+        SqlState.UNABLE_TO_CONNECT.code(),
+        cause);
   }
 
   private void lookAfterThem() {

@@ -22,12 +22,6 @@ import java.util.List;
 final class BatchRun {
   private static final String SAVEPOINT = "\"lockstep batch\"";
 
-  /**
-   * The SQLSTATE which reports that a write took effect, but that its result (such as the update
-   * counts) is not available.
-   */
-  private static final String RESULT_LOST = "54L01";
-
   /** Sends a list of statements to the cluster as one request. */
   interface Sender {
     Execution send(List<StatementCall> calls) throws SQLException;
@@ -214,7 +208,7 @@ final class BatchRun {
         }
         return;
       }
-      if (RESULT_LOST.equals(e.getSQLState())) {
+      if (DriverSqlState.APPLIED_RESULT_LOST.code().equals(e.getSQLState())) {
         count(part, List.of());
       }
       throw e;

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.login;
 
+import dev.lockstep.sql.error.SqlState;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
@@ -34,7 +35,7 @@ public final class DatabaseUrl {
       return url;
     } catch (SQLException e) {
       Matcher actual = ACTUAL_DATABASE.matcher(String.valueOf(e.getMessage()));
-      if ("3D000".equals(e.getSQLState()) && actual.find()) {
+      if (SqlState.INVALID_CATALOG_NAME.code().equals(e.getSQLState()) && actual.find()) {
         return of(given, actual.group(1));
       }
       throw e;

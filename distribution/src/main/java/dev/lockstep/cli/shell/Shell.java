@@ -2,6 +2,7 @@ package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -31,8 +32,6 @@ import java.util.regex.Pattern;
 final class Shell implements AutoCloseable {
   /** The delay before telling the user that connecting is slow; longer than an election takes. */
   static final int NOTICE_SECONDS = 3;
-
-  private static final String CANCELLED = "57014";
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
 
@@ -272,7 +271,9 @@ final class Shell implements AutoCloseable {
     long count = 0;
     while (rows.next()) {
       if (cancelled) {
-        throw new SQLException("printing was cancelled after " + counted(count, "row"), CANCELLED);
+        throw new SQLException(
+            "printing was cancelled after " + counted(count, "row"),
+            SqlState.QUERY_CANCELED.code());
       }
       List<Object> values = new ArrayList<>(width);
       for (int i = 0; i < width; i++) {

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.PrintStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -17,22 +18,19 @@ final class WaitNotice implements AutoCloseable {
    * @param after the delay after which the notice is printed, unless this object is closed first
    */
   WaitNotice(PrintStream err, long after, TimeUnit unit) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                if (!over.await(after, unit)) {
-                  err.println(
-                      "lockstep: no node accepts the connection yet; waiting"
-                          + " ('lockstep status HOST:PORT' shows the state of the nodes)");
-                }
-              } catch (InterruptedException e) {
-                // This thread is interrupted only at JVM shutdown.
-              }
-            },
-            "lockstep-wait-notice");
-    thread.setDaemon(true);
-    thread.start();
+    Runnable notice =
+        () -> {
+          try {
+            if (!over.await(after, unit)) {
+              err.println(
+                  "lockstep: no node accepts the connection yet; waiting"
+                      + " ('lockstep status HOST:PORT' shows the state of the nodes)");
+            }
+          } catch (InterruptedException e) {
+            // This thread is interrupted only at JVM shutdown.
+          }
+        };
+    DaemonThreads.create("lockstep-wait-notice", notice).start();
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 
 /**
- * The SQLSTATEs that the driver reports itself, and the mapping from any SQLSTATE to its JDBC
+ * The SQLSTATEs that the driver reports or handles, and the mapping from any SQLSTATE to its JDBC
  * exception class. Connection pools discard a connection after an error with {@code 08*} or {@code
  * 0A000}. The driver therefore avoids these codes while the connection is still usable.
  */
@@ -46,6 +46,7 @@ public enum DriverSqlState {
   INVALID_ARGUMENT("22023"),
   /** A stream ended before its declared length. */
   LENGTH_MISMATCH("22026"),
+  FOREIGN_KEY_VIOLATION("23503"),
   /** The result set's cursor is not positioned on a row. */
   NO_CURRENT_ROW("24000"),
   /** The call is not allowed in the current transaction state. */
@@ -56,6 +57,7 @@ public enum DriverSqlState {
   NO_TRANSACTION("25P01"),
   /** The transaction was rolled back, and the application has not ended it yet. */
   TRANSACTION_ABORTED("25P02"),
+  INVALID_AUTHORIZATION("28000"),
   INVALID_SAVEPOINT("3B001"),
   TRANSACTION_LOST("40001"),
   /** A JDBC escape is malformed. */
@@ -65,13 +67,24 @@ public enum DriverSqlState {
   WRONG_OBJECT_TYPE("42809"),
   /** A JDBC function escape names a function that JDBC does not define. */
   UNKNOWN_FUNCTION("42883"),
+  DISK_FULL("53100"),
+  TOO_MANY_CONNECTIONS("53300"),
   /** The statement or batch is larger than a message may be. */
   TOO_LARGE("54000"),
+  /**
+   * The SQLSTATE which reports that a write took effect, but that its result (such as the update
+   * counts) is not available.
+   */
+  APPLIED_RESULT_LOST("54L01"),
   /** The statement or result set is closed, although its connection is still open. */
   OBJECT_CLOSED("55000"),
   /** The database is in an SQL mode that does not suit the connection's properties. */
   WRONG_SQL_MODE("55000"),
+  LOCK_NOT_AVAILABLE("55P03"),
   CANCELED("57014"),
+  /** An operator has ended the connection. */
+  ADMIN_SHUTDOWN("57P01"),
+  CANNOT_CONNECT_NOW("57P03"),
   /**
    * A change feed cannot continue from the requested position without missing changes. PostgreSQL
    * uses this code for "snapshot too old".

@@ -11,11 +11,6 @@ import java.util.Set;
 public final class NodeFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private static final String FOREIGN_KEY = "23503";
-
-  /** The SQLSTATE of a connection that an operator has ended. */
-  private static final String CONNECTION_ENDED = "57P01";
-
   /** The SQLSTATE classes for failed logins and unknown databases. */
   private static final Set<String> CLASSES_OF_CONNECTIONS = Set.of("28", "3D");
 
@@ -62,7 +57,7 @@ public final class NodeFailure extends Exception {
     String state = failure.sqlState();
     return failure.kind() == FailureKind.PROTOCOL
         || isCancelled()
-        || state.equals(CONNECTION_ENDED)
+        || state.equals(DriverSqlState.ADMIN_SHUTDOWN.code())
         || CLASSES_OF_CONNECTIONS.contains(state.substring(0, 2));
   }
 
@@ -85,12 +80,12 @@ public final class NodeFailure extends Exception {
 
   /** Returns whether the statement did not run because another transaction has locked a row. */
   public boolean isRowLocked() {
-    return isBusy() && failure.sqlState().equals("55P03");
+    return isBusy() && failure.sqlState().equals(DriverSqlState.LOCK_NOT_AVAILABLE.code());
   }
 
   /** Returns whether a write was rejected, without effect, because the disk is full. */
   public boolean isDiskFull() {
-    return isBusy() && failure.sqlState().equals("53100");
+    return isBusy() && failure.sqlState().equals(DriverSqlState.DISK_FULL.code());
   }
 
   /**
@@ -102,7 +97,7 @@ public final class NodeFailure extends Exception {
     String state = failure.sqlState();
     return failure.kind() == FailureKind.STATEMENT
         && CLASSES_OF_STATEMENTS.contains(state.substring(0, 2))
-        && !state.equals(FOREIGN_KEY);
+        && !state.equals(DriverSqlState.FOREIGN_KEY_VIOLATION.code());
   }
 
   /** Returns the zero-based index of the failed statement in the request. */

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.link;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Login;
@@ -90,14 +91,15 @@ public final class Link implements Closeable {
       }
       if (login != null && !login.isProof(greeting.proof())) {
         throw refusal(
-            "28000", "the server does not know the password, so it is not a node of this cluster");
+            DriverSqlState.INVALID_AUTHORIZATION.code(),
+            "the server does not know the password, so it is not a node of this cluster");
       }
       if (greeting.version() < hello.versionMin() || greeting.version() > hello.versionMax()) {
         throw new HandshakeRefusedException(
             address,
             new Failure(
                 FailureKind.PROTOCOL,
-                "08P01",
+                DriverSqlState.PROTOCOL_VIOLATION.code(),
                 "Lockstep "
                     + greeting.productVersion()
                     + " answers in version "
@@ -119,7 +121,7 @@ public final class Link implements Closeable {
       List<String> offer, ScramClient login, int timeoutMillis, long deadline) throws IOException {
     if (!offer.contains(ScramVerifier.MECHANISM)) {
       throw refusal(
-          "28000",
+          DriverSqlState.INVALID_AUTHORIZATION.code(),
           "the node asks for a login that this driver does not support: "
               + String.join(",", offer));
     }
@@ -130,7 +132,8 @@ public final class Link implements Closeable {
     try {
       return call(new Login(login.answer(challenge.text())), timeoutMillis, deadline);
     } catch (ProtocolException e) {
-      throw refusal("28000", "the login failed: " + e.getMessage());
+      throw refusal(
+          DriverSqlState.INVALID_AUTHORIZATION.code(), "the login failed: " + e.getMessage());
     }
   }
 

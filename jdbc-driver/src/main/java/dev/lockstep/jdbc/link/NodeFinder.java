@@ -139,7 +139,7 @@ public final class NodeFinder {
     } catch (IOException e) {
       DriverLog.fine("cannot connect to " + address, e);
       if (e instanceof HandshakeRefusedException refused
-          && refused.failure().sqlState().equals("53300")) {
+          && refused.failure().sqlState().equals(DriverSqlState.TOO_MANY_CONNECTIONS.code())) {
         full = refused;
       }
       cluster.unreachable(address);
@@ -252,7 +252,8 @@ public final class NodeFinder {
     boolean silent = false;
     for (IOException failure : failures) {
       if (failure instanceof HandshakeRefusedException refused) {
-        unavailable |= refused.failure().sqlState().equals("57P03");
+        unavailable |=
+            refused.failure().sqlState().equals(DriverSqlState.CANNOT_CONNECT_NOW.code());
       } else {
         silent = true;
       }

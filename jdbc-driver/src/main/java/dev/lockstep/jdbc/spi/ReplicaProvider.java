@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.spi;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,7 +30,9 @@ public interface ReplicaProvider {
 
     /** Creates the exception, with the SQLSTATE 08001. */
     public ClusterReplacedException() {
-      super("the cluster was restored or replaced: close all connections", "08001");
+      super(
+          "the cluster was restored or replaced: close all connections",
+          DriverSqlState.CONNECTION_NOT_ESTABLISHED.code());
     }
   }
 

@@ -3,16 +3,20 @@ package dev.lockstep.sql.error;
 import java.util.Arrays;
 
 /**
- * The SQLSTATEs that a node reports. Codes whose third character is L, such as {@code 0AL01}, are
- * specific to Lockstep; all others come from PostgreSQL or the SQL standard. The JDBC driver has no
- * dependencies, so it keeps its own list of the codes that it raises.
+ * The SQLSTATEs that a node, its web port and the command line report or handle. Codes whose third
+ * character is L, such as {@code 0AL01}, are specific to Lockstep; all others come from PostgreSQL
+ * or the SQL standard. The JDBC driver has no dependencies, so it keeps its own list of the codes
+ * that it raises.
  */
 public enum SqlState {
   TOO_MANY_RESULTS("0100E"),
   NO_DATA("02000"),
   WRONG_PARAMETER_COUNT("07001"),
   INVALID_DESCRIPTOR_INDEX("07009"),
+  UNABLE_TO_CONNECT("08001"),
   CONNECTION_DOES_NOT_EXIST("08003"),
+  CONNECTION_FAILURE("08006"),
+  OUTCOME_UNKNOWN("08007"),
   PROTOCOL_VIOLATION("08P01"),
   NOT_SUPPORTED("0AL01"),
   CARDINALITY_VIOLATION("21000"),
@@ -40,8 +44,10 @@ public enum SqlState {
   READ_ONLY_TRANSACTION("25006"),
   BLOCKING_LIMIT_EXCEEDED("25L01"),
   NO_ACTIVE_TRANSACTION("25P01"),
+  IN_FAILED_TRANSACTION("25P02"),
   IDLE_IN_TRANSACTION_TIMEOUT("25P03"),
   TRANSACTION_TIMEOUT("25P04"),
+  INVALID_STATEMENT_NAME("26000"),
   INVALID_AUTHORIZATION("28000"),
   INVALID_PASSWORD("28P01"),
   DEPENDENT_OBJECTS_STILL_EXIST("2BP01"),
@@ -90,6 +96,7 @@ public enum SqlState {
   CANNOT_CONNECT_NOW("57P03"),
   SYSTEM_ERROR("58000"),
   IO_ERROR("58030"),
+  GENERAL_ERROR("HY000"),
   INTERNAL_ERROR("XX000"),
   DATA_CORRUPTED("XX001");
 

@@ -1,6 +1,7 @@
 package dev.lockstep.web.hrana;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonContent;
 import java.io.IOException;
@@ -13,19 +14,6 @@ import java.util.Objects;
  * @param code the name of SQLite's primary result code, where SQLite has one that fits
  */
 record HranaError(String message, String code, String sqlState) implements JsonContent {
-  static final String WRONG_ARGUMENTS = "07001";
-  static final String NOT_SUPPORTED = "0AL01";
-  static final String OUT_OF_RANGE = "22003";
-  static final String NO_TRANSACTION = "25P01";
-  static final String INVALID_SQL_ID = "26000";
-  static final String SYNTAX_ERROR = "42601";
-  static final String OUT_OF_MEMORY = "53200";
-  static final String TOO_LARGE = "54000";
-  static final String APPLIED_RESULT_LOST = "54L01";
-  static final String WRONG_STATE = "55000";
-  static final String CANCELLED = "57014";
-  static final String TERMINATED = "57P01";
-
   private static final int SQLITE_TOOBIG = 18;
   private static final int SQLITE_CONSTRAINT = 19;
   private static final int SQLITE_MISMATCH = 20;
@@ -36,7 +24,7 @@ record HranaError(String message, String code, String sqlState) implements JsonC
   }
 
   static String sqlStateOf(SQLException failure) {
-    return Objects.requireNonNullElse(failure.getSQLState(), "HY000");
+    return Objects.requireNonNullElse(failure.getSQLState(), SqlState.GENERAL_ERROR.code());
   }
 
   /**
@@ -44,7 +32,8 @@ record HranaError(String message, String code, String sqlState) implements JsonC
    * succeed if retried.
    */
   static boolean isConflict(SQLException failure) {
-    return sqlStateOf(failure).equals("40001") || sqlStateOf(failure).equals("40P01");
+    return sqlStateOf(failure).equals(SqlState.SERIALIZATION_FAILURE.code())
+        || sqlStateOf(failure).equals(SqlState.DEADLOCK_DETECTED.code());
   }
 
   /**
@@ -53,23 +42,32 @@ record HranaError(String message, String code, String sqlState) implements JsonC
    */
   static SQLException outOfMemory(HttpException refusal) {
     return new SQLException(
-        refusal.getMessage(), refusal.status() == 413 ? TOO_LARGE : OUT_OF_MEMORY);
+        refusal.getMessage(),
+        refusal.status() == 413
+            ? SqlState.PROGRAM_LIMIT_EXCEEDED.code()
+            : SqlState.OUT_OF_MEMORY.code());
   }
 
   private static String codeOf(SQLException failure) {
-    return switch (sqlStateOf(failure)) {
-      case "08007" -> "OUTCOME_UNKNOWN";
+    return switch (SqlState.of(sqlStateOf(failure))) {
+      case OUTCOME_UNKNOWN -> "OUTCOME_UNKNOWN";
       case APPLIED_RESULT_LOST -> "APPLIED_RESULT_LOST";
-      case "40001", "40P01", "53300", "55P03" -> "SQLITE_BUSY";
-      case "25P02", "25P03", "25P04", "25L01", TERMINATED -> "SQLITE_ABORT";
-      case "25006" -> "SQLITE_READONLY";
-      case "28000", "28P01", "42501" -> "SQLITE_AUTH";
-      case "08001", "08003", "08006" -> "SQLITE_CANTOPEN";
-      case "53100" -> "SQLITE_FULL";
+      case SERIALIZATION_FAILURE, DEADLOCK_DETECTED, TOO_MANY_CONNECTIONS, LOCK_NOT_AVAILABLE ->
+          "SQLITE_BUSY";
+      case IN_FAILED_TRANSACTION,
+          IDLE_IN_TRANSACTION_TIMEOUT,
+          TRANSACTION_TIMEOUT,
+          BLOCKING_LIMIT_EXCEEDED,
+          ADMIN_SHUTDOWN ->
+          "SQLITE_ABORT";
+      case READ_ONLY_TRANSACTION -> "SQLITE_READONLY";
+      case INVALID_AUTHORIZATION, INVALID_PASSWORD, INSUFFICIENT_PRIVILEGE -> "SQLITE_AUTH";
+      case UNABLE_TO_CONNECT, CONNECTION_DOES_NOT_EXIST, CONNECTION_FAILURE -> "SQLITE_CANTOPEN";
+      case DISK_FULL -> "SQLITE_FULL";
       case OUT_OF_MEMORY -> "SQLITE_NOMEM";
-      case TOO_LARGE -> "SQLITE_TOOBIG";
-      case CANCELLED -> "SQLITE_INTERRUPT";
-      case WRONG_ARGUMENTS -> "SQLITE_RANGE";
+      case PROGRAM_LIMIT_EXCEEDED -> "SQLITE_TOOBIG";
+      case QUERY_CANCELED -> "SQLITE_INTERRUPT";
+      case WRONG_PARAMETER_COUNT -> "SQLITE_RANGE";
       default ->
           nameOf(sqlStateOf(failure).startsWith("23") ? SQLITE_CONSTRAINT : failure.getErrorCode());
     };

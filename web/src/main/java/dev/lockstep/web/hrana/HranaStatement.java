@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
 import java.sql.SQLException;
@@ -48,7 +49,7 @@ record HranaStatement(
               + " parameters, but got "
               + positional.size()
               + " arguments",
-          HranaError.WRONG_ARGUMENTS);
+          SqlState.WRONG_PARAMETER_COUNT.code());
     }
     Object[] values = new Object[parameters.size()];
     for (int i = 0; i < values.length; i++) {
@@ -62,7 +63,7 @@ record HranaStatement(
       } else {
         throw new SQLException(
             "parameter " + (name == null ? String.valueOf(i + 1) : name) + " has no value",
-            HranaError.WRONG_ARGUMENTS);
+            SqlState.WRONG_PARAMETER_COUNT.code());
       }
     }
     return values;

@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
@@ -69,11 +70,13 @@ final class HranaStream {
 
   void storeSql(long id, String sql) throws SQLException {
     if (storedSql.containsKey(id)) {
-      throw new SQLException("the sql_id " + id + " is in use", HranaError.INVALID_SQL_ID);
+      throw new SQLException(
+          "the sql_id " + id + " is in use", SqlState.INVALID_STATEMENT_NAME.code());
     }
     if (storedSql.size() >= STORED_TEXTS_MAX) {
       throw new SQLException(
-          "a stream can store " + STORED_TEXTS_MAX + " SQL texts", HranaError.TOO_LARGE);
+          "a stream can store " + STORED_TEXTS_MAX + " SQL texts",
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code());
     }
     try {
       memory.take(heapBytes(sql));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class HranaValues {
       if (value instanceof Double real && !Double.isFinite(real)) {
         throw new SQLException(
             "the result has an infinite number, which JSON cannot express: cast it to TEXT",
-            HranaError.OUT_OF_RANGE);
+            SqlState.NUMERIC_VALUE_OUT_OF_RANGE.code());
       }
     }
   }

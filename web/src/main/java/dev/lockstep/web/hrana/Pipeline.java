@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonContent;
 import dev.lockstep.web.server.JsonObject;
@@ -129,7 +130,7 @@ final class Pipeline {
     for (StreamRequest request : requests) {
       try {
         if (executor.stream().isEnded()) {
-          throw new SQLException("the stream is closed", HranaError.WRONG_STATE);
+          throw new SQLException("the stream is closed", SqlState.NOT_IN_PREREQUISITE_STATE.code());
         }
         results.add(success(request.type(), request.action().run(executor, budget)));
       } catch (SQLException e) {

@@ -1,6 +1,7 @@
 package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Monitors;
 import java.sql.SQLException;
@@ -36,7 +37,7 @@ final class RequestCancellation implements AutoCloseable {
 
   void check() throws SQLException {
     if (cancelled) {
-      throw new SQLException("the request was cancelled", HranaError.CANCELLED);
+      throw new SQLException("the request was cancelled", SqlState.QUERY_CANCELED.code());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
 import dev.lockstep.web.server.WebLimits;
@@ -41,7 +42,7 @@ final class ResultBudget {
           "the results of a request are limited to "
               + (WebLimits.MESSAGE_BYTES_MAX >> 20)
               + " MiB: use LIMIT, or v3/cursor",
-          HranaError.TOO_LARGE);
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code());
     }
     try {
       memory.take(bytes * HEAP_PER_BYTE);

@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ record SqlReference(String sql, long id) {
         .orElseThrow(
             () ->
                 new SQLException(
-                    "no SQL text is stored under the sql_id " + id, HranaError.INVALID_SQL_ID));
+                    "no SQL text is stored under the sql_id " + id,
+                    SqlState.INVALID_STATEMENT_NAME.code()));
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.Account;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -83,7 +84,8 @@ final class StreamConnection implements AutoCloseable {
       return;
     }
     if (!wasOpen && text.verb() == StatementText.Verb.COMMIT) {
-      throw new SQLException("cannot commit - no transaction is active", HranaError.NO_TRANSACTION);
+      throw new SQLException(
+          "cannot commit - no transaction is active", SqlState.NO_ACTIVE_TRANSACTION.code());
     }
     try {
       raw.execute(text.sql(), NO_VALUES, false, 0).close();
@@ -125,19 +127,19 @@ final class StreamConnection implements AutoCloseable {
     if (text.has(StatementText.Trait.TOTAL_CHANGES)) {
       throw new SQLException(
           "total_changes() is not available over HTTP: add up the affected rows",
-          HranaError.NOT_SUPPORTED);
+          SqlState.NOT_SUPPORTED.code());
     }
     if (text.has(StatementText.Trait.LAST_INSERT_ROWID) && !hasInsertedRowid()) {
       throw new SQLException(
           "last_insert_rowid() needs an INSERT into a table with rowids before it in the same"
               + " batch or transaction: use RETURNING, or the rowid in the INSERT's result",
-          HranaError.WRONG_STATE);
+          SqlState.NOT_IN_PREREQUISITE_STATE.code());
     }
     if (text.has(StatementText.Trait.CHANGES) && !hasWritten) {
       throw new SQLException(
           "changes() needs a write before it in the same batch or transaction: use the affected"
               + " rows in the write's result",
-          HranaError.WRONG_STATE);
+          SqlState.NOT_IN_PREREQUISITE_STATE.code());
     }
   }
 
@@ -168,7 +170,9 @@ final class StreamConnection implements AutoCloseable {
 
   void recordFailure(SQLException failure) {
     String state = HranaError.sqlStateOf(failure);
-    if (state.startsWith("08") || state.startsWith("28") || state.equals(HranaError.TERMINATED)) {
+    if (state.startsWith("08")
+        || state.startsWith("28")
+        || state.equals(SqlState.ADMIN_SHUTDOWN.code())) {
       broken = true;
       account.requireLogin();
     }

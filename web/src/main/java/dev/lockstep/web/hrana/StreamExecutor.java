@@ -2,6 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class StreamExecutor {
       if (statements.size() != 1) {
         throw new SQLException(
             "one statement is expected, but the text has " + statements.size(),
-            HranaError.SYNTAX_ERROR);
+            SqlState.SYNTAX_ERROR.code());
       }
       return StatementText.of(statements.get(0));
     }
@@ -197,7 +198,7 @@ final class StreamExecutor {
     if (stream.isAutocommit()) {
       return new SQLException(
           "the write was applied, but its result is lost: " + cause.getMessage(),
-          HranaError.APPLIED_RESULT_LOST,
+          SqlState.APPLIED_RESULT_LOST.code(),
           cause);
     }
     raw().abortTransaction(cause);

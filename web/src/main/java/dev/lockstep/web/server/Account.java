@@ -1,6 +1,7 @@
 package dev.lockstep.web.server;
 
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.sql.error.SqlState;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +58,7 @@ public final class Account {
     try (LoginQueue.Permit permit = logins.enter(credentials.user(), true)) {
       return cluster.connect(credentials, database());
     } catch (HttpException e) {
-      throw new SQLException(e.getMessage(), "08001", e);
+      throw new SQLException(e.getMessage(), SqlState.UNABLE_TO_CONNECT.code(), e);
     } catch (SQLException e) {
       requireLogin();
       throw e;

@@ -1,6 +1,7 @@
 package dev.lockstep.web.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.sql.error.SqlState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +74,7 @@ public final class HttpException extends Exception implements JsonContent {
 
   /** Converts an error from the cluster to an HTTP error, choosing the status from the SQLSTATE. */
   public static HttpException ofSqlState(String sqlState, String message) {
-    String state = Objects.requireNonNullElse(sqlState, "HY000");
+    String state = Objects.requireNonNullElse(sqlState, SqlState.GENERAL_ERROR.code());
     HttpException kind;
     if (TRANSIENT_STATES.stream().anyMatch(state::startsWith)) {
       kind = unavailable(message);
@@ -82,7 +83,10 @@ public final class HttpException extends Exception implements JsonContent {
     } else if (state.equals("72000")) {
       kind = new HttpException(410, "CHANGES_MISSED", message);
     } else {
-      kind = state.equals("42501") ? forbidden(message) : badRequest(message);
+      kind =
+          state.equals(SqlState.INSUFFICIENT_PRIVILEGE.code())
+              ? forbidden(message)
+              : badRequest(message);
     }
     return new HttpException(kind.status, kind.code, message, state);
   }

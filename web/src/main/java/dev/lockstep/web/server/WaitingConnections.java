@@ -1,5 +1,6 @@
 package dev.lockstep.web.server;
 
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 import java.util.concurrent.Semaphore;
 
@@ -8,7 +9,6 @@ import java.util.concurrent.Semaphore;
  * are counted apart from the pool, so that they cannot starve other requests. Thread-safe.
  */
 public final class WaitingConnections {
-  private static final String TOO_MANY_CONNECTIONS = "53300";
 
   private final int max;
   private final Semaphore permits;
@@ -26,7 +26,7 @@ public final class WaitingConnections {
     if (!permits.tryAcquire()) {
       throw new SQLException(
           "the web port already has " + max + " event streams and queries with WAIT",
-          TOO_MANY_CONNECTIONS);
+          SqlState.TOO_MANY_CONNECTIONS.code());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.core;
 
+import dev.lockstep.sql.error.SqlState;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -19,8 +20,6 @@ public final class ImportBatch {
 
   /** Finds the number of the failed entry in the driver's message. */
   private static final Pattern ENTRY = Pattern.compile("because of its entry (\\d+)");
-
-  private static final String OUTCOME_UNKNOWN = "08007";
 
   /** What happens to the data already imported when an import fails. */
   public enum After {
@@ -146,7 +145,8 @@ public final class ImportBatch {
 
   private ImportException stopped(SourcePosition place, Exception cause) {
     boolean isUnknown =
-        cause instanceof SQLException failure && OUTCOME_UNKNOWN.equals(failure.getSQLState());
+        cause instanceof SQLException failure
+            && SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState());
     return new ImportException(
         place + ": " + cause.getMessage() + (isUnknown ? doubt(place) : rest()), cause);
   }

@@ -3,6 +3,7 @@ package dev.lockstep.cli.importer.sqlite;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,8 +36,6 @@ final class StagedTables implements AutoCloseable {
   private static final Pattern IN_THE_WAY =
       Pattern.compile("error in (?:view|trigger) (.+?)(?: after rename)?: ", Pattern.DOTALL);
 
-  private static final String OUTCOME_UNKNOWN = "08007";
-  private static final String TRY_AGAIN = "40001";
   private static final int TRIES = 5;
 
   /**
@@ -135,9 +134,11 @@ final class StagedTables implements AutoCloseable {
       } catch (SQLException e) {
         Matcher error = IN_THE_WAY.matcher(String.valueOf(e.getMessage()));
         boolean isAnother = error.find() && inTheWay.add(error.group(1));
-        if (OUTCOME_UNKNOWN.equals(e.getSQLState()) && isRenamed()) {
+        if (SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState()) && isRenamed()) {
           made.clear();
-        } else if (!isAnother && (!TRY_AGAIN.equals(e.getSQLState()) || ++tries > TRIES)) {
+        } else if (!isAnother
+            && (!SqlState.SERIALIZATION_FAILURE.code().equals(e.getSQLState())
+                || ++tries > TRIES)) {
           throw e;
         }
       }
