@@ -34,6 +34,15 @@ final class ArchitectureTest {
   }
 
   @Test
+  void driverNetworkCodeKnowsNeitherTransactionsNorJdbcObjects() {
+    noClasses()
+        .that(resideInAnyPackage("dev.lockstep.jdbc.link", "dev.lockstep.jdbc.error"))
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("dev.lockstep.jdbc", "dev.lockstep.jdbc.client"))
+        .check(CLASSES);
+  }
+
+  @Test
   void sqlLayerKnowsNoOtherModule() {
     noOtherModuleFrom("dev.lockstep.sql..").check(CLASSES);
   }

@@ -1,0 +1,2 @@
+/** Helpers that several test modules share. */
+package dev.lockstep.testkit.support;
