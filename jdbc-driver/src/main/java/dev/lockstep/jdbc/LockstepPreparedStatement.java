@@ -28,7 +28,6 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Calendar;
 import java.util.List;
 
@@ -59,10 +58,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private ComparedColumns comparedColumns;
 
   /**
-   * The indexes of the parameters that the SQL converts to strings, as in {@code name || ?}.
-   * Computed by {@link TextParameters#of} on first use; null until then.
+   * The parameters that the SQL converts to strings, as in {@code name || ?}. Computed on first
+   * use; null until then.
    */
-  private BitSet textParameters;
+  private TextParameters textParameters;
 
   /**
    * Whether any parameter was ever set to a {@link DependentValue}. Such a value cannot be
@@ -311,11 +310,11 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       return;
     }
     if (textParameters == null) {
-      textParameters = TextParameters.of(sql);
+      textParameters = new TextParameters(sql);
     }
-    if (textParameters.get(index) && given instanceof Boolean) {
-      values[index - 1] = given.toString();
-    } else if (textParameters.get(index) && given instanceof BigDecimal decimal) {
+    if (textParameters.contains(index) && given instanceof Boolean truth) {
+      values[index - 1] = textParameters.spell(index, truth);
+    } else if (textParameters.contains(index) && given instanceof BigDecimal decimal) {
       values[index - 1] =
           Math.abs((long) decimal.scale()) <= PLAIN_SCALE_MAX
               ? decimal.toPlainString()

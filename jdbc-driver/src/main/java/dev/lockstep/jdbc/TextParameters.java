@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds the parameters that a statement converts to strings, as in {@code name || ?} and {@code
@@ -16,35 +17,49 @@ import java.util.Set;
 final class TextParameters {
   private static final Set<String> TYPES = Set.of("TEXT", "VARCHAR", "CHAR", "CHARACTER");
 
+  /** Matches SQL that may concatenate or cast a parameter. Other SQL is not tokenized. */
+  private static final Pattern CANDIDATE =
+      Pattern.compile("\\|\\||\\?\\s*+(?:::|AS)|CONCAT", Pattern.CASE_INSENSITIVE);
+
+  private final BitSet converted = new BitSet();
+  private final BitSet concatArguments = new BitSet();
   private final List<DriverSqlToken> tokens;
 
-  private TextParameters(String sql) {
-    tokens = DriverSqlToken.of(sql);
-  }
-
-  /**
-   * Returns the one-based indexes of the parameters that the SQL converts to strings, as in {@code
-   * name || ?}.
-   */
-  static BitSet of(String sql) {
-    // Skip tokenizing unless the SQL may concatenate or cast a parameter. Most statements do
-    // neither.
+  TextParameters(String sql) {
     boolean possible =
-        sql.contains("||") || sql.contains("?::") || sql.contains("? AS") || sql.contains("? as");
-    return possible && SqlText.parameterNames(sql).stream().allMatch(name -> name == null)
-        ? new TextParameters(sql).find()
-        : new BitSet();
+        CANDIDATE.matcher(sql).find()
+            && SqlText.parameterNames(sql).stream().allMatch(name -> name == null);
+    tokens = possible ? DriverSqlToken.of(sql) : List.of();
+    find();
   }
 
-  private BitSet find() {
-    BitSet numbers = new BitSet();
+  /** Returns whether the SQL converts the parameter with this one-based index to a string. */
+  boolean contains(int index) {
+    return converted.get(index) || concatArguments.get(index);
+  }
+
+  /** Returns a boolean as a string. PostgreSQL's {@code concat} writes only the first letter. */
+  String spell(int index, boolean value) {
+    String word = String.valueOf(value);
+    return concatArguments.get(index) ? word.substring(0, 1) : word;
+  }
+
+  private void find() {
+    BitSet concatDepths = new BitSet();
+    int depth = 0;
     int number = 0;
     for (int i = 0; i < tokens.size(); i++) {
-      if (is(i, "?")) {
-        numbers.set(++number, becomesText(i));
+      if (is(i, "(")) {
+        concatDepths.set(++depth, is(i - 1, "CONCAT") || is(i - 1, "CONCAT_WS"));
+      } else if (is(i, ")")) {
+        depth = Math.max(0, depth - 1);
+      } else if (is(i, "?")) {
+        boolean isArgument =
+            (is(i - 1, "(") || is(i - 1, ",")) && (is(i + 1, ")") || is(i + 1, ","));
+        converted.set(++number, becomesText(i));
+        concatArguments.set(number, isArgument && concatDepths.get(depth));
       }
     }
-    return numbers;
   }
 
   private boolean becomesText(int parameter) {

@@ -1,6 +1,7 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,41 +24,6 @@ import org.apache.calcite.sql.util.SqlShuttle;
 final class GroupingSets {
   /** The maximum number of grouping sets, which is SQLite's limit on the SELECTs in a UNION. */
   private static final int SETS_MAX = 500;
-
-  private static final Set<String> AGGREGATES =
-      Set.of(
-          "count",
-          "sum",
-          "avg",
-          "total",
-          "min",
-          "max",
-          "group_concat",
-          "string_agg",
-          "median",
-          "percentile",
-          "percentile_cont",
-          "percentile_disc",
-          "json_group_array",
-          "json_group_object",
-          "stddev",
-          "stddev_pop",
-          "stddev_samp",
-          "variance",
-          "var_pop",
-          "var_samp",
-          "covar_pop",
-          "covar_samp",
-          "corr",
-          "regr_avgx",
-          "regr_avgy",
-          "regr_count",
-          "regr_intercept",
-          "regr_r2",
-          "regr_slope",
-          "regr_sxx",
-          "regr_sxy",
-          "regr_syy");
 
   private final Rewriter rewriter;
   private final SqlSelect select;
@@ -312,6 +278,6 @@ final class GroupingSets {
     }
     String name = SqlNames.lower(call.getOperator().getName());
     boolean scalar = (name.equals("min") || name.equals("max")) && call.operandCount() > 1;
-    return AGGREGATES.contains(name) && !scalar;
+    return AggregateNames.ALL.contains(name) && !scalar;
   }
 }

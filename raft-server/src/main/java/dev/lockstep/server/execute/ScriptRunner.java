@@ -522,7 +522,10 @@ public final class ScriptRunner {
     }
     String encoded = new InvalidValueException(error.sqlState(), error.message()).encoded();
     return cause.getMessage().contains(encoded)
-        ? new SqlError(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, error.vendorCode(), encoded)
+        ? new SqlError(
+            SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
+            error.vendorCode(),
+            SqlErrors.rawMessage(cause))
         : error;
   }
 

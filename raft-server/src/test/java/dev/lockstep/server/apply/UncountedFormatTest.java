@@ -98,7 +98,8 @@ final class UncountedFormatTest {
         "gen_random_uuid() | 42883 |",
         "lockstep_cast(1, 'REAL') | 42883 |",
         "regexp(NULL, NULL) | 42883 |",
-        "lockstep_error('lockstep:23503:no') | 42000 | 23503"
+        "lockstep_error('lockstep:23503:no') | 42000 | 23503",
+        "json_type('0', 'lockstep:21000:no') | 42000 | 21000"
       })
   void valueFunctionsBeginWithTheEntryThatRaisesTheFormat(
       String call, String stateBefore, String stateAfter) throws Exception {

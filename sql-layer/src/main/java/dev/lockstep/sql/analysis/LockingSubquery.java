@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.ScalarSubquery;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.text.StatementShape;
@@ -81,8 +82,9 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   }
 
   private static int[] selects(StatementShape shape) {
+    Set<Integer> added = ScalarSubquery.addedSelects(shape);
     return IntStream.range(1, shape.tokens().size())
-        .filter(i -> shape.word(i).equals("SELECT"))
+        .filter(i -> shape.word(i).equals("SELECT") && !added.contains(i))
         .toArray();
   }
 

@@ -43,6 +43,11 @@ public final class StandardFunctions {
     Registry strict = (name, count, body) -> scalars.add(name, count, nullOnNull(body));
 
     strict.add("lockstep_digits", 2, a -> digits(a[0], a[1]));
+    strict.add(
+        "lockstep_real_text",
+        1,
+        a -> a[0] instanceof Double real ? Decimals.realText(real) : text(a[0]));
+    strict.add("lockstep_substring_bound", 1, a -> substringBound(a[0]));
     strict.add("lockstep_datetime", 3, a -> DateArithmetic.apply(text(a[0]), a[1], a[2]));
     strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));
     strict.add("lockstep_date_trunc", 2, a -> DateFields.truncate(text(a[0]), text(a[1])));
@@ -66,7 +71,8 @@ public final class StandardFunctions {
     scalars.add("lockstep_trunc", 2, StandardFunctions::notRewritten);
   }
 
-  private static Body nullOnNull(Body body) {
+  /** Returns a function that yields NULL if any argument is NULL. */
+  public static Body nullOnNull(Body body) {
     return arguments -> Arrays.asList(arguments).contains(null) ? null : body.apply(arguments);
   }
 
@@ -125,6 +131,26 @@ public final class StandardFunctions {
       return text;
     }
     throw invalidArgument("expected a text, but found a blob");
+  }
+
+  private static Object substringBound(Object value) throws InvalidValueException {
+    if (Decimals.of(value).signum() < 0) {
+      throw negativeSubstringBound();
+    }
+    return value;
+  }
+
+  /** Returns the error for a substring with a negative start or length. */
+  public static InvalidValueException negativeSubstringBound() {
+    return invalidArgument(
+        "the start or length of a substring is negative; limit it with greatest(), or use right()");
+  }
+
+  /** Returns the error for a call such as {@code sqrt(-1)}. */
+  public static InvalidValueException outsideDomain(String function) {
+    return new InvalidValueException(
+        InvalidValueException.OUT_OF_RANGE,
+        "an argument of " + function + "() is out of range; exclude it with CASE or nullif()");
   }
 
   static InvalidValueException invalidArgument(String message) {

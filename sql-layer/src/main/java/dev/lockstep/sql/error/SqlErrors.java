@@ -156,6 +156,13 @@ public final class SqlErrors {
     return new SqlFailure(kind(code), error);
   }
 
+  /** Returns SQLite's own message, in which an {@link InvalidValueException} is still encoded. */
+  public static String rawMessage(SQLException failure) {
+    return failure instanceof SQLiteException sqlite
+        ? cleanMessage(sqlite.getMessage(), sqlite.getResultCode())
+        : failure.getMessage();
+  }
+
   /** Returns the error that a client receives for a value that is invalid for its type. */
   public static SqlError of(InvalidValueException invalid) {
     return new SqlError(

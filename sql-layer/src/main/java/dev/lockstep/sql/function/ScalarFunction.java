@@ -15,11 +15,12 @@ final class ScalarFunction extends JavaFunction {
   }
 
   static void register(Connection connection) throws SQLException {
-    StandardFunctions.register(
-        connection,
+    StandardFunctions.Registry scalars =
         (name, count, body) ->
             Function.create(
-                connection, name, new ScalarFunction(body), count, Function.FLAG_DETERMINISTIC));
+                connection, name, new ScalarFunction(body), count, Function.FLAG_DETERMINISTIC);
+    StandardFunctions.register(connection, scalars);
+    CheckedMath.register(scalars);
   }
 
   @Override

@@ -32,7 +32,7 @@ final class CostEstimator {
                   + " octet_length random round sign sum time total total_changes trunc typeof"
                   + " unicode unixepoch"
                   + " lockstep_number lockstep_sum lockstep_avg lockstep_datetime lockstep_field"
-                  + " lockstep_date_trunc lockstep_digits")
+                  + " lockstep_date_trunc lockstep_digits lockstep_math lockstep_real_text")
               .split(" "));
 
   /**

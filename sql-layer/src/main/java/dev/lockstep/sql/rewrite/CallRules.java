@@ -2,6 +2,7 @@ package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.value.ColumnType;
 import java.math.BigDecimal;
@@ -40,8 +41,9 @@ final class CallRules {
     define(
         OperandType.TEXT,
         "substr substring trim ltrim rtrim replace printf format hex quote char typeof strftime"
-            + " lockstep_upper lockstep_lower lockstep_digits lockstep_time_text lockstep_glob");
-    define(OperandType.TIMESTAMP, "lockstep_date_trunc");
+            + " lockstep_upper lockstep_lower lockstep_digits lockstep_time_text lockstep_glob"
+            + " lockstep_real_text");
+
     define(OperandType.of(Kind.UUID), "gen_random_uuid");
   }
 
@@ -90,6 +92,13 @@ final class CallRules {
       case "mod/2" -> numbers.arithmetic(node, "%", first, last);
       case "pow/2", "power/2", "sqrt/1", "exp/1", "ln/1", "log/1", "log/2", "log10/1" ->
           numbers.transcendental(node, arguments);
+      case "asin/1", "acos/1", "acosh/1", "atanh/1" ->
+          DomainRules.finite(unchanged(node, arguments), arguments);
+      case "substr/2", "substr/3", "substring/2", "substring/3" -> {
+        DomainRules.substring(context, node, arguments);
+        yield textFunction(node, arguments);
+      }
+      case "length/1", "instr/2", "replace/3" -> textFunction(node, arguments);
       case "sign/1" -> context.keep(node, OperandType.decimal(0, BigDecimal.ONE));
       case "upper/1", "lower/1" -> changeCase(node, first);
       case "nullif/2" -> nullIf(node, first, last);
@@ -110,7 +119,7 @@ final class CallRules {
     return switch (node.name()) {
       case "coalesce", "ifnull" -> context.keep(node, comparisons.unify(arguments));
       case "iif", "if" -> context.keep(node, comparisons.unify(results(arguments)));
-      case "min", "max" -> context.keep(node, orderedType(arguments));
+      case "min", "max" -> context.keep(node, orderedType(arguments).with(Trait.VARYING, false));
       case "lockstep_greatest" -> extreme(node, "max", arguments);
       case "lockstep_least" -> extreme(node, "min", arguments);
       case "lag",
@@ -129,6 +138,11 @@ final class CallRules {
     };
   }
 
+  private Operand textFunction(Expression node, List<Operand> arguments) throws StatementException {
+    context.put(PaddingRules.withoutPadding(arguments.get(0)));
+    return unchanged(node, arguments);
+  }
+
   private Operand unchanged(Expression node, List<Operand> arguments) throws StatementException {
     for (Operand argument : arguments) {
       TypeErrors.refuseInterval(argument.type());
@@ -142,6 +156,9 @@ final class CallRules {
                       && !DateTimeRules.typeOfSqliteFunction("time", arguments).is(Kind.TEXT)
                   ? RESULTS.get("count")
                   : OperandType.ANY;
+          case "lockstep_date_trunc" ->
+              OperandType.TIMESTAMP.with(
+                  Trait.ZONED, arguments.stream().anyMatch(argument -> argument.type().hasZone()));
           case "raise", "lockstep_error" -> OperandType.NULL;
           default -> RESULTS.getOrDefault(node.name(), OperandType.ANY);
         };
@@ -179,7 +196,7 @@ final class CallRules {
     if (text.node().isCallOf("hex")) {
       return context.keep(node, OperandType.TEXT);
     }
-    context.put(casts.toText(text));
+    context.put(casts.toText(PaddingRules.withoutPadding(text)));
     OperandType type =
         text.is(Kind.TEXT) ? text.type().withCollation("BINARY").plain() : OperandType.TEXT;
     return new Operand(node, context.renamed(node, "lockstep_" + node.name()), type);
@@ -198,12 +215,19 @@ final class CallRules {
   }
 
   private Operand nullIf(Expression node, Operand value, Operand other) throws StatementException {
-    if (value.type().isFixedLength() && other.adapts()) {
-      comparisons.compare("=", List.of(value, other));
-      return context.keep(node, value.type());
+    if (value.type().isFixedLength() || other.type().isFixedLength()) {
+      OperandType type = comparisons.compare("=", List.of(value, other)).get(0).type();
+      boolean comparesTexts =
+          other.is(Kind.TEXT)
+              && !other.adapts()
+              && !other.type().isFixedLength()
+              && !other.type().isVarying();
+      return context.keep(node, comparesTexts ? type.plain() : type);
     }
     OperandType common = orderedType(List.of(value, other));
-    Operand result = context.keep(node, value.is(common.kind()) ? value.type() : common);
+    Operand result =
+        context.keep(
+            node, value.is(common.kind()) ? value.type().with(Trait.VARYING, false) : common);
     return value.is(Kind.DATE) && common.is(Kind.TIMESTAMP)
         ? result.marked("substr(" + result.sql() + ", 1, 10)", OperandType.DATE)
         : result;

@@ -13,7 +13,6 @@ import dev.lockstep.sql.value.ColumnType.Variant;
 import dev.lockstep.sql.value.Decimals;
 import dev.lockstep.sql.value.InvalidValueException;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
-import dev.lockstep.sql.value.Timestamps;
 import java.math.BigDecimal;
 import java.util.Objects;
 
@@ -34,8 +33,8 @@ final class CastRules {
       throws StatementException {
     Object literal = operand.literal();
     if (literal != null) {
-      refuseIgnoredOffset(literal, type);
       try {
+        Coercion.refuseIgnoredOffset(literal, type);
         Object value = use.convert(literal, type, column);
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
       } catch (InvalidValueException e) {
@@ -48,27 +47,10 @@ final class CastRules {
     String arguments = operand.sql() + ", '" + type.sql() + "'";
     return switch (use) {
       case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
+      case ADD -> throw new IllegalArgumentException("only a bound value can be an addend");
       case CAST -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };
-  }
-
-  /**
-   * Rejects a literal with a UTC offset, such as '2026-01-31 10:00+02:00', if the target type is
-   * TIMESTAMP without time zone. PostgreSQL ignores the offset, whereas SQLite and MySQL apply it,
-   * so either behavior would surprise some users.
-   */
-  private static void refuseIgnoredOffset(Object literal, ColumnType type)
-      throws StatementException {
-    if (type.kind() == ColumnType.Kind.TIMESTAMP
-        && type.variant() != Variant.WITH_ZONE
-        && literal instanceof String text
-        && Timestamps.hasOffset(text)) {
-      throw Refusal.unsupported(
-          "a TIMESTAMP has no time zone; remove the offset, or write TIMESTAMPTZ "
-              + Coercion.literal(text)
-              + " to convert the value to UTC");
-    }
   }
 
   private static boolean isSame(Object value, Object literal) {
@@ -134,7 +116,7 @@ final class CastRules {
   Operand cast(Expression node, Operand operand) throws StatementException {
     TypeErrors.refuseInterval(operand.type());
     ColumnType target = ColumnType.of(node.name());
-    OperandType type = OperandType.of(target);
+    OperandType type = OperandType.of(target).declaredAs(node.name());
     if (type.is(Kind.ANY)) {
       return castToUnchecked(node, operand);
     } else if (SqlNames.same("CHAR", node.name()) || SqlNames.same("CHARACTER", node.name())) {
@@ -191,7 +173,7 @@ final class CastRules {
     OperandType type = operand.type();
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
     if (target.is(Kind.TEXT)) {
-      return toText(operand);
+      return toText(target.isFixedLength() ? operand : PaddingRules.withoutPadding(operand));
     } else if (type.is(Kind.REAL) && target.is(Kind.INTEGER)) {
       return Calculation.of(operand).then("nearest", type, null).write(operand.node(), false);
     } else if (rounds
@@ -247,6 +229,20 @@ final class CastRules {
     };
   }
 
+  /**
+   * Converts the operand of WHERE, AND or the like to a boolean. SQLite would read any value as a
+   * number, so that 'true' is false. Integers are accepted; see {@link OperandType#isInteger}.
+   */
+  Operand toCondition(Operand operand) throws StatementException {
+    if (operand.adapts()) {
+      return operand.with(
+          convert(operand, ColumnType.BOOLEAN, Use.CAST, null), OperandType.BOOLEAN);
+    } else if (operand.type().isInteger() || operand.is(Kind.ANY) || operand.is(Kind.NULL)) {
+      return operand;
+    }
+    throw TypeErrors.mismatch(operand, "a condition; compare it with a value");
+  }
+
   /** Rewrites an operand so that SQLite converts it to the same string as PostgreSQL would. */
   Operand toText(Operand operand) throws StatementException {
     TypeErrors.refuseInterval(operand.type());
@@ -254,6 +250,11 @@ final class CastRules {
     String sql = operand.sql();
     return switch (operand.type().kind()) {
       case DECIMAL -> operand.with("lockstep_digits(" + sql + ", " + scale + ")", OperandType.TEXT);
+      case REAL -> operand.with("lockstep_real_text(" + sql + ")", OperandType.TEXT);
+      case ANY ->
+          operand.is(Form.PARAMETER)
+              ? operand.with(convert(operand, ColumnType.TEXT, Use.COMPARE, null), operand.type())
+              : operand;
       case BOOLEAN ->
           operand.with(
               "CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' END", OperandType.TEXT);

@@ -3,11 +3,13 @@ package dev.lockstep.sql.rewrite;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ParameterCoercion.Use;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -95,6 +97,9 @@ final class ChangeRewriter {
   private void set(List<Assignment> assignments, NameScope scope)
       throws StatementException, SQLException {
     for (Assignment assignment : assignments) {
+      if (rewriteDecimalIncrement(assignment, scope)) {
+        continue;
+      }
       RowOperand values =
           assignment.columns().size() == 1
               ? RowOperand.of(List.of(expressions.rewrite(assignment.value(), scope)))
@@ -103,16 +108,52 @@ final class ChangeRewriter {
     }
   }
 
+  /**
+   * Rewrites {@code SET balance = balance - ?} to arithmetic on whole units, such as cents. The
+   * general form would call a Java function on every replica.
+   *
+   * @return false if the assignment has another form
+   */
+  private boolean rewriteDecimalIncrement(Assignment assignment, NameScope scope)
+      throws StatementException, SQLException {
+    Expression sum = assignment.value().ungrouped();
+    String name = assignment.columns().get(0);
+    ColumnType type = schema.targetType(table, name);
+    if (!type.hasWholeUnits()
+        || !checksReject()
+        || sum.form() != Form.ARITHMETIC
+        || !List.of("+", "-").contains(sum.name())
+        || sum.operand(0).form() != Form.COLUMN
+        || sum.operand(1).form() != Form.PARAMETER) {
+      return false;
+    }
+    Operand column = expressions.rewrite(sum.operand(0), scope);
+    if (!column.type().equals(OperandType.of(type))
+        || !context.convertParameter(sum.operand(1), type, Use.ADD, table.name() + "." + name)) {
+      return false;
+    }
+    String parameter = context.text.current(sum.operand(1).span());
+    context.text.replace(
+        sum.span(),
+        "round(round(%1$s * 1e%2$s) %3$s %4$s) / 1e%2$s"
+            .formatted(column.sql(), type.scale(), sum.name(), parameter));
+    return true;
+  }
+
+  /**
+   * Returns whether a column's CHECK can be relied on to reject a bad value. Under OR IGNORE it
+   * cannot, because a failed CHECK only skips the row. A trigger may inherit OR IGNORE from the
+   * statement that fires it.
+   */
+  private boolean checksReject() {
+    return !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
+  }
+
   private void assign(List<String> names, RowOperand row) throws StatementException, SQLException {
-    // Decide whether the column's CHECK can be relied on to reject a bad value. Under OR IGNORE it
-    // cannot, because a failed CHECK only skips the row. A trigger may inherit OR IGNORE from the
-    // statement that fires it.
-    boolean checked =
-        !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
     for (int i = 0; i < Math.min(names.size(), row.width()); i++) {
       ColumnType type = schema.targetType(table, names.get(i));
       String label = table.name() + "." + names.get(i);
-      row.set(i, expressions.casts.assign(row.get(i), type, label, checked));
+      row.set(i, expressions.casts.assign(row.get(i), type, label, checksReject()));
     }
     row.write(context);
   }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.ParameterCheck.Rule;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ final class ComparisonRules {
    * can use their indexes.
    */
   List<Operand> compare(String operator, List<Operand> operands) throws StatementException {
-    operands = withUnroundedQuotient(operands);
+    operands = PaddingRules.forComparison(withUnroundedQuotient(operands));
+    operands.forEach(context::put);
     context.requireOneDateType(operands);
     Operand anchor = anchor(operands);
     if (anchor.is(Kind.PERIOD)) {
@@ -43,10 +45,9 @@ final class ComparisonRules {
       if (!isCompatible(operand, anchor.type())) {
         throw TypeErrors.noOperator(anchor, operator, operand);
       }
-      if (operand.is(Form.PARAMETER)
-          && anchor.is(Kind.TEXT)
-          && (anchor.is(Form.JSON_PATH) || isOrdering(operator))) {
-        context.requireText(operand);
+      if (operand.is(Form.PARAMETER) && anchor.is(Kind.TEXT)) {
+        boolean mayBeFlag = !anchor.is(Form.JSON_PATH) && !isOrdering(operator);
+        context.checkParameters(operand, mayBeFlag ? Rule.TEXT_OR_BOOLEAN : Rule.NO_NUMBER);
       }
       // Leave the column unconverted in comparisons like text_column > datetime('now'). Wrapping
       // the column in a conversion function would prevent SQLite from using its index.
@@ -130,7 +131,7 @@ final class ComparisonRules {
       // As in PostgreSQL, a string literal that is compared with a date is cast to DATE, which
       // drops any time of day.
       Use use = type.is(Kind.DATE) && operand.is(Form.STRING) ? Use.CAST : Use.COMPARE;
-      return operand.with(casts.convert(operand, type.toColumnType(), use, column), type);
+      return operand.with(casts.convert(operand, type.toConversionTarget(), use, column), type);
     }
     return operand;
   }
@@ -142,7 +143,7 @@ final class ComparisonRules {
   OperandType unify(List<Operand> alternatives) throws StatementException {
     OperandType common = commonType(alternatives);
     if (common.isUntyped()) {
-      return common.is(Kind.TEXT) ? unifyTexts(alternatives, common) : common;
+      return PaddingRules.unify(context, alternatives, common);
     }
     OperandType result = common;
     for (Operand operand : alternatives) {
@@ -150,6 +151,9 @@ final class ComparisonRules {
         throw TypeErrors.mismatch(operand, "an alternative to " + common.description());
       }
       boolean mayHaveTime = common.is(Kind.DATE) && isOpen(operand) && !operand.is(Form.STRING);
+      if (mayHaveTime && operand.is(Kind.ANY) && !operand.adapts()) {
+        context.checkParameters(operand, Rule.NO_TIMESTAMP);
+      }
       Operand converted =
           context.put(
               mayHaveTime ? DateTimeRules.requireDate(operand) : adapt(operand, common, null));
@@ -163,32 +167,6 @@ final class ComparisonRules {
         }
         result = withUnknownValue(result, operand);
       }
-    }
-    return result;
-  }
-
-  /**
-   * Gives literals the type CHAR if all other alternatives have it, and returns the common type.
-   */
-  private OperandType unifyTexts(List<Operand> alternatives, OperandType common)
-      throws StatementException {
-    OperandType typed =
-        commonType(alternatives.stream().filter(operand -> !operand.is(Form.STRING)).toList());
-    if (!typed.isFixedLength()) {
-      return common;
-    }
-    List<Operand> literals =
-        alternatives.stream().filter(operand -> operand.is(Form.STRING)).toList();
-    OperandType result = typed;
-    for (Operand literal : literals) {
-      result = result.or(OperandType.fixedLength(((String) literal.literal()).length()));
-    }
-    if (typed.size() == 1 && result.size() > 1) {
-      // A blank CHAR(1) is stored as one space, which no value of a longer CHAR equals.
-      return common;
-    }
-    for (Operand literal : literals) {
-      context.put(adapt(literal, result, null));
     }
     return result;
   }

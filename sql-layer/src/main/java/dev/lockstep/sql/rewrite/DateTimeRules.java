@@ -4,6 +4,7 @@ import dev.lockstep.sql.compute.CalendarInterval;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
@@ -131,8 +132,11 @@ final class DateTimeRules {
         other.is(Kind.DATE)
             ? OperandType.DATE
             : other.is(Kind.TIME) ? OperandType.TIME : OperandType.TIMESTAMP;
+    // A bound text with an offset is an instant, such as an OffsetDateTime from jOOQ.
+    OperandType target = type.with(Trait.ZONED, other.hasZone() || !operand.is(Form.STRING));
     return operand.with(
-        casts.convert(operand, type.toColumnType(), ParameterCoercion.Use.CAST, null), type);
+        casts.convert(operand, target.toConversionTarget(), ParameterCoercion.Use.CAST, null),
+        type);
   }
 
   /**
@@ -140,7 +144,8 @@ final class DateTimeRules {
    */
   private static OperandType resultType(OperandType left, String operator, OperandType right) {
     int scale = Math.max(OperandType.TIMESTAMP.scale(), Math.max(left.scale(), right.scale()));
-    OperandType timestamp = OperandType.TIMESTAMP.withScale(scale);
+    OperandType timestamp =
+        OperandType.TIMESTAMP.withScale(scale).with(Trait.ZONED, left.hasZone());
     return switch (letter(left) + operator + letter(right)) {
       case "m+n", "m-n" -> left.is(Kind.DATE) && right.scale() == 0 ? OperandType.DATE : null;
       case "m+u", "m-u", "m+p", "m-p" -> left.hasDate() ? timestamp : left.withScale(scale);

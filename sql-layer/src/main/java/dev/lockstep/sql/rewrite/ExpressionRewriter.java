@@ -4,12 +4,14 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -98,10 +100,14 @@ final class ExpressionRewriter {
       }
       case NOW -> {
         String function = SqlNames.lower(node.name().substring("CURRENT_".length()));
-        yield context.keep(node, DateTimeRules.typeOfSqliteFunction(function, List.of()));
+        yield context.keep(
+            node,
+            DateTimeRules.typeOfSqliteFunction(function, List.of())
+                .with(Trait.ZONED, function.equals("timestamp")));
       }
       case COLUMN -> column(node, scope);
       case GROUP -> operands.get(0).at(node, context.text.current(node.span()));
+      case CONDITION -> casts.toCondition(operands.get(0));
       case COLLATE -> context.keep(node, operands.get(0).type().withCollation(node.name()));
       case SIGN -> sign(node, operands.get(0));
       case ARITHMETIC -> arithmetic(node, operands.get(0), operands.get(1));
@@ -113,8 +119,7 @@ final class ExpressionRewriter {
       case SEARCHED_CASE -> {
         Relation.Column element = LateralRows.elementReadBy(node, scope);
         yield context.keep(
-            node,
-            element == null ? comparisons.unify(CallRules.results(operands)) : element.type());
+            node, element == null ? comparisons.unify(caseResults(operands)) : element.type());
       }
       case CAST ->
           SqlNames.same("INTERVAL", node.name())
@@ -125,9 +130,10 @@ final class ExpressionRewriter {
       case SORT_KEY ->
           NullOrder.explicit(
               context, node, operands.get(0).type(), scope.isNotNull(node.operand(0)));
-      case SUBQUERY, EXISTS -> {
-        OperandType first = queries.query(node.query(), scope).type(0);
-        yield context.keep(node, node.form() == Form.EXISTS ? OperandType.BOOLEAN : first);
+      case SUBQUERY -> context.keep(node, queries.scalarSubquery(node.query(), scope).type(0));
+      case EXISTS -> {
+        queries.query(node.query(), scope);
+        yield context.keep(node, OperandType.BOOLEAN);
       }
     };
   }
@@ -148,6 +154,9 @@ final class ExpressionRewriter {
       // columns the rewriter does not know.
       sql = "`" + node.name().replace("`", "``") + "`";
     }
+    if (column.type().is(Kind.ANY)) {
+      context.noteUntypedColumn(node);
+    }
     return new Operand(node, sql, column.type(), null, column.label(), null);
   }
 
@@ -158,7 +167,9 @@ final class ExpressionRewriter {
    */
   private void checkRewritten(Expression node, NameScope scope)
       throws StatementException, SQLException {
-    if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER || node.query() != null) {
+    if (node.query() != null) {
+      queries.query(node.query(), scope);
+    } else if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER) {
       rewrite(node, scope);
     } else if (node.form() == Form.CAST && node.name().startsWith(Calculation.UNITS_TYPE)) {
       checkUnits(node, scope);
@@ -242,7 +253,7 @@ final class ExpressionRewriter {
   }
 
   private Operand concatenation(Expression node, List<Operand> operands) throws StatementException {
-    List<Operand> texts = toTexts(operands);
+    List<Operand> texts = toTexts(operands.stream().map(PaddingRules::withoutPadding).toList());
     return LikeRules.isIlikeMarker(node)
         ? new Operand(node, texts.get(1).sql(), OperandType.TEXT)
         : context.keep(node, OperandType.TEXT);
@@ -262,8 +273,14 @@ final class ExpressionRewriter {
       compared.add(operands.get(when));
     }
     comparisons.compare("=", compared);
-    return context.keep(
-        node, comparisons.unify(CallRules.results(operands.subList(1, operands.size()))));
+    return context.keep(node, comparisons.unify(caseResults(operands.subList(1, operands.size()))));
+  }
+
+  /** Returns the results of a CASE with ELSE first, because PostgreSQL prefers the type of ELSE. */
+  private static List<Operand> caseResults(List<Operand> branches) {
+    List<Operand> results = new ArrayList<>(CallRules.results(branches));
+    Collections.rotate(results, branches.size() % 2);
+    return results;
   }
 
   private Operand window(Expression node, List<Operand> keys) throws StatementException {
@@ -287,7 +304,16 @@ final class ExpressionRewriter {
       throws StatementException, SQLException {
     List<RowOperand> rows = new ArrayList<>();
     for (Expression side : node.operands()) {
-      rows.add(row(side, scope));
+      Expression inner = side.ungrouped();
+      boolean isSet =
+          node.name().endsWith("IN")
+              && node.operands().size() == 2
+              && !rows.isEmpty()
+              && inner.form() == Form.SUBQUERY;
+      rows.add(
+          isSet
+              ? RowOperand.ofQuery(inner.query(), queries.query(inner.query(), scope))
+              : row(side, scope));
     }
     int width = rows.stream().mapToInt(RowOperand::width).min().orElse(0);
     for (int i = 0; i < width; i++) {
@@ -313,7 +339,8 @@ final class ExpressionRewriter {
   RowOperand row(Expression node, NameScope scope) throws StatementException, SQLException {
     Expression inner = node.ungrouped();
     return switch (inner.form()) {
-      case SUBQUERY -> RowOperand.ofQuery(inner.query(), queries.query(inner.query(), scope));
+      case SUBQUERY ->
+          RowOperand.ofQuery(inner.query(), queries.scalarSubquery(inner.query(), scope));
       case ROW -> RowOperand.of(rewriteAll(inner.operands(), scope));
       default -> RowOperand.of(List.of(rewriteChecked(node, scope)));
     };

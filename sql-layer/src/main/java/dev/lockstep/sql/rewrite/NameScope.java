@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -16,7 +17,8 @@ import java.util.Set;
 final class NameScope {
   private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
 
-  private record Entry(String alias, Relation relation) {}
+  /** A table or subquery of the FROM clause. */
+  record Entry(String alias, Relation relation) {}
 
   private final NameScope outer;
   private final List<Entry> entries = new ArrayList<>();
@@ -130,6 +132,29 @@ final class NameScope {
       }
     }
     return new Relation(found, known);
+  }
+
+  /** Returns the FROM item of this query that has a column, or null if there is none. */
+  Entry sourceOf(String qualifier, String name) {
+    for (Entry entry : entries) {
+      if ((qualifier == null || SqlNames.same(qualifier, entry.alias()))
+          && entry.relation().column(name) != null) {
+        return entry;
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether the node refers to the named column of a FROM item. */
+  boolean isColumn(Expression node, Entry source, String name) {
+    return node.form() == Expression.Form.COLUMN
+        && SqlNames.same(node.name(), name)
+        && Objects.equals(sourceOf(node.qualifier(), name), source);
+  }
+
+  /** Returns the only FROM item of this query, or null if there are none or several. */
+  Entry onlySource() {
+    return entries.size() == 1 ? entries.get(0) : null;
   }
 
   /**

@@ -42,7 +42,7 @@ final class NumberRules {
     Calculation result = Calculation.of(left).apply(operator, second);
     OperandType type = result.type();
     if (operator.equals("/") && type.is(Kind.ANY) && (hidesType(left) || hidesType(right))) {
-      context.requireIntegerAlternatives();
+      context.requireIntegerAlternatives(node);
     }
     boolean divides = operator.equals("/") || operator.equals("%");
     boolean cannotFail = !divides || second.isNonZeroConstant() || isNullIfZero(right);
@@ -150,9 +150,8 @@ final class NumberRules {
     boolean decimal =
         arguments.stream().anyMatch(argument -> argument.is(Kind.DECIMAL))
             && arguments.stream().noneMatch(argument -> argument.is(Kind.REAL));
-    return decimal
-        ? write(node, Calculation.of(context.keep(node, OperandType.NUMERIC)))
-        : context.keep(node, OperandType.REAL);
+    Operand call = DomainRules.finite(context.keep(node, OperandType.REAL), arguments);
+    return decimal ? write(node, Calculation.of(call.with(call.sql(), OperandType.NUMERIC))) : call;
   }
 
   Operand sum(Expression node, Operand term) throws StatementException {

@@ -7,6 +7,8 @@ import dev.lockstep.sql.value.Decimals;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * The static type of an expression.
@@ -15,10 +17,9 @@ import java.math.RoundingMode;
  * @param scale the maximum number of decimal places of a number, or of the seconds of a time
  * @param magnitude an upper bound of a number's absolute value, used to omit unnecessary overflow
  *     checks
- * @param ignoresCase whether the collation is NOCASE
  */
 record OperandType(
-    Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase, Variant variant) {
+    Kind kind, int size, int scale, BigDecimal magnitude, Set<Trait> traits, Variant variant) {
   /**
    * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
    * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
@@ -51,6 +52,16 @@ record OperandType(
     PERIOD
   }
 
+  /** A property that affects comparisons, but not how a value is stored or returned. */
+  enum Trait {
+    /** The collation is NOCASE. */
+    IGNORES_CASE,
+    /** The type is VARCHAR, not TEXT, so a comparison with a CHAR ignores trailing blanks. */
+    VARYING,
+    /** The timestamp is computed from {@code now()} or from a TIMESTAMPTZ. */
+    ZONED
+  }
+
   static final int UNLIMITED = ColumnType.UNLIMITED;
   static final BigDecimal UNBOUNDED = BigDecimal.ONE.scaleByPowerOfTen(400);
   static final BigDecimal LONG_MAGNITUDE = BigDecimal.valueOf(Long.MIN_VALUE).negate();
@@ -75,7 +86,7 @@ record OperandType(
   }
 
   private OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
-    this(kind, size, scale, magnitude, false, Variant.PLAIN);
+    this(kind, size, scale, magnitude, Set.of(), Variant.PLAIN);
   }
 
   static OperandType of(Kind kind) {
@@ -99,7 +110,7 @@ record OperandType(
               type.size(),
               type.scale(),
               UNBOUNDED,
-              false,
+              Set.of(),
               type.variant());
     };
   }
@@ -123,11 +134,39 @@ record OperandType(
   }
 
   OperandType withScale(int digits) {
-    return new OperandType(kind, size, digits, magnitude, false, variant);
+    return new OperandType(kind, size, digits, magnitude, traits, variant);
   }
 
   OperandType withCollation(String name) {
-    return new OperandType(kind, size, scale, magnitude, SqlNames.same("NOCASE", name), variant);
+    return with(Trait.IGNORES_CASE, SqlNames.same("NOCASE", name));
+  }
+
+  OperandType with(Trait trait, boolean present) {
+    Set<Trait> changed = new HashSet<>(traits);
+    if (present) {
+      changed.add(trait);
+    } else {
+      changed.remove(trait);
+    }
+    return new OperandType(kind, size, scale, magnitude, changed, variant);
+  }
+
+  /** Returns a copy that tells VARCHAR from TEXT by the type name as the user wrote it. */
+  OperandType declaredAs(String declaration) {
+    return with(Trait.VARYING, is(Kind.TEXT) && SqlNames.upper(declaration).contains("VAR"));
+  }
+
+  boolean ignoresCase() {
+    return traits.contains(Trait.IGNORES_CASE);
+  }
+
+  boolean isVarying() {
+    return traits.contains(Trait.VARYING);
+  }
+
+  /** Returns whether PostgreSQL's type of the expression is TIMESTAMPTZ. */
+  boolean hasZone() {
+    return is(Kind.TIMESTAMP) && (variant == Variant.WITH_ZONE || traits.contains(Trait.ZONED));
   }
 
   /** Returns the type CHAR(length). */
@@ -140,7 +179,8 @@ record OperandType(
   }
 
   OperandType plain() {
-    return new OperandType(kind, size, scale, magnitude, ignoresCase, Variant.PLAIN);
+    return new OperandType(kind, size, scale, magnitude, traits, Variant.PLAIN)
+        .with(Trait.VARYING, false);
   }
 
   boolean is(Kind other) {
@@ -195,12 +235,14 @@ record OperandType(
    */
   OperandType or(OperandType other) {
     return new OperandType(
-        kind.compareTo(other.kind) > 0 ? kind : other.kind,
-        wider(size, other.size),
-        isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
-        magnitude.max(other.magnitude),
-        ignoresCase || other.ignoresCase,
-        variant == other.variant ? variant : Variant.PLAIN);
+            kind.compareTo(other.kind) > 0 ? kind : other.kind,
+            wider(size, other.size),
+            isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
+            magnitude.max(other.magnitude),
+            traits,
+            variant == other.variant ? variant : Variant.PLAIN)
+        .with(Trait.IGNORES_CASE, ignoresCase() || other.ignoresCase())
+        .with(Trait.ZONED, hasZone() || other.hasZone());
   }
 
   private static int wider(int one, int other) {
@@ -210,6 +252,13 @@ record OperandType(
   /** Returns the number of digits of this decimal type's largest value. The scale must be known. */
   int precision() {
     return Math.max(1, magnitude.precision() - magnitude.scale() + scale);
+  }
+
+  /** Returns the type to which a literal or parameter beside this expression is converted. */
+  ColumnType toConversionTarget() {
+    return hasZone()
+        ? new ColumnType(ColumnType.Kind.TIMESTAMP, size, scale, Variant.WITH_ZONE)
+        : toColumnType();
   }
 
   ColumnType toColumnType() {

@@ -8,9 +8,14 @@ import java.util.stream.IntStream;
  * The columns of a table, view or query.
  *
  * @param complete false if the columns are not known, as for a system table
+ * @param primaryKey the names of the key columns of a table; otherwise empty
  */
-record Relation(List<Column> columns, boolean complete) {
+record Relation(List<Column> columns, boolean complete, List<String> primaryKey) {
   static final Relation UNKNOWN = new Relation(List.of(), false);
+
+  Relation(List<Column> columns, boolean complete) {
+    this(columns, complete, List.of());
+  }
 
   /**
    * A column of a table, view or query.
@@ -62,7 +67,7 @@ record Relation(List<Column> columns, boolean complete) {
   /** Returns a copy in which every column is nullable, as on the optional side of an outer join. */
   Relation nullable() {
     return new Relation(
-        columns.stream().map(column -> column.withNotNull(false)).toList(), complete);
+        columns.stream().map(column -> column.withNotNull(false)).toList(), complete, primaryKey);
   }
 
   /**

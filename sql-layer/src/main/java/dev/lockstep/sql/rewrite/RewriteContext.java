@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,7 +62,10 @@ final class RewriteContext {
    */
   private final Set<Integer> integerAlternatives = new TreeSet<>();
 
-  private final List<ParameterCheck> checks = new ArrayList<>();
+  /** The character offsets of the references to columns whose type is unknown. */
+  private final NavigableSet<Integer> untypedColumns = new TreeSet<>();
+
+  private final Set<ParameterCheck> checks = new LinkedHashSet<>();
 
   /**
    * Creates the context for one rewriting pass.
@@ -125,9 +130,13 @@ final class RewriteContext {
     }
   }
 
-  /** Adds a bind-time check that rejects a number for a parameter that is compared with a text. */
-  void requireText(Operand parameter) {
-    checks.add(new ParameterCheck(Rule.NO_NUMBER, List.copyOf(parametersOf(parameter))));
+  /** Adds a bind-time check of the parameters that determine the operand's type. */
+  void checkParameters(Operand operand, Rule rule) {
+    checks.add(new ParameterCheck(rule, List.copyOf(parametersOf(operand))));
+  }
+
+  void noteUntypedColumn(Expression column) {
+    untypedColumns.add(column.span().start());
   }
 
   void noteAlternativeToInteger(Operand alternative) {
@@ -136,14 +145,24 @@ final class RewriteContext {
 
   /**
    * Adds a bind-time check that rejects decimals for parameters that take the place of an integer,
-   * as in {@code coalesce(qty, ?) / 2}. The check covers all such parameters seen so far, because
-   * any of them could reach the division through a subquery.
+   * as in {@code coalesce(qty, ?) / 2}. If the division uses an untyped column or a subquery,
+   * parameters from elsewhere in the statement could reach it, so the check covers them too.
    */
-  void requireIntegerAlternatives() {
-    if (!integerAlternatives.isEmpty()) {
-      checks.add(new ParameterCheck(Rule.NO_DECIMAL, List.copyOf(integerAlternatives)));
-      integerAlternatives.clear();
+  void requireIntegerAlternatives(Expression division) {
+    Span span = division.span();
+    List<Integer> numbers = new ArrayList<>(integerAlternatives);
+    if (untypedColumns.subSet(span.start(), span.end()).isEmpty()
+        && !division.contains(part -> part.query() != null)) {
+      numbers.removeIf(number -> !occursIn(number, span));
     }
+    if (!numbers.isEmpty()) {
+      checks.add(new ParameterCheck(Rule.NO_DECIMAL, List.copyOf(numbers)));
+    }
+  }
+
+  private boolean occursIn(int parameter, Span span) {
+    return parameters.get(parameter).keySet().stream()
+        .anyMatch(place -> place.start() >= span.start() && place.end() <= span.end());
   }
 
   /**

@@ -63,14 +63,22 @@ final class SchemaTypes {
   }
 
   static Relation relationOf(CatalogTable table) {
-    Map<String, String> collations =
-        table.createTable() == null
-            ? Map.of()
-            : new TableElements(table.createTable()).collations();
+    Map<String, String> collations = Map.of();
+    List<String> primaryKey = new ArrayList<>();
+    if (table.createTable() != null) {
+      TableElements elements = new TableElements(table.createTable());
+      collations = elements.collations();
+      elements
+          .clauses(TableElements.Kind.PRIMARY_KEY)
+          .forEach(key -> primaryKey.addAll(key.columns()));
+    }
     List<Relation.Column> columns = new ArrayList<>();
     for (CatalogTable.Column column : table.columns()) {
       String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
-      OperandType type = OperandType.of(declaredType(table, column)).withCollation(collation);
+      OperandType type =
+          OperandType.of(declaredType(table, column))
+              .declaredAs(column.declaration())
+              .withCollation(collation);
       String label = table.name() + "." + column.name();
       // Treat hidden columns of virtual tables as NOT NULL, so that no NULLS LAST is added when
       // sorting by them. That clause would disable a full-text table's built-in handling of ORDER
@@ -78,7 +86,7 @@ final class SchemaTypes {
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
       columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
     }
-    return new Relation(columns, true);
+    return new Relation(columns, true, primaryKey);
   }
 
   static ColumnType declaredType(CatalogTable table, CatalogTable.Column column) {

@@ -23,6 +23,9 @@ final class SelectRewriter {
   /** The result columns of one SELECT, with {@code *} expanded to individual columns. */
   private record Results(List<Operand> values, Relation relation) {}
 
+  /** The result columns of a query, and the names that its first SELECT can use. */
+  private record ResolvedQuery(Relation result, NameScope firstScope) {}
+
   final ExpressionRewriter expressions;
   private final RewriteContext context;
   private final SchemaTypes schema;
@@ -45,6 +48,22 @@ final class SelectRewriter {
    */
   Relation query(QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
       throws StatementException, SQLException {
+    return rewrite(query, outer, afterFirstSelect).result();
+  }
+
+  /** Rewrites a subquery that stands for one value or row, and returns its result columns. */
+  Relation scalarSubquery(QueryTree query, NameScope outer)
+      throws StatementException, SQLException {
+    ResolvedQuery resolved = rewrite(query, outer, first -> {});
+    if (!ScalarSubquery.hasAtMostOneRow(context, query, resolved.firstScope())) {
+      ScalarSubquery.addCheck(context, query, resolved.result());
+    }
+    return resolved.result();
+  }
+
+  private ResolvedQuery rewrite(
+      QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
+      throws StatementException, SQLException {
     NameScope common = with(query.with(), outer);
     List<Results> selects = new ArrayList<>();
     List<NameScope> scopes = new ArrayList<>();
@@ -52,6 +71,7 @@ final class SelectRewriter {
       NameScope scope = new NameScope(common);
       scopes.add(scope);
       selects.add(select(select, scope, common));
+      Grouping.check(select, query.selects().size() == 1 ? query.orderBy() : List.of(), scope);
       if (selects.size() == 1) {
         afterFirstSelect.accept(selects.get(0).relation());
       }
@@ -64,7 +84,7 @@ final class SelectRewriter {
     if (!query.selects().get(0).isValues()) {
       keepLabels(query.selects().get(0).outputs());
     }
-    return result;
+    return new ResolvedQuery(result, scopes.get(0));
   }
 
   /**
@@ -128,7 +148,10 @@ final class SelectRewriter {
    * column.
    */
   List<Operand> values(Select select, NameScope outer) throws StatementException, SQLException {
-    return select(select, new NameScope(outer), outer).values();
+    NameScope scope = new NameScope(outer);
+    Results results = select(select, scope, outer);
+    Grouping.check(select, List.of(), scope);
+    return results.values();
   }
 
   private Results select(Select select, NameScope scope, NameScope outer)
@@ -211,6 +234,7 @@ final class SelectRewriter {
       Column one = scope.relation(null).column(name);
       Column other = right.column(name);
       if (one != null && other != null) {
+        PaddingRules.checkJoinColumns(one.operand(name), other.operand(name));
         scope.retype(
             one, expressions.comparisons.unify(List.of(one.operand(name), other.operand(name))));
         merged.add(name);

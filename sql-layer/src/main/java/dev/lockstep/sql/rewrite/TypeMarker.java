@@ -1,6 +1,9 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.OperandType.Trait;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.ColumnType.Variant;
 import java.util.regex.Matcher;
@@ -16,7 +19,7 @@ final class TypeMarker {
   private static final Pattern NAME =
       Pattern.compile(
           "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD"
-              + "|CHAR|TIMESTAMPTZ)"
+              + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)"
               + "(?:_TEXT)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:, ?(\\d{1,3}))?\\))?");
 
   private TypeMarker() {}
@@ -24,6 +27,8 @@ final class TypeMarker {
   static String around(String sql, OperandType type) {
     if (type.isFixedLength()) {
       return "CAST(" + sql + " AS LOCKSTEP_CHAR_TEXT(" + type.size() + "))";
+    } else if (type.isVarying()) {
+      return "CAST(" + sql + " AS LOCKSTEP_VARCHAR_TEXT)";
     }
     String name = type.variant() == Variant.WITH_ZONE ? "TIMESTAMPTZ" : type.kind().name();
     // Types that are stored as strings get the suffix _TEXT. Without TEXT in the type name,
@@ -41,6 +46,11 @@ final class TypeMarker {
     return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + name + suffix + ")";
   }
 
+  /** Returns whether the node is a marker around an expression that was rewritten earlier. */
+  static boolean isMarker(Expression node) {
+    return node.form() == Form.CAST && read(node.name()) != null;
+  }
+
   /**
    * Returns the type that a generated type name such as {@code LOCKSTEP_DECIMAL(11,2)} stands for.
    * Returns null for an ordinary type name.
@@ -54,6 +64,8 @@ final class TypeMarker {
     int scale = name.group(3) == null ? 0 : Integer.parseInt(name.group(3));
     if (name.group(1).equals("CHAR")) {
       return first > 0 ? OperandType.fixedLength(first) : null;
+    } else if (name.group(1).equals("VARCHAR")) {
+      return OperandType.TEXT.with(Trait.VARYING, true);
     } else if (name.group(1).equals("TIMESTAMPTZ")) {
       return OperandType.of(ColumnType.of("TIMESTAMPTZ")).withScale(first);
     }

@@ -45,6 +45,8 @@ public record Expression(
     STAR,
     /** Parentheses around one expression. */
     GROUP,
+    /** The place of a condition, as after WHERE or beside AND. The operand is the condition. */
+    CONDITION,
     /** Parentheses around several expressions. */
     ROW,
     COLLATE,
@@ -96,7 +98,7 @@ public record Expression(
     return new Expression(form, span, name, null, operands, List.of(), null);
   }
 
-  static Expression ofName(Form form, Span span, String qualifier, String name) {
+  public static Expression ofName(Form form, Span span, String qualifier, String name) {
     return new Expression(form, span, name, qualifier, List.of(), List.of(), null);
   }
 
@@ -110,7 +112,7 @@ public record Expression(
 
   /** Returns this expression without enclosing parentheses: {@code a} for {@code ((a))}. */
   public Expression ungrouped() {
-    return form == Form.GROUP ? operand(0).ungrouped() : this;
+    return form == Form.GROUP || form == Form.CONDITION ? operand(0).ungrouped() : this;
   }
 
   /**

@@ -99,6 +99,22 @@ final class ExpressionParser {
     return tokens.accept(keywords) ? list() : List.of();
   }
 
+  /** Parses a clause such as WHERE. Returns an empty list if the keyword does not come next. */
+  List<Expression> conditionAfter(String keyword) throws StatementException {
+    return tokens.accept(keyword) ? List.of(condition()) : List.of();
+  }
+
+  Expression condition() throws StatementException {
+    return asCondition(expression());
+  }
+
+  private static Expression asCondition(Expression value) {
+    // A predicate is always a boolean. Wrapping it would double the depth of a chain of ANDs.
+    return value.form() == Form.PREDICATE
+        ? value
+        : Expression.of(Form.CONDITION, value.span(), "", List.of(value));
+  }
+
   /** Parses an ORDER BY clause. Returns an empty list if none comes next. */
   List<Expression> orderBy() throws StatementException {
     List<Expression> keys = new ArrayList<>();
@@ -138,9 +154,9 @@ final class ExpressionParser {
     } else if (precedenceMin <= EQUALITY && PREDICATES.contains(tokens.peek())) {
       return predicate(left);
     } else if (precedenceMin <= AND && tokens.accept("AND")) {
-      return node(Form.PREDICATE, start, "AND", left, expression(NOT));
+      return node(Form.PREDICATE, start, "AND", asCondition(left), asCondition(expression(NOT)));
     } else if (precedenceMin <= OR && tokens.accept("OR")) {
-      return node(Form.PREDICATE, start, "OR", left, expression(AND));
+      return node(Form.PREDICATE, start, "OR", asCondition(left), asCondition(expression(AND)));
     }
     return null;
   }
@@ -201,7 +217,7 @@ final class ExpressionParser {
     int start = tokens.start();
     String word = tokens.peek();
     if (tokens.accept("NOT")) {
-      return node(Form.PREDICATE, start, word, expression(NOT));
+      return node(Form.PREDICATE, start, word, asCondition(expression(NOT)));
     } else if (tokens.accept("~")) {
       return node(Form.BITWISE, start, word, expression(PREFIX));
     } else if (tokens.acceptAny("-", "+")) {
@@ -285,9 +301,12 @@ final class ExpressionParser {
     if (form == Form.SIMPLE_CASE) {
       operands.add(expression());
     }
-    while (tokens.acceptAny("WHEN", "THEN", "ELSE")) {
+    while (tokens.accept("WHEN")) {
+      operands.add(form == Form.SEARCHED_CASE ? condition() : expression());
+      tokens.expect("THEN");
       operands.add(expression());
     }
+    operands.addAll(clause("ELSE"));
     tokens.expect("END");
     return Expression.of(form, tokens.since(start), "CASE", operands);
   }
@@ -316,14 +335,16 @@ final class ExpressionParser {
     List<Expression> clauses = new ArrayList<>(orderBy());
     tokens.expect(")");
     if (tokens.accept("FILTER", "(", "WHERE")) {
-      clauses.add(expression());
+      clauses.add(condition());
       tokens.expect(")");
     }
     if (!tokens.peek(1).equals(",") && !tokens.peek(1).equals("FROM") && tokens.accept("OVER")) {
       if (tokens.at("(")) {
         clauses.add(window());
       } else {
+        int windowName = tokens.start();
         tokens.next();
+        clauses.add(node(Form.WINDOW, windowName, ""));
       }
     }
     return new Expression(Form.CALL, tokens.since(start), name, null, arguments, clauses, null);

@@ -69,7 +69,7 @@ final class QueryParser {
         do {
           List<Output> row =
               expressions.arguments().stream().map(value -> new Output(value, null)).toList();
-          selects.add(new Select(true, false, row, List.of(), null, List.of()));
+          selects.add(new Select(true, false, row, List.of(), null, List.of(), List.of()));
         } while (tokens.accept(","));
       } else {
         selects.add(select());
@@ -98,7 +98,8 @@ final class QueryParser {
     Join table = new Join(source(), null, Set.of(), List.of(), null);
     Span span = tokens.since(start);
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
-    Select select = new Select(false, false, List.of(star), List.of(table), null, List.of());
+    Select select =
+        new Select(false, false, List.of(star), List.of(table), null, List.of(), List.of());
     return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
   }
 
@@ -124,11 +125,12 @@ final class QueryParser {
     tokens.accept("ALL");
     List<Output> outputs = outputs();
     List<Join> from = from();
-    List<Expression> clauses = new ArrayList<>(expressions.clause("WHERE"));
+    List<Expression> clauses = new ArrayList<>(expressions.conditionAfter("WHERE"));
     Expression where = clauses.isEmpty() ? null : clauses.get(0);
     mergesRows |= tokens.at("GROUP");
-    clauses.addAll(expressions.clause("GROUP", "BY"));
-    clauses.addAll(expressions.clause("HAVING"));
+    List<Expression> groupBy = expressions.clause("GROUP", "BY");
+    clauses.addAll(groupBy);
+    clauses.addAll(expressions.conditionAfter("HAVING"));
     if (tokens.accept("WINDOW")) {
       do {
         tokens.next();
@@ -136,7 +138,7 @@ final class QueryParser {
         clauses.add(expressions.window());
       } while (tokens.accept(","));
     }
-    return new Select(false, mergesRows, outputs, from, where, clauses);
+    return new Select(false, mergesRows, outputs, from, where, groupBy, clauses);
   }
 
   List<Output> outputs() throws StatementException {
@@ -180,7 +182,7 @@ final class QueryParser {
       QueryTree.Source source = source();
       String alias = alias();
       skipIndexHint();
-      Expression on = tokens.accept("ON") ? expressions.expression() : null;
+      Expression on = tokens.accept("ON") ? expressions.condition() : null;
       List<String> using = tokens.accept("USING") ? tokens.names() : List.of();
       joins.add(new Join(source, alias, Set.copyOf(words), using, on));
       words.clear();

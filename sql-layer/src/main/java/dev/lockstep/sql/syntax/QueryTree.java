@@ -32,6 +32,7 @@ public record QueryTree(
       List<Output> outputs,
       List<Join> from,
       Expression where,
+      List<Expression> groupBy,
       List<Expression> clauses) {}
 
   /** An entry in the list of SELECT or RETURNING. The alias may be null. */

@@ -85,7 +85,7 @@ public final class SqliteParser {
       List<Expression> index = tokens.at("(") ? indexExpressions() : List.of();
       tokens.expect("DO");
       tokens.acceptAny("NOTHING", "UPDATE");
-      upserts.add(new Upsert(index, assignments(), expressions.clause("WHERE")));
+      upserts.add(new Upsert(index, assignments(), expressions.conditionAfter("WHERE")));
     }
     return new StatementTree.Insert(target, columns, rows, upserts, returning());
   }
@@ -93,7 +93,7 @@ public final class SqliteParser {
   private StatementTree update(Target target) throws StatementException {
     List<Assignment> assignments = assignments();
     List<QueryTree.Join> from = queries.from();
-    List<Expression> clauses = new ArrayList<>(expressions.clause("WHERE"));
+    List<Expression> clauses = new ArrayList<>(expressions.conditionAfter("WHERE"));
     List<QueryTree.Output> returning = returning();
     clauses.addAll(expressions.orderBy());
     clauses.addAll(queries.limits());
@@ -119,7 +119,7 @@ public final class SqliteParser {
 
   private List<Expression> indexExpressions() throws StatementException {
     List<Expression> all = new ArrayList<>(expressions.arguments());
-    all.addAll(expressions.clause("WHERE"));
+    all.addAll(expressions.conditionAfter("WHERE"));
     return all;
   }
 
@@ -151,7 +151,7 @@ public final class SqliteParser {
     }
     String table = tokens.objectName();
     tokens.accept("FOR", "EACH", "ROW");
-    Expression when = tokens.accept("WHEN") ? expressions.expression() : null;
+    Expression when = tokens.accept("WHEN") ? expressions.condition() : null;
     tokens.expect("BEGIN");
     List<StatementTree> body = new ArrayList<>();
     while (!tokens.accept("END")) {

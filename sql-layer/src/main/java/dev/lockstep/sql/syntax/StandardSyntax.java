@@ -132,6 +132,11 @@ public final class StandardSyntax {
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
       case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
+      // Calcite would write CURRENT_TIMESTAMP, which has a time zone.
+      case "LOCALTIMESTAMP" ->
+          is(i + 1, "(") || is(i - 1, "DEFAULT")
+              ? i
+              : replace(i, i, "CAST(CURRENT_TIMESTAMP AS TIMESTAMP(0))");
       case "EXTRACT" ->
           is(i + 1, "(") && is(i + 3, "FROM")
               ? replace(i, i + 3, "lockstep_extract(" + Coercion.literal(unquoted(i + 2)) + ",")

@@ -5,6 +5,7 @@ import static dev.lockstep.sql.value.InvalidValueException.INVALID_TEXT;
 import static dev.lockstep.sql.value.InvalidValueException.OUT_OF_RANGE;
 import static dev.lockstep.sql.value.InvalidValueException.TOO_LONG;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -55,7 +56,28 @@ public final class Coercion {
         && assign(value, ColumnType.TEXT, null) instanceof String text) {
       return unpadded(cut(text, type.size()), type);
     }
+    refuseIgnoredOffset(value, type);
     return assign(value, type, null);
+  }
+
+  /**
+   * Rejects a text with a UTC offset, such as '2026-01-31 10:00+02:00', if the target type is
+   * TIMESTAMP without time zone. PostgreSQL ignores the offset, whereas SQLite and MySQL apply it,
+   * so either behavior would surprise some users.
+   */
+  public static void refuseIgnoredOffset(Object value, ColumnType type)
+      throws InvalidValueException {
+    if (type.kind() == ColumnType.Kind.TIMESTAMP
+        && type.variant() != ColumnType.Variant.WITH_ZONE
+        && value instanceof String text
+        && !Timestamps.isStored(text, ColumnType.SECOND_SCALE_MAX)
+        && Timestamps.hasOffset(text)) {
+      throw new InvalidValueException(
+          SqlState.NOT_SUPPORTED.code(),
+          "a TIMESTAMP has no time zone; remove the offset of "
+              + shown(text)
+              + ", or cast the text to TIMESTAMPTZ to convert it to UTC");
+    }
   }
 
   /**
@@ -84,6 +106,28 @@ public final class Coercion {
         case TIMESTAMP -> timestamp(value, secondScale);
         case BOOLEAN, REAL, UUID, ANY -> convert(value, type);
       };
+    } catch (InvalidValueException cause) {
+      throw explained(cause, value, type, column);
+    }
+  }
+
+  /**
+   * Converts a number to the units of a decimal type, such as cents, for a sum that is then rounded
+   * to whole units. The number is rounded in advance, except for an exact half, whose rounding
+   * depends on the sign of the sum. A double holds every such sum exactly.
+   */
+  static Object addend(Object value, ColumnType type, String column) throws InvalidValueException {
+    if (value == null) {
+      return null;
+    }
+    try {
+      BigDecimal units = Decimals.of(value).movePointRight(type.scale());
+      if (units.scale() == 0) {
+        return Decimals.nearestReal(units);
+      }
+      double down = Decimals.nearestReal(units.setScale(0, RoundingMode.HALF_DOWN));
+      double up = Decimals.nearestReal(units.setScale(0, RoundingMode.HALF_UP));
+      return (down + up) / 2;
     } catch (InvalidValueException cause) {
       throw explained(cause, value, type, column);
     }

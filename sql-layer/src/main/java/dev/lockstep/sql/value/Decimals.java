@@ -129,6 +129,22 @@ public final class Decimals {
     }
   }
 
+  /** Formats a floating-point number as PostgreSQL does: {@code 2}, {@code 0.1}, {@code 1e+15}. */
+  public static String realText(double real) {
+    if (Double.isInfinite(real)) {
+      return real > 0 ? "Infinity" : "-Infinity";
+    }
+    BigDecimal decimal = roundTrip(real);
+    int exponent = integerDigits(decimal) - 1;
+    if (exponent >= -4 && exponent < DIGITS_MAX) {
+      return decimal.toPlainString();
+    }
+    return decimal.scaleByPowerOfTen(-exponent).toPlainString()
+        + (exponent < 0 ? "e-" : "e+")
+        + (Math.abs(exponent) < 10 ? "0" : "")
+        + Math.abs(exponent);
+  }
+
   /** Whether a decimal has no digits after the point, and fits 64 bits. */
   static boolean isLong(BigDecimal decimal) {
     int digits = integerDigits(decimal);

@@ -24,6 +24,9 @@ public final class InvalidValueException extends Exception {
   private static final Pattern ENCODED =
       Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01|54000):(.*)", Pattern.DOTALL);
 
+  /** Matches SQLite's message about the invalid JSON path in {@link #raisingSql}. */
+  private static final Pattern JSON_PATH_ERROR = Pattern.compile("bad JSON path: '(.*)'");
+
   private final String sqlState;
 
   public InvalidValueException(String sqlState, String message) {
@@ -44,11 +47,21 @@ public final class InvalidValueException extends Exception {
   }
 
   /**
+   * Returns an SQL expression that fails with this error. SQLite has no function that raises an
+   * error, but it quotes an invalid JSON path in its message. Other programs can therefore read a
+   * view that contains the expression.
+   */
+  public String raisingSql() {
+    return "json_type('0', " + Coercion.literal(encoded()) + ")";
+  }
+
+  /**
    * Parses an SQLite error message that {@link #encoded} produced. Returns null for any other
    * message.
    */
   public static InvalidValueException decode(String message) {
-    Matcher parts = ENCODED.matcher(message);
+    Matcher path = JSON_PATH_ERROR.matcher(message);
+    Matcher parts = ENCODED.matcher(path.matches() ? path.group(1) : message);
     return parts.matches() ? new InvalidValueException(parts.group(1), parts.group(2)) : null;
   }
 }

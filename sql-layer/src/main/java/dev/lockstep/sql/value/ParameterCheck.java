@@ -18,10 +18,17 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
      * strings.
      */
     ONE_DATE_TYPE,
+    /** The parameters must not be timestamps, because their expression has been typed as a date. */
+    NO_TIMESTAMP,
     /**
      * The parameters must not be numbers, because they are compared as texts: '10' precedes '5'.
      */
     NO_NUMBER,
+    /**
+     * Like {@link #NO_NUMBER}, but admits booleans, which arrive as 0 and 1. Libraries such as
+     * Quartz keep booleans in text columns.
+     */
+    TEXT_OR_BOOLEAN,
     /**
      * The parameters must not be decimals, because {@code coalesce(qty, ?) / 2} would still use
      * integer division for {@code qty}.
@@ -37,13 +44,19 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
       Object value = row[number - 1];
       if (rule == Rule.NO_DECIMAL && value instanceof Double) {
         throw refusal(number, "is a decimal in place of an integer that may be divided", "NUMERIC");
-      } else if (rule == Rule.NO_NUMBER && value instanceof Number) {
+      } else if (value instanceof Number
+          && (rule == Rule.NO_NUMBER
+              || (rule == Rule.TEXT_OR_BOOLEAN && !value.equals(0L) && !value.equals(1L)))) {
         throw new InvalidValueException(
             SqlState.DATATYPE_MISMATCH.code(),
             "parameter "
                 + number
                 + " is a number or boolean that is compared with a text; cast the text, or bind a"
                 + " string");
+      } else if (rule == Rule.NO_TIMESTAMP
+          && value instanceof String text
+          && Timestamps.isStored(text, ColumnType.SECOND_SCALE_MAX)) {
+        throw refusal(number, "is a timestamp in place of a date", "TIMESTAMP");
       } else if (rule == Rule.ONE_DATE_TYPE && value instanceof String text) {
         hasDate |= Timestamps.isStoredDate(text);
         hasTimestamp |= Timestamps.isStored(text, ColumnType.SECOND_SCALE_MAX);

@@ -14,13 +14,16 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
   public enum Use {
     ASSIGN,
     CAST,
-    COMPARE;
+    COMPARE,
+    /** The value is added to a decimal column or subtracted from it. */
+    ADD;
 
     /** Converts a value for this use; see {@link Coercion}. */
     public Object convert(Object value, ColumnType type, String column)
         throws InvalidValueException {
       return switch (this) {
         case ASSIGN -> Coercion.assign(value, type, column);
+        case ADD -> Coercion.addend(value, type, column);
         case CAST -> Coercion.cast(value, type);
         case COMPARE -> Coercion.comparand(value, type, column);
       };

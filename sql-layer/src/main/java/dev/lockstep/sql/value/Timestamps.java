@@ -94,7 +94,7 @@ public final class Timestamps {
   }
 
   /** Whether a text is a timestamp with an offset other than that of UTC. */
-  public static boolean hasOffset(String text) {
+  static boolean hasOffset(String text) {
     Matcher fields = WITH_DATE.matcher(text.trim());
     return fields.matches()
         && fields.group("offset") != null

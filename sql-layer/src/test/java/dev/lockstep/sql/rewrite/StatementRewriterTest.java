@@ -7,6 +7,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
 import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.SqlCatalog;
 import dev.lockstep.sql.value.ColumnType;
@@ -125,6 +126,34 @@ final class StatementRewriterTest {
           name::char                                          => 0AL01
           seen = '2026-01-31 02:00+02'                        => 0AL01
           seen = '2026-01-31 00:00+00'                        => 1
+          now() > '1900-01-31 02:00+02'                       => 1
+          now() - INTERVAL '1 day' > '1900-01-31 02:00+02'    => 1
+          localtimestamp > '2000-01-31 02:00+02'              => 0AL01
+          (due || ' 02:00+02')::timestamp                     => 0AL01
+          (due || ' 02:00+02')::timestamptz = seen            => 1
+          sqrt(-qty)                                          => 22003
+          ln((SELECT 0))                                      => 22003
+          exp(1000)                                           => 22003
+          power(NULL, 2)                                      => null
+          sqrt((SELECT 6.25))                                 => 2.5
+          substr(name, qty - 4)                               => Ölmann
+          substring(name, -1)                                 => Ölmann
+          substr(name, -qty)                                  => ann
+          substr(name, qty, -1)                               => 22023
+          substr(name, (SELECT -1), 3)                        => 22023
+          (weight * 2) || ' ' || (weight / 100000)            => 5 2.5e-05
+          'a '::varchar = 'a'::char(3)                        => 1
+          'a '::text = 'a'::char(3)                           => 0
+          coalesce(NULL::char(1), 'ab ') = 'ab  '             => 1
+          length(' '::char(1))                                => 0
+          (SELECT value FROM json_each('[1,2]'))              => 21000
+          qty = (VALUES (3), (4))                             => 21000
+          (qty IN (VALUES (3), (4)))::int                     => 1
+          (SELECT amount FROM log)                            => null
+          (SELECT u.price FROM t u WHERE u.qty = t.qty) - 0.1 => 0.2
+          name, count(*)                                      => 42803
+          NOT name                                            => 42804
+          CASE WHEN 'true' THEN 1 END                         => 1
           """)
   void expressionHasItsValueOrState(String expression, String expected) {
     assertThat(answer("SELECT " + expression + " FROM t")).isEqualTo(expected);
@@ -165,6 +194,7 @@ final class StatementRewriterTest {
         "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
         "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
         "UPDATE t SET big = big + 1 WHERE id = ?",
+        "SELECT (SELECT name FROM t WHERE id = ?), (SELECT max(day) FROM log)",
         "SELECT id AS k FROM t ORDER BY k DESC, 1, t.id, rowid",
         "SELECT * FROM t WHERE qty = ? AND seen <= ? ORDER BY seen, id LIMIT 1",
         "SELECT t.id FROM t LEFT JOIN log ORDER BY t.id, day NULLS FIRST",
@@ -172,6 +202,77 @@ final class StatementRewriterTest {
       })
   void textStaysSoThatPlanAndKeyRangesDo(String sql) throws Exception {
     assertThat(rewrite(sql).sql()).isEqualTo(sql);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      textBlock =
+          """
+          SELECT qty FROM t GROUP BY name                                       => 42803
+          SELECT * FROM t GROUP BY name                                         => 42803
+          SELECT seen FROM t GROUP BY date(seen)                                => 42803
+          SELECT qty FROM t GROUP BY qty HAVING price > 0                       => 42803
+          SELECT qty FROM t GROUP BY qty ORDER BY due                           => 42803
+          SELECT b.qty FROM t a, t b GROUP BY a.id, a.qty                       => 42803
+          SELECT qty, t.* FROM log RIGHT JOIN t GROUP BY t.id                   => 3
+          SELECT (T.QTY / 2) + 2 FROM t WHERE price > 0 GROUP BY qty / 2        => 3
+          SELECT qty AS n, sum(price) AS price FROM t GROUP BY n ORDER BY price => 3
+          SELECT qty, sum(price) OVER w FROM t WINDOW w AS ()                   => 3
+          SELECT qty, (SELECT qty + count(*) FROM log) FROM t GROUP BY 1        => 3
+          """)
+  void columnsMustBeGroupedOrAggregated(String sql, String expected) {
+    assertThat(answer(sql)).isEqualTo(expected);
+  }
+
+  @Test
+  void everyAggregateIsKnown() {
+    String names =
+        answer("SELECT group_concat(DISTINCT name) FROM pragma_function_list WHERE type <> 's'");
+
+    assertThat(names.split(",", -1))
+        .filteredOn(name -> !name.matches(".*rank|.*_value|row_number|ntile|cume_dist|lag|lead"))
+        .hasSameElementsAs(AggregateNames.ALL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.10, 0.2",
+    "0.005, 0.3",
+    "0.305, -0.01",
+    "0.00500000000000000001, 0.29",
+    "-0.005, 0.31",
+    "much, 22P02"
+  })
+  void paymentIsRoundedAfterTheSubtractionWithoutAJavaFunction(String amount, String expected)
+      throws Exception {
+    String payment = "UPDATE t SET price = price - ? RETURNING price";
+
+    assertThat(answer(payment, amount)).isEqualTo(expected);
+    assertThat(rewrite(payment).sql()).doesNotContain("lockstep_");
+  }
+
+  @Test
+  void amountThatIsAlsoComparedKeepsItsValue() {
+    assertThat(answer("UPDATE t SET price = price - :p WHERE price >= :p RETURNING price", 0.1))
+        .isEqualTo("0.2");
+  }
+
+  @Test
+  void checksInAViewNeedNoFunctionsAndAreAddedOnce() throws Exception {
+    RewrittenStatement view =
+        rewrite(
+            "CREATE VIEW v AS SELECT (SELECT day FROM log) a, sqrt(qty) b, substr(name, qty) c,"
+                + " substr(name, qty, qty) d, name = 'a'::char(2) e, (qty IN (VALUES (3), (4))) *"
+                + " 0.5 f FROM t");
+    answer(view.sql());
+    answer("INSERT INTO log (day) VALUES ('2026-01-31')");
+
+    assertThat(rewrite("CREATE VIEW w AS SELECT (SELECT sqrt(qty) FROM t)").warnings()).isEmpty();
+    assertThat(rewrite(view.sql())).isEqualTo(view);
+    assertThat(answer("SELECT a + 1, f FROM v")).isEqualTo("2026-02-01");
+    answer("INSERT INTO log (day) VALUES (NULL)");
+    assertThat(answer("SELECT a FROM v")).isEqualTo("21000");
   }
 
   @Test
@@ -246,6 +347,9 @@ final class StatementRewriterTest {
     assertThat(answer("SELECT ? < ?", "2026-01-01", "2026-01-01 00:00:00")).isEqualTo("42804");
     assertThat(answer("SELECT ? < ?::timestamp", "2026-01-01", "2026-01-01 00:00:00"))
         .isEqualTo("0");
+    assertThat(answer("SELECT name = ? FROM t", 7L)).isEqualTo("42804");
+    assertThat(answer("SELECT coalesce(qty, ?) / 2 FROM t", 0.5)).isEqualTo("42804");
+    assertThat(answer("SELECT coalesce(qty, ?), (qty + ?) / 2 FROM t", 0.5, 1L)).isEqualTo("3");
     assertThat(answer("SELECT coalesce(qty, ?) / 2 FROM t", 1L)).isEqualTo("1");
     assertThat(answer("SELECT x / 2 FROM (SELECT coalesce(qty, ?) x FROM t)", 0.5))
         .isEqualTo("42804");
@@ -265,6 +369,8 @@ final class StatementRewriterTest {
 
   @Test
   void timestampIsNoAlternativeToADate() {
+    assertThat(answer("SELECT coalesce(due, (SELECT ?)) FROM t", "2026-01-01 10:00:00"))
+        .isEqualTo("42804");
     assertThat(answer("SELECT coalesce(?, due) FROM t", "2026-01-01 10:00:00")).isEqualTo("42883");
   }
 
@@ -303,7 +409,9 @@ final class StatementRewriterTest {
   @Test
   void otherProgramsReadAViewOfSumsAndDays() throws Exception {
     RewrittenStatement view =
-        rewrite("CREATE VIEW v AS SELECT round(sum(price * qty) * 1.05, 2) a, due + 1 b FROM t");
+        rewrite(
+            "CREATE VIEW v AS SELECT round(sum(price * qty) * 1.05, 2) a, due + 1 b FROM t GROUP BY"
+                + " due");
 
     assertThat(view.warnings()).isEmpty();
     assertThat(view.tables()).containsExactly("t");

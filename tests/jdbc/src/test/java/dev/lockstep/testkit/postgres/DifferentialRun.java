@@ -182,8 +182,8 @@ final class DifferentialRun {
     }
     String text = result.getString(column);
     if (text != null && result.getMetaData().getColumnTypeName(column).equals("bpchar")) {
-      // Only PostgreSQL pads a CHAR.
-      return text.stripTrailing();
+      // Only PostgreSQL pads a CHAR of several characters.
+      return result.getMetaData().getPrecision(column) == 1 ? text : text.stripTrailing();
     }
     return text != null && TIMESTAMP.matcher(text).matches() ? text.replaceFirst("0+$", "") : text;
   }

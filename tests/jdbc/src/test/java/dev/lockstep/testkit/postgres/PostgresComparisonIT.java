@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
@@ -59,6 +60,7 @@ final class PostgresComparisonIT {
         run.run(seed);
       }
       run.refusals.forEach(System.out::println);
+      run.differences.forEach(difference -> System.out.println("Different: " + difference));
       System.out.printf(
           "%d equal results, %d failed on both, %d refused, %d different%n",
           run.equalResults, run.failedOnBoth, run.refusals.size(), run.differences.size());
@@ -102,6 +104,9 @@ final class PostgresComparisonIT {
               "coalesce(absent, 'longer ') = 'longer'",
               "coalesce(gap, 'none') = ' '",
               "cut = 'ab '",
+              "now() > '2001-01-31 02:00+02'",
+              "date_trunc('day', zoned + INTERVAL '1 hour') = '2026-01-31 02:00+02'",
+              "'yes' AND true",
               "zoned = '2026-01-31 02:00+02'",
               "max(zoned) = '2026-01-31 02:00+02'")) {
         softly
@@ -113,6 +118,7 @@ final class PostgresComparisonIT {
       for (String condition :
           List.of(
               "max(seen) = '2026-01-31 02:00+02'",
+              "(seen::date || ' 02:00+02')::timestamp = seen",
               "coalesce(nullif(seen, seen), '2026-01-31 02:00+02') = seen")) {
         softly
             .assertThat(evaluate(postgres, condition))
@@ -121,7 +127,7 @@ final class PostgresComparisonIT {
         softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo("0AL01");
       }
       for (String condition :
-          List.of("doc ->> 'n' > ?", "doc ->> 'n' = ?", "s BETWEEN ? AND 'z'")) {
+          List.of("doc ->> 'n' > ?", "doc ->> 'n' = ?", "s = ?", "s BETWEEN ? AND 'z'")) {
         softly
             .assertThat(evaluate(postgres, condition, 5))
             .as("PostgreSQL: " + condition)
@@ -132,6 +138,20 @@ final class PostgresComparisonIT {
             .isEqualTo(evaluate(postgres, condition, "5"));
       }
       softly.assertThat(evaluate(lockstep, "nullif(code, ?) IS NULL", "ab ")).isEqualTo("true");
+      Map.of(
+              "s > max(s)",
+              "42803",
+              "NOT s",
+              "42804",
+              "(VALUES (true), (false))",
+              "21000",
+              "acos(2) > 0",
+              "22003")
+          .forEach(
+              (condition, state) -> {
+                softly.assertThat(evaluate(postgres, condition)).as(condition).isEqualTo(state);
+                softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo(state);
+              });
       softly.assertAll();
     }
   }

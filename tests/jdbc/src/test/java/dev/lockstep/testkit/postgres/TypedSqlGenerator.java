@@ -25,7 +25,7 @@ final class TypedSqlGenerator {
 
   private static final Pattern HOLE = Pattern.compile("[$#][a-z]");
   private static final Map<Character, String> COLUMNS =
-      Map.of('i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f");
+      Map.of('i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f", 'h', "h;g;w;e");
   private static final Map<Character, String> CASTS = Map.of('b', "::boolean", 'd', "::date");
   private static final String DOCUMENT = "'{\"n\": 1.50, \"b\": true}'";
   private static final String ALTERNATIVES =
@@ -64,7 +64,13 @@ final class TypedSqlGenerator {
           "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT)"
               + ";($s || $b);($s || #n);($s || #b);CAST(#n AS TEXT);(h || '.')"
               + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
+              + ";concat(#n, #b);($h || '.');substr($s, i % 4);substring($s, #i)"
+              + ";substr($s, abs(i) % 3, 2);CAST(CAST($n AS DOUBLE PRECISION) / 8000 AS TEXT)"
               + ALTERNATIVES,
+          'h',
+          "coalesce(h, $h);coalesce(g, $h);coalesce(w, $h);coalesce(e, $h);coalesce($h, h)"
+              + ";CASE WHEN f THEN $h ELSE h END;CASE WHEN f THEN g ELSE $h END;nullif(h, $h)"
+              + ";CAST($h AS VARCHAR);CAST($h AS CHAR(2));lower($h)",
           'b',
           "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n)"
               + ";($n IN ($n, $i));($d = $t);($t >= $d);($d < $t);($t = $t)"
@@ -87,6 +93,14 @@ final class TypedSqlGenerator {
           "SELECT id, $s AS x FROM item",
           "SELECT id, $b AS x FROM item",
           "SELECT id FROM item WHERE $b",
+          "SELECT id, right(s, #i % 4) AS x, left(s, i) AS y, lpad(s, i % 9, '*') AS z FROM item",
+          "SELECT id, $h = $h AS x, $h < $h AS y, length($h) AS z FROM item",
+          "SELECT id, h = w AS x, g = e AS y, w IN (SELECT g FROM item) AS z FROM item",
+          "SELECT id, (SELECT o.a FROM item o WHERE o.id > item.id + 2 AND o.f) * 3 AS x FROM item",
+          "SELECT id, round(sqrt(i + 7.0), 6) AS x, round(ln(abs($n)), 6) AS y FROM item",
+          "SELECT item.d, sum(o.a) AS x FROM item, item o WHERE o.id < item.id GROUP BY item.id",
+          "SELECT f, d, sum($n) AS x FROM item GROUP BY ROLLUP (f, d)",
+          "SELECT coalesce(i, #n) AS x, (k + #i) / 2 AS y FROM item",
           "SELECT id, j ->> 'n' = '1.50' AS x, (SELECT j) ->> 'b' || $s AS y FROM item",
           "SELECT id, $n AS x FROM item ORDER BY x DESC, id LIMIT 2",
           "SELECT id FROM item ORDER BY f, d DESC, id FETCH FIRST 2 ROWS ONLY",
@@ -122,6 +136,7 @@ final class TypedSqlGenerator {
           "MERGE INTO item USING (SELECT #i % 4 + 4 AS k, #n AS x, #t AS y) AS v ON item.id = v.k"
               + " WHEN MATCHED THEN UPDATE SET a = item.a * v.x, d = v.y"
               + " WHEN NOT MATCHED THEN INSERT (id, a, t) VALUES (v.k, v.x, v.y)",
+          "UPDATE item SET a = a - #n, b = b + #n, c = c - #n",
           "DELETE FROM item WHERE $b");
 
   private final Random random;
@@ -135,7 +150,7 @@ final class TypedSqlGenerator {
   /** The columns of a table, in parentheses. */
   String columns() {
     return ("(id INTEGER PRIMARY KEY, a %s, b %s, c %s, i %s, k BIGINT, d DATE, t %s, s %s,"
-            + " f BOOLEAN, h CHAR(4), j JSON)")
+            + " f BOOLEAN, h CHAR(4), g CHAR(1), w VARCHAR(9), e TEXT, j JSON)")
         .formatted(
             pick("DECIMAL(10,2);NUMERIC(38,2);DECIMAL(6,1)"),
             pick("DECIMAL(19,4);DECIMAL(8,0);DECIMAL(9,3)"),
@@ -147,7 +162,21 @@ final class TypedSqlGenerator {
 
   BoundSql row(int id) {
     String values =
-        Stream.of("#n", "#n", "#n", "#i", "#i", "#d", "#t", "#s", "#b", "#h", DOCUMENT)
+        Stream.of(
+                "#n",
+                "#n",
+                "#n",
+                "#i",
+                "#i",
+                "#d",
+                "#t",
+                "#s",
+                "#b",
+                "#h",
+                "#h::char(1)",
+                "#h",
+                "#h",
+                DOCUMENT)
             .map(value -> random.nextInt(9) == 0 ? "NULL" : value)
             .collect(Collectors.joining(", "));
     return statement("INSERT INTO item VALUES (" + id + ", " + values + ")", random.nextBoolean());

@@ -1,0 +1,169 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Refuses a column that a grouped query neither groups by nor aggregates. SQLite would take its
+ * value from an arbitrary row. As in PostgreSQL, a table's primary key stands for all its columns.
+ */
+final class Grouping {
+
+  private final Select select;
+  private final NameScope scope;
+  private final List<Expression> keys = new ArrayList<>();
+
+  private Grouping(Select select, NameScope scope) {
+    this.select = select;
+    this.scope = scope;
+    select.groupBy().forEach(key -> keys.add(resolveKey(key.bare()).bare()));
+  }
+
+  /** Returns whether the select list calls an aggregate function, apart from window functions. */
+  static boolean hasAggregate(Select select) {
+    return select.outputs().stream()
+        .anyMatch(output -> output.expression().contains(Grouping::isAggregate));
+  }
+
+  private static boolean isAggregate(Expression node) {
+    boolean isScalarExtreme =
+        (node.isCallOf("min") || node.isCallOf("max")) && node.operands().size() > 1;
+    return node.form() == Form.CALL
+        && AggregateNames.ALL.contains(node.name())
+        && !isScalarExtreme
+        && node.clauses().stream().noneMatch(clause -> clause.form() == Form.WINDOW);
+  }
+
+  /** Checks the select list, HAVING, WINDOW and ORDER BY of one SELECT. */
+  static void check(Select select, List<Expression> orderBy, NameScope scope)
+      throws StatementException {
+    if (!select.groupBy().isEmpty() || hasAggregate(select)) {
+      // Without GROUP BY there is one row, whose order cannot be wrong.
+      new Grouping(select, scope).checkClauses(select.groupBy().isEmpty() ? List.of() : orderBy);
+    }
+  }
+
+  private void checkClauses(List<Expression> orderBy) throws StatementException {
+    for (Expression value : selectedValues()) {
+      requireGrouped(value);
+    }
+    for (Expression clause : select.clauses()) {
+      if (!clause.equals(select.where())) {
+        requireGrouped(clause);
+      }
+    }
+    for (Expression key : orderBy) {
+      if (selectedAs(key.operand(0).bare()) == null) {
+        requireGrouped(key);
+      }
+    }
+  }
+
+  /** Returns the expressions of the select list, with {@code *} expanded to columns. */
+  private List<Expression> selectedValues() {
+    List<Expression> values = new ArrayList<>();
+    for (Output output : select.outputs()) {
+      Expression value = output.expression();
+      if (value.form() == Form.STAR) {
+        scope.relation(value.qualifier()).columns().stream()
+            .filter(column -> !column.hidden())
+            .forEach(
+                column ->
+                    values.add(
+                        Expression.ofName(
+                            Form.COLUMN, value.span(), value.qualifier(), column.name())));
+      } else {
+        values.add(value);
+      }
+    }
+    return values;
+  }
+
+  /** Replaces a position or alias in GROUP BY with the expression of the select list. */
+  private Expression resolveKey(Expression key) {
+    if (key.form() == Form.NUMBER && Operand.parseNumber(key.name()) instanceof Long position) {
+      List<Expression> values = selectedValues();
+      return position >= 1 && position <= values.size() ? values.get(position.intValue() - 1) : key;
+    }
+    return selectedAs(key) == null || sourceOf(key) != null ? key : selectedAs(key);
+  }
+
+  /** Returns the expression of the select list that an alias refers to, or null. */
+  private Expression selectedAs(Expression alias) {
+    if (alias.form() == Form.COLUMN && alias.qualifier() == null) {
+      for (Output output : select.outputs()) {
+        if (SqlNames.same(alias.name(), output.alias())) {
+          return output.expression();
+        }
+      }
+    }
+    return null;
+  }
+
+  private void requireGrouped(Expression node) throws StatementException {
+    if (isAggregate(node)
+        || wasRewritten(node)
+        || keys.stream().anyMatch(key -> isSame(key, node))) {
+      return;
+    }
+    NameScope.Entry source = node.form() == Form.COLUMN ? sourceOf(node) : null;
+    if (source != null && !isGroupedByPrimaryKey(source)) {
+      throw Refusal.of(
+          SqlState.GROUPING_ERROR,
+          "column "
+              + source.relation().column(node.name()).label()
+              + " must appear in GROUP BY or in an aggregate function such as min()");
+    }
+    for (List<Expression> children : List.of(node.operands(), node.clauses())) {
+      for (Expression child : children) {
+        requireGrouped(child);
+      }
+    }
+  }
+
+  /** Generated SQL was checked in its original form, and no longer resembles the grouping keys. */
+  private static boolean wasRewritten(Expression node) {
+    return TypeMarker.isMarker(node)
+        || RuntimeCheck.isCheck(node)
+        || node.isCallOf("lockstep_number");
+  }
+
+  private boolean isGroupedByPrimaryKey(NameScope.Entry source) {
+    List<String> primaryKey = source.relation().primaryKey();
+    return !primaryKey.isEmpty()
+        && primaryKey.stream()
+            .allMatch(name -> keys.stream().anyMatch(key -> scope.isColumn(key, source, name)));
+  }
+
+  /** Compares two expressions. All parameters count as equal, since JDBC cannot repeat one. */
+  private boolean isSame(Expression first, Expression second) {
+    Expression one = first.ungrouped();
+    Expression other = second.ungrouped();
+    if (one.form() != other.form() || one.operands().size() != other.operands().size()) {
+      return false;
+    }
+    return switch (one.form()) {
+      case PARAMETER -> true;
+      case STRING -> one.name().equals(other.name());
+      case COLUMN -> scope.isColumn(one, sourceOf(other), other.name());
+      default ->
+          SqlNames.same(one.name(), other.name())
+              && IntStream.range(0, one.operands().size())
+                  .allMatch(i -> isSame(one.operand(i), other.operand(i)));
+    };
+  }
+
+  private NameScope.Entry sourceOf(Expression column) {
+    return scope.sourceOf(column.qualifier(), column.name());
+  }
+}

@@ -1,0 +1,19 @@
+package dev.lockstep.sql.text;
+
+import java.util.Set;
+
+/** The names of the aggregate functions of SQLite and Lockstep. */
+public final class AggregateNames {
+  /** The names in lower case. With several arguments, min and max are scalar functions. */
+  public static final Set<String> ALL =
+      Set.of(
+          ("avg corr count covar_pop covar_samp group_concat json_group_array json_group_object"
+                  + " jsonb_group_array jsonb_group_object lockstep_avg lockstep_sum lower_quartile"
+                  + " max median min mode percentile percentile_cont percentile_disc regr_avgx"
+                  + " regr_avgy regr_count regr_intercept regr_r2 regr_slope regr_sxx regr_sxy"
+                  + " regr_syy stddev stddev_pop stddev_samp stdev string_agg sum total"
+                  + " upper_quartile var_pop var_samp variance")
+              .split(" "));
+
+  private AggregateNames() {}
+}
