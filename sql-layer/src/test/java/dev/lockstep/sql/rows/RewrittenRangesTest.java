@@ -1,0 +1,49 @@
+package dev.lockstep.sql.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sql.rewrite.StatementRewriter;
+import dev.lockstep.sql.rows.Database.Call;
+import dev.lockstep.sql.types.SqlCatalog;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rewriting a statement for the standard mode must not widen the key ranges that it locks. */
+final class RewrittenRangesTest {
+  private static final List<String> SCHEMA =
+      List.of(
+          "CREATE TABLE account (id INTEGER PRIMARY KEY, owner INT, code INT UNIQUE, balance"
+              + " DECIMAL(9,2))",
+          "CREATE INDEX by_owner ON account (owner)",
+          "INSERT INTO account VALUES (1, 1, 1, 0), (2, 2, 2, 0)");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE account SET balance = balance - ? WHERE id = 1",
+        "UPDATE account SET balance = 1 WHERE id = (SELECT id FROM account WHERE code = ?)",
+        "SELECT balance FROM account WHERE id = (SELECT id FROM account WHERE owner = ?)",
+        "SELECT (SELECT balance FROM account WHERE owner = a.code) FROM account a WHERE id = ?"
+      })
+  void rewrittenStatementReadsTheSameRanges(String sql, @TempDir Path directory) throws Exception {
+    Path file = directory.resolve("db");
+    try (Database database = new Database(file, SCHEMA);
+        Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      String rewritten = new StatementRewriter(new SqlCatalog(catalog)).rewrite(sql).sql();
+
+      assertThat(rewritten).isNotEqualTo(sql);
+      assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));
+    }
+  }
+
+  private static List<String> reads(Database database, String sql) throws Exception {
+    return database.effects(Call.of(sql, 1), true).reads().stream()
+        .map(KeyRange::toString)
+        .toList();
+  }
+}
