@@ -64,8 +64,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private TextParameters textParameters;
 
   /**
-   * Whether any parameter was ever set to a {@link DependentValue}. Such a value cannot be
-   * converted until its target column is known.
+   * Whether any parameter was ever set to a {@link DependentValue}, a value whose conversion
+   * depends on the column that it is meant for.
    */
   private boolean dependent;
 

@@ -52,7 +52,7 @@ final class RowEditor {
     }
   }
 
-  /** A statement and the values of its parameters. */
+  /** An SQL statement under construction, together with its parameter values. */
   private static final class Change {
     private final StringBuilder text;
     private final List<Object> values = new ArrayList<>();

@@ -138,8 +138,8 @@ final class FeedFollower {
       current.start(audit);
       while (current.catchUp()) {
         if (audit) {
-          // Record the periodic verification of the replica's file as done. Its last step,
-          // comparing row counts with the cluster, happens in catchUp().
+          // The audit (a periodic verification of the replica's file) is complete only now, because
+          // catchUp() performs its last step: comparing row counts with the cluster.
           auditedNanos = auditClock.getAsLong();
           audit = false;
         }
@@ -184,7 +184,11 @@ final class FeedFollower {
     return report(failure.getMessage(), RETRY_MILLIS_MAX);
   }
 
-  /** Warns about a new problem, and returns the next pause of an exponential backoff. */
+  /**
+   * Records why the replica cannot follow its feed, and logs a warning unless one was logged
+   * recently for the same outage. Returns the milliseconds to wait before retrying, which double
+   * with each failure up to {@code millisMax}.
+   */
   private long report(String newProblem, long millisMax) {
     if (problem == null || System.nanoTime() - warnedNanos > WARNING_INTERVAL.toNanos()) {
       warnedNanos = System.nanoTime();
@@ -203,7 +207,10 @@ final class FeedFollower {
     return backoffMillis;
   }
 
-  /** Ends the thread, which closes the file and unlocks the directory. */
+  /**
+   * Stops the thread that polls the feed, and waits a limited time for it. On exit, that thread
+   * closes the replica's database file and unlocks its directory.
+   */
   void stop() {
     stopped = true;
     thread.interrupt();

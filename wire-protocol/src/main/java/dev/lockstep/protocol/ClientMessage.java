@@ -566,9 +566,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks the leader for the outcome of a write after the response to that write was lost. If the
-   * write was applied, the leader repeats the original response. Otherwise it answers with a
-   * failure of kind NOT_APPLIED.
+   * Asks the leader whether a write was applied. A client sends this if it never received the
+   * write's response. If the write was applied, the leader repeats that response. Otherwise it
+   * answers with a failure of kind NOT_APPLIED.
    *
    * @param decide whether to make the outcome final. If the write has not been applied, the leader
    *     then uses up its sequence number, so that it never can be applied, and answers
@@ -728,7 +728,7 @@ public sealed interface ClientMessage extends Message {
     public void encode(WireWriter out) {}
   }
 
-  /** Requests the node's status. Answered by {@code StatusReport}. */
+  /** Requests the node's status as name-value pairs. Answered by {@code StatusReport}. */
   record GetStatus() implements ClientMessage {
     @Override
     public MessageType type() {

@@ -492,8 +492,8 @@ public sealed interface ServerMessage extends Message {
       Topology topology)
       implements ServerMessage {
     /**
-     * The first protocol version in which a node waits for a row lock before answering BUSY. Since
-     * the node has already waited, the client can retry without a backoff.
+     * The first protocol version in which a node waits a while for a locked row before it answers
+     * BUSY. A client can retry such a request at once; with older versions it must pause first.
      */
     public static final int ROW_WAIT_VERSION = 3;
 

@@ -25,8 +25,8 @@ public final class ZoneOffsets {
   public static final long LAST_SECOND = 2_147_385_600L;
 
   /**
-   * Stands in for the client's time zone in a log entry that does not include the zone. The leader
-   * omits the zone if the statement does not appear to use local time.
+   * A placeholder that means that a log entry does not include the client's time zone. The leader
+   * leaves the zone out if the statement does not appear to use local time.
    */
   public static final ZoneOffsets LEFT_OUT = new ZoneOffsets(new byte[0], new long[0], new int[1]);
 

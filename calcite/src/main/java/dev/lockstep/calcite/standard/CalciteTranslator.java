@@ -11,7 +11,10 @@ import org.apache.calcite.sql.parser.SqlParseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parses a statement with Calcite, and replaces what SQLite lacks. */
+/**
+ * Translates standard SQL to SQLite's dialect. Parses the statement with Apache Calcite, and
+ * rewrites the constructs that SQLite does not support.
+ */
 public final class CalciteTranslator implements QueryTranslator {
   private static final Logger LOG = LoggerFactory.getLogger(CalciteTranslator.class);
 

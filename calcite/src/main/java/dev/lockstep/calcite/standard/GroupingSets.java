@@ -47,10 +47,11 @@ final class GroupingSets {
   }
 
   /**
-   * Builds the UNION ALL of all grouping sets.
+   * Builds one SELECT for each grouping set, and joins them with UNION ALL.
    *
    * @param items the selected expressions, without aliases
-   * @return a query with these columns plus a {@code count(*)} that forces SQLite to aggregate
+   * @return a query that selects {@code items} and an extra {@code count(*)}, which makes SQLite
+   *     treat each SELECT as an aggregate query
    */
   SqlNode expand(List<SqlNode> items) throws UntranslatableException {
     List<List<SqlNode>> sets = List.of(List.of());

@@ -13,8 +13,9 @@ import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.util.Util;
 
 /**
- * Translates quantified comparisons such as {@code x > ALL (query)}, with standard NULL semantics.
- * The subquery's column gets an internal name so that it cannot shadow a name in {@code x}.
+ * Translates comparisons with ALL, ANY or SOME, such as {@code x > ALL (query)}, and treats NULL as
+ * the SQL standard does. The translation moves {@code x} into a subquery. The column of {@code
+ * query} is therefore renamed, so that it cannot hide a column that {@code x} refers to.
  */
 final class Quantified {
   private static final String VALUE = "lockstep_value";

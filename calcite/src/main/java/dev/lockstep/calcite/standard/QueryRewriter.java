@@ -29,7 +29,10 @@ final class QueryRewriter {
   private final boolean plain;
   private SqlNodeList orderOutside;
 
-  /** Translates a SELECT whose clauses are already rewritten. */
+  /**
+   * Translates the QUALIFY clause or grouping sets of a SELECT, if it has any. The caller must
+   * already have rewritten the expressions within its clauses.
+   */
   QueryRewriter(Rewriter rewriter, SqlSelect select, SqlNodeList order)
       throws UntranslatableException, SQLException {
     this.rewriter = rewriter;
@@ -45,8 +48,9 @@ final class QueryRewriter {
   }
 
   /**
-   * Returns whether the query has HAVING, but no GROUP BY and no aggregate in its select list.
-   * Standard SQL then treats all rows as one group, whereas SQLite requires a selected aggregate.
+   * Returns whether the query has HAVING, but neither GROUP BY nor an aggregate in its select list,
+   * as in {@code SELECT 1 FROM t HAVING count(*) = 0}. Standard SQL treats all rows as one group.
+   * SQLite rejects such a query, so it must be rewritten.
    */
   private static boolean isOneGroup(SqlSelect select) {
     return select.getHaving() != null

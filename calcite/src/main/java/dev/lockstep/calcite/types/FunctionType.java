@@ -174,8 +174,8 @@ record FunctionType(
     fixed(ANY, List.of(TEXT), "json_extract", "jsonb_extract");
     fixed(ANY, List.of(ANY), "fts5", "fts5_insttoken", "fts3_tokenizer", "optimize");
     fixed(ANY, List.of(ANY), "load_extension", "sqlite_log", "lockstep_error");
-    // Lockstep's functions for conversions and the standard mode. Most are typed ANY, because their
-    // result type depends on the value of an argument.
+    // Lockstep's own functions, which implement type conversions and the standard SQL mode. Most
+    // are declared to return ANY, because their result type depends on an argument's value.
     fixed(TEXT, List.of(TEXT), "lockstep_upper", "lockstep_lower", "lockstep_glob");
     fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_json_quoted", "lockstep_ilike");
     fixed(ANY, List.of(ANY), "lockstep_as", "lockstep_cast", "lockstep_comparand", "lockstep_fits");
@@ -239,7 +239,10 @@ record FunctionType(
     return types.isEmpty() ? ANY : types.get(0);
   }
 
-  /** Returns the result type of {@code substr}, which is a blob for a blob argument. */
+  /**
+   * Returns the result type of {@code substr}: BLOB or ANY if the first argument has that type, and
+   * otherwise TEXT.
+   */
   private static ValueType part(List<ValueType> types) {
     return switch (first(types).family()) {
       case BLOB -> BLOB;

@@ -11,7 +11,10 @@ final class StatementEndScanner {
   /** The character that closes the current literal, quoted name or comment; 0 outside these. */
   private char closing;
 
-  /** The first few characters since the last semicolon, without whitespace and comments. */
+  /**
+   * The first few characters after the last semicolon, without whitespace and comments. Used to
+   * recognize the END of a trigger.
+   */
   private final StringBuilder piece = new StringBuilder();
 
   private boolean begun;
@@ -28,8 +31,8 @@ final class StatementEndScanner {
   }
 
   /**
-   * Records that the current statement is a CREATE TRIGGER. Called when a semicolon did not end the
-   * statement, which happens only in a trigger's body.
+   * Tells the scanner that the last semicolon did not end the statement. The scanner concludes that
+   * it is inside a CREATE TRIGGER, the only statement that continues after a semicolon.
    */
   void goesOn() {
     trigger = true;

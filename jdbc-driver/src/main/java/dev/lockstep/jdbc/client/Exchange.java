@@ -231,8 +231,9 @@ final class Exchange {
       operation.reached(link);
     }
     if (reason.isDiskFull()) {
-      // A disk may stay full for hours, so do not retry. This call throws at once, unless the
-      // driver must first find out whether an earlier attempt was applied.
+      // A disk may stay full for hours, so give up the operation. Normally giveUp() throws. It
+      // returns only if an earlier attempt may have been applied, and the loop then continues just
+      // to find that out.
       operation.giveUp(reason.toSqlException());
     }
     if (preparation == null) {

@@ -44,9 +44,11 @@ public final class Execution {
   }
 
   /**
-   * Returns a copy with extra update counts of 0: {@code before} at the start of the results and
-   * {@code after} at the end. They stand for PRAGMA statements of a script that the driver handled
-   * itself.
+   * Returns a copy whose results are padded with update counts of 0. The padding supplies results
+   * for a script's PRAGMA statements that the driver handled itself.
+   *
+   * @param before the number of counts to add at the start
+   * @param after the number of counts to add at the end
    */
   public Execution between(int before, int after) {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));

@@ -23,21 +23,23 @@ final class Retry {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * If a resent long-polling query (WAIT clause) has blocked on a node for this long, the failover
-   * is considered successful. A later failure then gets the full failover timeout again.
+   * How long a long-polling query (WAIT clause) must block on a node for the failover timeout to be
+   * reset. Blocking this long suggests that the previous failover succeeded, so the next failure
+   * gets the full timeout again.
    */
   private static final long PARKED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long a long-polling query (WAIT clause) must have blocked to show that its node was
-   * healthy. A shorter attempt may just have failed slowly, for example on a silent or partitioned
-   * node.
+   * If a long-polling query (WAIT clause) has blocked on a node for this long, the node is assumed
+   * to have been healthy. A shorter wait proves nothing, because a request to an unresponsive or
+   * partitioned node also takes a while to fail.
    */
   private static final long HEALTHY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * How many times in a row a long-polling query (WAIT clause) may restart the failover timeout
-   * after blocking for less than a minute.
+   * The maximum number of consecutive resets of the failover timeout by a long-polling query (WAIT
+   * clause). Only attempts shorter than a minute count. The limit keeps slowly failing attempts
+   * from being retried forever.
    */
   private static final int RESTARTS_MAX = 10;
 

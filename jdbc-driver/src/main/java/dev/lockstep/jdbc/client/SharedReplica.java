@@ -45,8 +45,8 @@ final class SharedReplica {
   private final LocalReplica replica;
 
   /**
-   * The Raft log index that the replica must have reached before it may answer a query with {@code
-   * readConsistency=process}.
+   * The Raft log index that the replica must reach to include everything that this process has
+   * written or read. Until then, it may not answer queries with {@code readConsistency=process}.
    */
   private final AtomicLong floor;
 
@@ -75,8 +75,9 @@ final class SharedReplica {
         first
             .provider()
             .open(key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, clusterId));
-    // Increment the reference count of the shared Cluster object, which tracks this process's
-    // writes. The replica can outlive its last connection, and still needs that object then.
+    // Acquire a separate reference to the shared Cluster object, which tracks this process's
+    // writes. The replica needs that object even after the application's last connection has
+    // closed.
     this.floor =
         Clusters.acquire(first.upstream().seeds(), first.upstream().database()).addReplicaFloor();
   }

@@ -30,7 +30,7 @@ final class StreamedReads {
   record Read(ExecutionRequest request, List<Shown> results, SQLException failure) {}
 
   /**
-   * The rows of a result that the application has received.
+   * Records which rows of a query's result the application has received so far.
    *
    * @param cursor the result's cursor, or null if all rows came in the first batch
    * @param atOnce the count and digest of the rows if there is no cursor, otherwise null
@@ -60,9 +60,9 @@ final class StreamedReads {
   private final List<Read> steps = new ArrayList<>();
 
   /**
-   * Requests that the node rejected, for example because a table does not exist. They count as
-   * reads, because each error told the application something about the schema or data. They are not
-   * replayed after a failover.
+   * The transaction's requests that the node rejected. They count as reads, because an error such
+   * as "no such table" also tells the application something about the database. Unlike other reads,
+   * they are not replayed after a failover.
    */
   private final List<Read> refusals = new ArrayList<>();
 

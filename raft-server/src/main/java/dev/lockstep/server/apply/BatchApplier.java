@@ -75,6 +75,8 @@ final class BatchApplier {
   private long resultBytes;
 
   /**
+   * Creates an applier that continues after the last log entry applied to the database.
+   *
    * @param contents called after committing a command that asks replicas to take a snapshot for
    *     comparing their data
    * @param applying receives the log index of each command before it runs
@@ -142,14 +144,15 @@ final class BatchApplier {
     return lastChangeIndex;
   }
 
-  /** SQLite's schema cookie as of the last commit. */
+  /** Returns SQLite's schema version, a counter of schema changes, as of the last commit. */
   long schemaVersion() {
     return schemaVersion;
   }
 
   /**
-   * Returns the committed schema's version, and the hash of its triggers and views. The leader puts
-   * the hash into its commands, so that replicas can detect a change.
+   * Returns the version of the committed schema, and a hash of its triggers and views. The leader
+   * includes the hash in the commands that it proposes, so that replicas can tell whether triggers
+   * or views have changed since then.
    */
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
@@ -221,7 +224,8 @@ final class BatchApplier {
 
   private RuntimeException rolledBack(RuntimeException cause, List<PendingCommand> batch) {
     try {
-      // Reset the commands, because they may be applied again once the disk has free space.
+      // Besides rolling back, this resets the commands' state, so that the batch can be retried,
+      // for example after a full disk.
       rollback(batch);
     } catch (SQLException e) {
       cause.addSuppressed(e);
@@ -247,8 +251,9 @@ final class BatchApplier {
   private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
     AppliedState after;
     try {
-      // If the leader has already executed the entry, its SQLite transaction is still open and
-      // needs no BEGIN.
+      // The leader may have executed this entry before proposing it, and left the SQLite
+      // transaction open. In that case, first try to finish that transaction instead of beginning a
+      // new one.
       after = commands.get(0).inPlace() != null ? attempt(commands) : null;
       while (after == null) {
         if (commands.get(0).isCounted()) {
@@ -288,7 +293,8 @@ final class BatchApplier {
   }
 
   /**
-   * Applies and commits a prefix of the commands.
+   * Applies the commands in the open SQLite transaction and commits it. Stops before the end of the
+   * list if the results grow too large.
    *
    * @return the new state, or null if the transaction was rolled back and must be retried
    * @throws BudgetExceeded if the transaction was rolled back because one command must now run
@@ -375,9 +381,10 @@ final class BatchApplier {
   }
 
   /**
-   * Runs VACUUM before the SQLite transaction that records the entry as applied. A crash in between
-   * makes VACUUM run again, which is harmless: it only renumbers rows without an explicit key, in
-   * order, so a second run changes nothing but the node's own schema version.
+   * Runs a VACUUM command. VACUUM cannot run in a transaction, so its log entry is recorded as
+   * applied only afterwards, and a crash in between makes it run twice. That is harmless. VACUUM
+   * renumbers rows that have no explicit key, but keeps their order, so a second run assigns the
+   * same rowids. Only this node's schema version changes again.
    */
   private void vacuum(PendingCommand pending) throws SQLException {
     ExecuteCommand command = (ExecuteCommand) pending.command();

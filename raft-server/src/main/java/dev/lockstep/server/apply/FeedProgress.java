@@ -58,8 +58,8 @@ public final class FeedProgress {
   }
 
   /**
-   * Returns a feed notification that reveals only the log index of the last schema change. It is
-   * meant for a client that is not allowed to read the feed.
+   * Returns the notification for a client that is not allowed to read a feed. It gives the log
+   * index of the last schema change, but does not reveal when the feed's data changed.
    */
   public FeedMoved ofDefinitions() {
     long defined = definitionIndex;

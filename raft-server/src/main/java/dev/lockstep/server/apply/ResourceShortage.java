@@ -46,7 +46,10 @@ final class ResourceShortage {
   private boolean logCloses;
 
   /**
-   * @param nanoTime the clock for {@link #NO_MEMORY_MILLIS_MAX}
+   * Creates an instance with no shortage recorded.
+   *
+   * @param nanoTime the clock that measures how long a memory shortage lasts; see {@link
+   *     #NO_MEMORY_MILLIS_MAX}
    */
   ResourceShortage(String database, LongSupplier nanoTime, long retryMillis) {
     this.database = database;

@@ -42,7 +42,9 @@ public final class WriterAccess {
     return lock;
   }
 
-  /** Returns the version and trigger digest of the committed schema. Thread-safe. */
+  /**
+   * Returns the version of the committed schema, and a hash of its triggers and views. Thread-safe.
+   */
   public SchemaStamp schema() {
     return schema;
   }
@@ -85,16 +87,18 @@ public final class WriterAccess {
   }
 
   /**
-   * Records that the open SQLite transaction contains exactly the effects of this entry, which is
-   * about to be proposed.
+   * Records that the leader has executed this entry, and nothing else, in the open SQLite
+   * transaction, and is about to propose it. Applying the entry can then commit that transaction
+   * instead of executing the entry again.
    */
   public void keep(ExecutedEntry entry) {
     executed = entry;
   }
 
   /**
-   * Hands the open SQLite transaction to the apply thread if it contains exactly the next entry's
-   * effects. Otherwise rolls the transaction back.
+   * Called by the apply thread before it applies a log entry. If the leader has already executed
+   * exactly this entry in the open SQLite transaction, leaves that transaction open for the caller
+   * to commit. Otherwise rolls it back.
    *
    * @param next the next log entry, or null to force a rollback
    * @return the already executed entry, or null if no transaction remains open
@@ -141,13 +145,15 @@ public final class WriterAccess {
   }
 
   /**
-   * Rolls back after a fault, and reports the fault to the replica. A full disk is not reported,
-   * and a lack of memory is reported only if the rollback failed.
+   * Rolls back the open SQLite transaction after a fault, and normally reports the fault to the
+   * replica. Two faults are not reported: a full disk, and a lack of memory after which the
+   * rollback succeeded.
    */
   public void failed(ReplicaFault fault) {
     boolean undone = rollbackAfter(fault);
-    // If the rollback failed for lack of memory, report the fault so that the database is reopened.
-    // Otherwise a half-executed request could be mistaken for a complete one.
+    // If memory ran out and the rollback failed too, the connection may still hold a half-executed
+    // request, which could be mistaken for a complete one. Reporting the fault makes the replica
+    // reopen the database.
     if (fault.isNoMemory() ? !undone : !fault.isDiskFull()) {
       onFault.accept(fault);
     }
@@ -194,7 +200,10 @@ public final class WriterAccess {
     runner.requestStop(false);
   }
 
-  /** Asks the running statement to stop. Called by {@link WriterLock.Interruptible#interrupt}. */
+  /**
+   * Asks the statement that is running on the write connection to stop. Implementations of {@link
+   * WriterLock.Interruptible#interrupt} call this method.
+   */
   public void interruptRunning() {
     runner.requestStop(true);
   }

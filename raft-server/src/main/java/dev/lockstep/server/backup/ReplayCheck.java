@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the results of a restore's replay with the archiving node's results. A digest covers all
- * results up to its entry, so it also verifies earlier entries that have no digest.
+ * Verifies that the archived log entries that a restore replays give the same results as they
+ * originally did. Results are compared by a cumulative hash (digest). Not every entry has a digest,
+ * but a match also verifies all earlier entries.
  *
  * <p>A mismatch does not throw {@link BackupException}, which would make the restore try the next
  * node's archive. If two archives disagree, the operator has to choose. Not thread-safe.

@@ -23,7 +23,10 @@ final class ContentReads {
 
   private ContentReads() {}
 
-  /** Digests the requested rows. Blocks on the disk. */
+  /**
+   * Returns a response with the hash of the requested rows, or a failure if their snapshot is not
+   * available. Blocks on disk I/O.
+   */
   static ServerMessage read(Replica replica, ReadContent request) {
     try {
       ContentPart part =

@@ -70,9 +70,9 @@ final class Logins {
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
     }
-    // A node that is private to one process requires a secret instead of a user's password. Do not
-    // throttle such logins: the secret cannot be guessed, and failed attempts by others would delay
-    // the owning process.
+    // Delay the login after wrong passwords, unless this node is private to one process. That
+    // process logs in with an unguessable secret, so a delay adds no protection and would only let
+    // others slow it down.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
       return refused(

@@ -33,7 +33,10 @@ public record StatementCommand(
     ZoneOffsets zone,
     List<NumberRange> numbers,
     int schemaDigest) {
-  /** The first log format in which {@code localtime} can use a time zone other than UTC. */
+  /**
+   * The first log format version in which a statement can carry a time zone for SQLite's {@code
+   * localtime} modifier. Older versions always use UTC.
+   */
   public static final int ZONE_FORMAT = 2;
 
   /** The first log format that supports results of unlimited size ({@link Rows#ANY_SIZE}). */
@@ -56,7 +59,10 @@ public record StatementCommand(
      * SQLite reports.
      */
     CHANGE(1),
-    /** CREATE, ALTER, DROP, ANALYZE, REINDEX, a PRAGMA that writes: its update count is 0. */
+    /**
+     * A CREATE, ALTER, DROP, ANALYZE or REINDEX statement, or a PRAGMA that writes. The update
+     * count is always 0.
+     */
     DEFINITION(2),
     /**
      * SAVEPOINT, RELEASE or ROLLBACK TO. Allowed only in a transaction, as the sole statement of a
@@ -78,15 +84,15 @@ public record StatementCommand(
   public enum Rows {
     /** The statement returns no rows. */
     NONE(0),
-    /** The statement's own result, of SELECT, RETURNING or PRAGMA. */
+    /** The rows are the ordinary result of a SELECT, a RETURNING clause or a PRAGMA. */
     RESULT(1),
     /**
      * The rows are generated keys, which the application requested in addition to the update count.
      */
     GENERATED_KEYS(2),
     /**
-     * A result without a size limit. Only the count and hash of its rows are kept in memory. Used
-     * only in transactions.
+     * The rows are a result that may be of any size. Only their count and hash are kept in memory.
+     * Used only in transactions.
      */
     ANY_SIZE(3);
 
@@ -115,8 +121,11 @@ public record StatementCommand(
   }
 
   /**
-   * Returns the statements of one request in a transaction, with the values reserved for {@code
-   * nextval()} attached to the first statement.
+   * Returns the statements with the given sequence values attached to the first statement.
+   *
+   * @param step the statements of one request in a transaction
+   * @param numbers the reserved sequence values that {@code nextval()} will return during that
+   *     request
    */
   public static List<StatementCommand> withNumbers(
       List<StatementCommand> step, List<NumberRange> numbers) {
@@ -168,7 +177,7 @@ public record StatementCommand(
     return changes && NextValueFunction.isCalledBy(call.sql()) ? NextValueFunction.FORMAT : 1;
   }
 
-  /** Returns the oldest format in which replicas can run all these statements. */
+  /** Returns the lowest log format version that supports all of these statements. */
   public static int format(List<StatementCommand> statements) {
     int format = 1;
     for (StatementCommand statement : statements) {

@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Prevents a table rebuild from silently losing rows in the tables that reference it. A rebuild
- * drops a table and then renames a new table into its place.
+ * Prevents a migration script from silently losing rows when it rebuilds a table, that is, drops
+ * the table and renames a new one into its place. The rows at risk are in other tables, whose
+ * foreign keys reference the dropped table.
  *
  * <p>Migration scripts often defer foreign keys for this, instead of turning them off. But DROP
  * TABLE then still runs actions such as ON DELETE CASCADE. If those actions changed rows, this
@@ -46,7 +47,11 @@ final class RebuildGuard {
   /** The state captured before a DDL statement runs, for comparison afterwards. */
   record Before(String sql, int statement, Set<String> missingParents) {}
 
-  /** Captures the state before a DDL statement. Returns null if no {@link #check} is needed. */
+  /**
+   * Records, before a DDL statement runs, which tables are referenced by foreign keys but do not
+   * exist. Pass the result to {@link #check} afterwards. Returns null if the statement needs no
+   * check.
+   */
   Before before(StateConnection connection, String sql, int statement) throws SQLException {
     if (deferredAt == NEVER) {
       if (begins(sql, "PRAGMA") && DEFERS.matcher(sql).find() && connection.hasAgreedOn(FORMAT)) {
@@ -60,7 +65,8 @@ final class RebuildGuard {
   }
 
   /**
-   * Checks a DDL statement after it has run.
+   * Checks a DROP or ALTER after it has run. Remembers a dropped table if dropping it changed rows
+   * of other tables, and throws if an ALTER renames another table into its place.
    *
    * @param totalChangesBefore SQLite's {@code total_changes()} before the statement. It must be
    *     read after loading the session's values, because loading them changes the count
@@ -86,8 +92,8 @@ final class RebuildGuard {
   }
 
   /**
-   * Forgets the statements from the given number on, because they were discarded or will be
-   * replayed.
+   * Forgets what was recorded about the transaction's statements at position {@code statement} and
+   * later. Called when those statements are discarded or are about to be rerun.
    */
   void forgetFrom(int statement) {
     cascaded.values().removeIf(number -> number >= statement);

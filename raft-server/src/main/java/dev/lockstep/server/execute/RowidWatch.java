@@ -38,14 +38,14 @@ final class RowidWatch {
   private long lastInsertRowid;
 
   /**
-   * Whether the next execution appends to a table whose rowids are all far below the maximum
-   * possible rowid.
+   * Whether the statement only appends rows, and the last inserted rowid was far below the maximum
+   * possible rowid. If so, the rowid need not be read after each execution.
    */
   private boolean farFromIt;
 
   /**
-   * Whether {@link #lastInsertRowid} is stale because rows were appended since. It is refreshed
-   * lazily, because reading it costs a query.
+   * Whether rows have been appended since {@link #lastInsertRowid} was last read from SQLite.
+   * Reading that value costs a query, so it is put off until the value is needed.
    */
   private boolean behind;
 
@@ -75,13 +75,14 @@ final class RowidWatch {
   }
 
   /**
-   * Records SQLite's change count and last rowid as a baseline for later checks. Call immediately
-   * before the statement's first execution.
+   * Records SQLite's change count and last inserted rowid, so that later checks can tell what the
+   * statement changed. Call immediately before the statement's first execution.
    *
-   * @param rowid the session's {@code last_insert_rowid()}
-   * @param followsChanges whether the SQLite connection's {@code last_insert_rowid()} is valid only
-   *     after the statement has changed a row
-   * @param appends whether SQLite chooses all new rowids, each above the table's greatest
+   * @param rowid the client session's {@code last_insert_rowid()}
+   * @param followsChanges whether to ignore the SQLite connection's own {@code last_insert_rowid()}
+   *     until the statement has changed a row
+   * @param appends whether SQLite generates all new rowids, so that each exceeds the table's
+   *     existing rowids
    */
   void count(long rowid, boolean followsChanges, boolean appends) throws SQLException {
     this.lastInsertRowid = rowid;
@@ -97,8 +98,8 @@ final class RowidWatch {
    */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
-    // Check whether the statement merely appended a row. That is certain only if no trigger changed
-    // rows, since a trigger can store any rowid.
+    // "plain" means that the statement at most appended one row, whose rowid SQLite generated. No
+    // trigger may have changed rows, because a trigger can store any rowid.
     boolean plain = appends && changes <= 1 && total - totalBefore == changes;
     farFromIt &= plain;
     if (farFromIt) {
@@ -115,7 +116,8 @@ final class RowidWatch {
   }
 
   private boolean isHarmless(long changes, long total) {
-    // If total differs from changes, a trigger or foreign key action has changed further rows.
+    // "changes" counts the rows that the statement changed directly. "total" also counts those
+    // changed by triggers and foreign key actions, so equal counts mean that there were none.
     return risk.insertTells()
         && total == changes
         && (!mayInsert || total == 0 || total == 1 && lastInsertRowid != GreatestRowid.VALUE);
@@ -134,9 +136,10 @@ final class RowidWatch {
   }
 
   /**
-   * Checks whether a failed execution involved the maximum rowid.
+   * Called when an execution of the statement has failed. Throws if the statement stored a row with
+   * the maximum possible rowid, or if it must be rerun to find that out.
    *
-   * @return the exception to report
+   * @return {@code failure}, for the caller to report
    */
   SQLException failed(SQLException failure) throws SQLException, StatementRefused, RowidDoubt {
     SqlFailure.Kind kind = SqlErrors.classify(failure).kind();
@@ -149,8 +152,8 @@ final class RowidWatch {
       throw StatementRefused.greatestRowid(seen);
     }
     if (!full && connection.totalChanges() != totalBefore) {
-      // A statement with OR FAIL keeps the rows that it changed before the error, so search the
-      // tables for the maximum rowid.
+      // The statement failed, but with OR FAIL it keeps the rows that it had already changed. Check
+      // that none of them has the maximum possible rowid, which is forbidden.
       look();
     }
     if (!careful && !watching && rowids.needsWatch(risk)) {
@@ -160,7 +163,8 @@ final class RowidWatch {
   }
 
   /**
-   * Checks whether a statement that was rejected after changing rows has stored the maximum rowid.
+   * Called when a statement was rejected while it ran. Throws if the rows that it had already
+   * changed include one with the maximum possible rowid.
    */
   void refused() throws SQLException, StatementRefused {
     if (risk != null && connection.totalChanges() != totalBefore) {

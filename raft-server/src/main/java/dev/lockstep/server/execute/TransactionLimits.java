@@ -29,8 +29,8 @@ public record TransactionLimits(
   public static final int RESULT_BYTES_MAX = 15 << 20;
 
   /**
-   * The maximum encoded size of a transaction that can be resumed on a member that reads only log
-   * format 1.
+   * The maximum encoded size of a transaction while the cluster uses log format 1. A member that
+   * supports only that format could not resume a larger transaction after a failover.
    */
   private static final int FORMAT_1_SCRIPT_BYTES_MAX = 12 << 20;
 
@@ -51,8 +51,9 @@ public record TransactionLimits(
   }
 
   /**
-   * Whether the result is a failure caused by a lowered result size limit. Other nodes may not
-   * reproduce that failure, so the request must not be recorded in the transaction.
+   * Whether a request failed as too large while {@code resultBytesMax} was set below its maximum.
+   * Other nodes may not fail in the same way when they replay the transaction, so such a request
+   * must not be recorded as part of it.
    */
   public boolean refuse(CommandResult result) {
     return resultBytesMax < RESULT_BYTES_MAX
@@ -60,7 +61,10 @@ public record TransactionLimits(
         && failed.sqlState().equals(StatementRefused.TOO_LARGE);
   }
 
-  /** Returns these limits, reduced to the transaction size that the given log format supports. */
+  /**
+   * Returns a copy of these limits that is valid for the given log format version. Version 1 allows
+   * a smaller {@code scriptBytesMax} than later versions.
+   */
   public TransactionLimits inFormat(int format) {
     int bytesMax =
         format > 1 ? scriptBytesMax : Math.min(scriptBytesMax, FORMAT_1_SCRIPT_BYTES_MAX);

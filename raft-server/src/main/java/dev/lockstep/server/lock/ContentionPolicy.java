@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Learns from finished transactions which locks future transactions should take. Transactions that
- * begin with the same SQL, ignoring literals, share a {@link Profile}.
+ * Decides which locks a transaction should take, based on how similar transactions behaved.
+ * Transactions are similar, and share a {@link Profile}, if they begin with the same SQL apart from
+ * literals.
  *
  * <ul>
  *   <li><b>Update locks.</b> A query takes an update lock if recent transactions changed the rows
@@ -25,15 +26,21 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ContentionPolicy {
   /**
-   * The number of transactions for which an observed write influences locking. After a transaction
-   * writes, this many similar transactions take read locks. After a transaction changes rows that
-   * it has queried, that query takes update locks in this many transactions.
+   * For how many later transactions the policy remembers a write. This applies in two ways, each
+   * among transactions that begin with the same SQL:
+   *
+   * <ul>
+   *   <li>After a transaction writes, the next {@code MEMORY} transactions take read locks.
+   *   <li>After a transaction changes rows that it read with a query, that query takes update locks
+   *       in the next {@code MEMORY} transactions.
+   * </ul>
    */
   static final int MEMORY = 256;
 
   /**
-   * A query seen for the first time takes update locks, in case its transaction goes on to change
-   * the rows. The query stops doing so after this many transactions have left the rows unchanged.
+   * The number of transactions in which a previously unseen query takes update locks as a
+   * precaution. If none of them changes the rows that the query read, the query stops taking update
+   * locks.
    */
   static final int PROBATION = 16;
 
@@ -47,7 +54,8 @@ public final class ContentionPolicy {
   private static final int SITES_MAX = 512;
 
   /**
-   * A read site: the combination of a query and one table that it reads.
+   * Identifies a query and one of the tables that it reads. The policy decides for each such pair
+   * whether to take update locks.
    *
    * @param shape the query's hash from {@link #shapeOf}
    * @param table the table, or null if the query counts as reading the whole database
@@ -85,8 +93,8 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether a recent transaction changed rows after reading them with this query from this table.
-     * False for a previously unseen query.
+     * Whether a recent transaction read rows and then changed them. {@code site} identifies the
+     * query that read the rows, and their table. False for a previously unseen query.
      */
     public boolean hasRewritten(Site site) {
       return updateLocksLeft.getOrDefault(site, 0) > PROBATION;
@@ -105,9 +113,9 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether these transactions must replay all their earlier statements, rather than only those
-     * that a new statement depends on. Set once the dependency analysis has proved wrong for one of
-     * them.
+     * Whether a transaction of this profile must rerun all its earlier statements to restore its
+     * uncommitted changes. Normally it reruns only those that its next statement depends on.
+     * Becomes true once that shortcut has proved wrong for a transaction of this profile.
      */
     public boolean needsFullReplay() {
       return needsFullReplay;
@@ -119,8 +127,8 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Limits concurrency by assigning transactions round-robin to a number of slots. Each slot is an
-   * exclusive lock.
+   * Limits how many transactions run at once. For a limit of n, the gate hands out n exclusive
+   * locks in rotation, and each new transaction must acquire the lock that it is given.
    */
   private static final class Gate {
     private final long id;
@@ -201,8 +209,9 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Returns the admission lock that a new transaction must take before its first statement, or null
-   * if the profile's concurrency is unlimited.
+   * Returns the lock that a new transaction must take before its first statement. Such locks limit
+   * how many transactions of this profile (those that begin with the same SQL) run at once. Returns
+   * null if there is no limit.
    */
   public synchronized Lock admission(Profile profile) {
     int forecast = profile.forecast.limit();
@@ -238,16 +247,17 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Updates the profile's deadlock forecast with the rows that a finished transaction read and then
-   * changed.
+   * Records which rows a finished transaction read and then changed. They are used to predict
+   * deadlocks among transactions of the same profile.
    */
   public synchronized void learnRewritten(Profile profile, List<KeyRange> rows) {
     profile.forecast.learn(rows);
   }
 
   /**
-   * Records the end of a transaction, and relaxes its group's concurrency limit after enough
-   * transactions without a deadlock abort.
+   * Records that a transaction has ended. If deadlocks have led to a limit on how many such
+   * transactions run at once, relaxes that limit after {@code CLEAN_COMMITS} transactions without a
+   * deadlock abort.
    */
   public synchronized void ended(Profile profile) {
     profile.open--;
@@ -262,8 +272,12 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Records that a deadlock aborted a transaction. From now on, transactions like the loser and
-   * like the winner share one limit on how many may run at once. Each call halves that limit.
+   * Records that a deadlock aborted a transaction, and reduces concurrency to avoid further
+   * deadlocks. The transactions of both profiles now share one limit on how many may run at once.
+   * Each call halves that limit.
+   *
+   * @param loser the profile of the aborted transaction
+   * @param winner the profile of the transaction that it deadlocked with
    */
   public synchronized void lostDeadlock(Profile loser, Profile winner) {
     Group group = loser.group != null ? loser.group : new Group(new Gate(++gates));

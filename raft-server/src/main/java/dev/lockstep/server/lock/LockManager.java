@@ -27,15 +27,16 @@ public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * How long a request waits for a FOR UPDATE row lock before its transaction is told to retry.
-   * This is also how long the request's place in the queue is kept for that retry.
+   * How long a request waits for a row that is locked with FOR UPDATE before it is told to retry.
+   * Its place in the queue is then kept for the same time again, so that the retry does not lose
+   * its turn.
    */
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Once a request has waited this many times {@code longIdleNanos}, the range locks that block it
-   * may be revoked as soon as their owner is idle. Otherwise an owner that pauses only briefly
-   * would never reach the idle timeout.
+   * Bounds the wait for a lock owner that pauses too briefly to ever reach its idle timeout. After
+   * a request has waited for {@code ROW_WAIT_FACTOR * longIdleNanos}, the range locks that block it
+   * may be revoked during any pause of their owner.
    */
   private static final int ROW_WAIT_FACTOR = 4;
 
@@ -97,8 +98,9 @@ public final class LockManager {
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request) == null) {
-      // Grant these locks, but keep the owner's earlier request in the queue. The owner is retrying
-      // a statement that waited for a row lock, and must not lose its place for that row.
+      // The owner is retrying a statement that had to wait for a row lock, and first needs these
+      // other locks. Grant them, but leave its earlier request in the queue, so that it keeps its
+      // turn for the row.
       missing.forEach(lock -> table.add(owner, lock));
       return null;
     }
@@ -116,8 +118,9 @@ public final class LockManager {
   }
 
   /**
-   * Grants the locks without waiting, ignoring conflicts with revocable locks. Returns false and
-   * grants nothing if a row lock conflicts with another owner's.
+   * Grants the locks immediately, even if other owners hold conflicting locks. The exception is
+   * pinned (irrevocable) row locks: if one of those conflicts, nothing is granted and false is
+   * returned.
    */
   public synchronized boolean acquireAtOnce(LockOwner owner, List<Lock> locks) {
     for (Lock lock : locks) {
@@ -270,8 +273,8 @@ public final class LockManager {
       return false;
     }
     long now = nanoTime.getAsLong();
-    // Revoke the lock on the write connection sooner than other locks: it blocks all writers, and
-    // losing it only costs its owner a replay.
+    // The lock on the write connection is revoked sooner than other locks. It blocks all other
+    // writers, and a transaction that loses it merely has to rerun its statements.
     boolean writer = conflict.other().mode() == LockMode.WRITER;
     boolean patient = !writer && shortIdleNanos > 0 && idleness.patient().getAsBoolean();
     return now - idleness.sinceNanos() >= (patient ? longIdleNanos : shortIdleNanos)
@@ -308,10 +311,12 @@ public final class LockManager {
   }
 
   /**
-   * Resolves a deadlock in favor of one request in the cycle. That request either revokes the locks
-   * that block it or overtakes its blocker in the queue. The least harmful choice wins; on a tie,
-   * the youngest blocker loses. If no lock in the cycle can be revoked, the request that completed
-   * the cycle fails instead.
+   * Breaks a deadlock by letting one request of the cycle proceed. If that request is blocked by
+   * held locks, they are revoked. If it is blocked by an earlier request in the queue, it overtakes
+   * that request.
+   *
+   * <p>The request that does the least harm is chosen; on a tie, the one with the youngest blocker.
+   * If no lock in the cycle can be revoked, the request that completed the cycle fails instead.
    *
    * @return whether the cycle's first request must be examined again
    */

@@ -4,7 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The Raft configuration, as addresses. The members' identities are in the replicated state.
+ * The members of the Raft group, identified only by their network addresses. Their ids are stored
+ * separately, in the replicated state.
  *
  * @param voters the members of which a majority must store an entry to commit it
  * @param learners the members that receive all entries but do not vote

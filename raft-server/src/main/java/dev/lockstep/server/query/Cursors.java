@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The open cursors of one connection. A fetch takes a cursor for exclusive use. Thread-safe. */
+/**
+ * Holds the open cursors of one client connection. Only one request at a time can fetch rows from a
+ * cursor. Thread-safe.
+ */
 public final class Cursors {
   /**
    * How many ids of timed-out cursors are remembered, so that a later fetch can tell the client why

@@ -17,8 +17,9 @@ public interface Membership {
   ServerMessage.Members describe();
 
   /**
-   * Whether this node has yet to restart the change feeds after a recovery from quorum loss. Until
-   * then, the node does not serve the database.
+   * Whether the change feeds still have to be restarted because the cluster was recovered after
+   * losing a majority of its nodes. This node serves no database requests until it has restarted
+   * them.
    */
   boolean awaitsFeedRestart();
 

@@ -5,8 +5,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The thread pools and the memory budget that a node owns and makes available to its database
- * service.
+ * The timer, worker threads and memory budget with which a node serves database requests. The node
+ * owns them.
  *
  * @param results the memory budget for large answers that clients have not read yet
  */

@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small file that records which log entry is being applied and how many crashes that entry has
- * caused, to detect crash loops. The file is never fsynced, so it survives a process crash but may
- * be stale after a power failure. A crash therefore counts only if the machine has not rebooted. A
- * kill after a requested stop does not count either.
+ * Detects a log entry that crashes the node again and again. A small file records which entry is
+ * being applied, and how many crashes that entry has caused. The file is never fsynced and may be
+ * stale after a power failure, so a crash is not counted if the machine has rebooted. Nor is it
+ * counted if the process was killed after being asked to stop.
  *
  * <p>Only the apply thread may call {@link #set}; any thread may call {@link #stopping}.
  */
@@ -56,7 +56,10 @@ public final class ApplyingMark implements AutoCloseable {
     return new ApplyingMark(fileOf(state));
   }
 
-  /** Unmaps the file, and deletes it unless it records an unfinished entry. */
+  /**
+   * Unmaps and deletes the marker file. The file is kept if it names a log entry that was not
+   * completely applied, so that the next process can read it.
+   */
   @Override
   public void close() {
     values.close();
@@ -114,8 +117,8 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * Returns the index of the log entry that a process was applying when it exited; 0 if there was
-   * none, or if the entry has been applied since.
+   * Reads from the marker file which log entry was being applied when the node's process died.
+   * Returns the entry's index, or 0 if there was no such entry or it has been applied since.
    *
    * @param state the replica's state directory
    */
@@ -128,7 +131,10 @@ public final class ApplyingMark implements AutoCloseable {
     return values.getLong(INDEX) > 0 ? values.getLong(INDEX) : values.getLong(UNFINISHED);
   }
 
-  /** The entry that the former process was applying when it ended; 0 if none. */
+  /**
+   * Returns the index of the log entry that this node's previous process was applying when it died,
+   * or 0 if there was none.
+   */
   public long unfinished() {
     return values.getLong(UNFINISHED);
   }

@@ -28,10 +28,10 @@ public final class NamedLockTable {
   static final int SESSION_LOCKS_MAX = 1_000;
 
   /**
-   * A lock that is held.
+   * A named lock and the session that holds it.
    *
-   * @param opened the log index at which the lock holder's session was opened
-   * @param count the number of releases needed to free the lock
+   * @param opened the log index at which that session was opened
+   * @param count how many times the session must release the lock before it is free
    */
   record Lock(String name, SessionId session, long opened, int count) {}
 
@@ -65,7 +65,11 @@ public final class NamedLockTable {
     return count;
   }
 
-  /** Counts, in linear time, the locks of the session that was opened at this log index. */
+  /**
+   * Counts the locks that one session holds, by scanning all locks.
+   *
+   * @param opened identifies the session by the log index at which it was opened
+   */
   int countOf(long opened) {
     return (int) held().stream().filter(lock -> lock.opened() == opened).count();
   }
@@ -93,7 +97,10 @@ public final class NamedLockTable {
     changed.put(name, null);
   }
 
-  /** The locks that are held, the changes of the transaction in progress included. */
+  /**
+   * Returns all held locks, taking into account the uncommitted changes of the open SQLite
+   * transaction.
+   */
   List<Lock> held() {
     List<Lock> held = new ArrayList<>(changed.values());
     committed.forEach(

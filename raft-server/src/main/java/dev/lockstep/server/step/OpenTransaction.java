@@ -21,8 +21,8 @@ import java.sql.SQLException;
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
 final class OpenTransaction {
   /**
-   * A marker ("KEY" in ASCII) in the result fingerprint that is sent to the client. It means that
-   * the low bits hold an INSERT's first generated key instead of part of the hash.
+   * Marks a result hash that also carries an INSERT's first generated key. In such a hash, which is
+   * sent to the client, the low 64 bits are replaced by this marker ("KEY" in ASCII) and the key.
    */
   private static final long HAS_KEY = 0x4B4559;
 
@@ -66,9 +66,10 @@ final class OpenTransaction {
   }
 
   /**
-   * Creates the receipt that the client sends back to replay a request after a failover. If the
-   * leader allocated keys for an INSERT, the first key replaces half of the result digest. Every
-   * driver version sends the digest back, so the next leader learns the key.
+   * Creates a request's receipt, which the client sends to the new leader after a failover so that
+   * the request can be replayed. The new leader also needs the first key allocated for an INSERT.
+   * That key is stored in place of half of the result hash, because even old drivers send the hash
+   * back.
    *
    * @param firstKey the first allocated key, or 0 if none
    */

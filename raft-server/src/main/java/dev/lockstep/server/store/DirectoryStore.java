@@ -8,7 +8,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An object store in a local directory. Files are moved in, and so must be on the same disk. */
+/**
+ * An object store that keeps each object as a file in a local directory. {@code put} moves the
+ * given file instead of copying it, so that file must be on the same file system as the directory.
+ */
 public final class DirectoryStore implements ObjectStore {
   private final Path directory;
 
@@ -49,7 +52,7 @@ public final class DirectoryStore implements ObjectStore {
 
   @Override
   public void close() {
-    // Nothing is open.
+    // This store keeps no files open, so there is nothing to close.
   }
 
   @Override

@@ -47,9 +47,9 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile LogHold hold;
 
   /**
-   * The most recent barrier with which this transaction kept other writes out of the log. Stays set
-   * after the barrier is released, because closing is asynchronous. Confined to the thread that
-   * runs the transaction.
+   * The most recent hold with which this transaction kept other writes out of the Raft log. Unlike
+   * {@code hold}, this field is not cleared on release, because a released hold finishes closing
+   * asynchronously. Used only by the thread that runs the transaction.
    */
   private LogHold lastHold;
 
@@ -104,7 +104,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   /**
    * Records that the given statements are about to run on the write connection. May block if the
-   * transaction has a {@link LogHold}.
+   * transaction is keeping other writes out of the Raft log (see {@link LogHold}).
    */
   void begin(List<StatementCommand> statements) {
     synchronized (this) {
@@ -122,11 +122,12 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Records the end of a request, and decides how long the now idle transaction may keep blocking
-   * other writes.
+   * Records the end of a request, and decides how long the transaction may keep blocking other
+   * writes while it waits for the next one.
    *
-   * @param replayNanos the time needed to rerun the transaction. Other writes are blocked for at
-   *     most this long, and not at all if the client's last pause was longer
+   * @param replayNanos how long it would take to rerun the transaction if another write rolled it
+   *     back. Other writes are blocked for at most this long, and not at all if the client's last
+   *     pause was longer
    */
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
@@ -140,9 +141,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Makes the transaction count as busy until its commit is proposed. Otherwise a gap in its work
-   * would look like an idle client, and its {@link LogHold} would stop blocking other writes. Call
-   * only when no further client request will come.
+   * Makes the transaction count as busy until its commit is proposed to the Raft log. A transaction
+   * that appears idle loses its {@link LogHold}, which keeps other writes from getting ahead of it.
+   * Call only after the client's last request has arrived.
    */
   synchronized void workUntilProposal() {
     worksUntilProposal = true;
@@ -160,8 +161,8 @@ final class LongWork implements WriterLock.Interruptible {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
     if (budget.isStarved() && context.replica.lockHolders().contains(session)) {
-      // Allow the maximum blocking time: a session that holds a named lock is probably running a
-      // migration, whose statements cannot be split up.
+      // A session that holds a named lock is probably running a schema migration, which cannot be
+      // split into shorter statements. Let it block other writes for the longest time allowed.
       budget.allow(BlockingBudget.LONGEST_MILLIS);
     }
     if (budget.isStarved() && budget.isUsedUp()) {
@@ -170,15 +171,17 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Reserves the write connection after the transaction's statements were replayed, so that another
-   * write does not roll them back again at once. The reservation lasts as long as the replay took.
-   * The caller must hold the write connection's lock.
+   * Reserves the write connection for this transaction, whose statements have just been rerun.
+   * Otherwise another write could take the connection at once and roll them back again. The caller
+   * must hold the write connection's lock.
+   *
+   * @param nanos how long the rerun took, which is also how long the reservation lasts
    */
   void replayed(long nanos) {
     synchronized (this) {
       if (nanos <= pauseNanos) {
-        // Do not reserve the write connection: the client pauses so long that the reservation would
-        // expire before its next request.
+        // Judging by the client's last pause, a reservation of the write connection would expire
+        // before the next request arrives, so make none.
         return;
       }
     }
@@ -246,17 +249,18 @@ final class LongWork implements WriterLock.Interruptible {
     try {
       look();
     } catch (RuntimeException | Error e) {
-      // After an exception, look() is no longer called periodically to enforce the time limit. Stop
-      // blocking other writes now.
+      // The exception cancels this periodic check, so nothing would limit how long the transaction
+      // blocks other writes. Stop blocking them now.
       release();
       throw e;
     }
   }
 
   /**
-   * Enforces the limit on how long this transaction may block other writes. Called periodically. At
-   * the limit, a running transaction is aborted, and an idle one lets the other writes proceed.
-   * They may also proceed if the transaction's client pauses too long.
+   * Checks whether this transaction has blocked other writes for too long. Called periodically. If
+   * it has, and it is running a request, it is aborted. If it is idle instead, it stays open but
+   * stops blocking the writes. It also stops blocking them if its client pauses too long between
+   * requests.
    */
   void look() {
     boolean works;
@@ -268,9 +272,9 @@ final class LongWork implements WriterLock.Interruptible {
       }
       long now = context.nanoTime.getAsLong();
       boolean waitedFor = locksAreWaitedFor || (hold != null && hold.isWaitedFor());
-      // Count the elapsed time toward this transaction's limit for blocking others. Threads that
-      // wait for the write connection's lock report their own waiting time, so do not count that
-      // twice.
+      // If others are waiting for this transaction, deduct the elapsed time from the time for which
+      // it may block them. Threads that wait for the write connection's lock deduct their waiting
+      // time themselves, so avoid deducting it twice.
       if (waitedFor && (hold != null || !context.writer.lock().isWaitedFor())) {
         budget.spend(now - lookedNanos);
       }
@@ -281,8 +285,9 @@ final class LongWork implements WriterLock.Interruptible {
     if (works && budget.isUsedUp()) {
       state.end(budget.exceeded());
     } else if (pauses || budget.isUsedUp()) {
-      // Let other writes into the log again. This transaction may then need a replay at its next
-      // request; an already proposed commit is unaffected.
+      // Stop keeping other writes out of the Raft log. They may roll back this transaction's
+      // uncommitted work, which its next request must then rerun. A commit that is already proposed
+      // is unaffected.
       releaseLog();
     }
   }
@@ -313,8 +318,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Like {@link #propose}, but only if {@code required} is still keeping other writes out of the
-   * log. Otherwise proposes nothing and returns empty.
+   * Runs {@code proposal} ahead of the writes that the hold {@code required} is keeping out of the
+   * log, and returns its result. If that hold is null or has been released, returns empty without
+   * running the proposal.
    */
   Optional<Boolean> proposeUnder(LogHold required, BooleanSupplier proposal) {
     boolean[] inForce = {false};

@@ -47,8 +47,9 @@ final class SnapshotReader implements AutoCloseable {
   }
 
   /**
-   * The schema callbacks for a read-only connection. They reject DDL, and assume that the schema
-   * may call functions that depend on the client's session.
+   * Answers the statement runner's questions about the schema for a read-only connection. Rejects
+   * DDL. To be safe, always reports that the schema may call functions that depend on the client's
+   * session.
    */
   private static final class Unchanging implements SchemaAccess {
     @Override

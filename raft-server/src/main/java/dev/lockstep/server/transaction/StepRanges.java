@@ -63,8 +63,9 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   /**
-   * Whether any statement has effects that key ranges cannot describe, as DDL does. It is then
-   * unknown which later statements depend on it.
+   * Whether any statement makes changes that cannot be expressed as key ranges, for example a
+   * schema change. Comparing key ranges then cannot tell which later statements depend on those
+   * changes.
    */
   boolean hasHiddenEffects() {
     for (int i = 0; i < ranges.size(); i++) {
@@ -131,8 +132,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The join keys could not be looked up, because the connection's schema differs from the one
-      // that the SQL was analyzed for. Return the wider ranges.
+      // Looking up the join keys failed, because this connection has a different schema than the
+      // SQL was analyzed for. Fall back to the wider key ranges that need no lookup.
       return reads();
     }
   }

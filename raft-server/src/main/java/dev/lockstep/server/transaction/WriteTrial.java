@@ -10,16 +10,16 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.function.BiPredicate;
 
 /**
- * A trial run of a long autocommit write on the leader. The write is tried before it is proposed,
- * because a log entry cannot be cancelled. The trial runs as {@link LongWork}, keeps other writes
- * out of the log from the start, and takes no row locks. Only {@link #cancel} and {@link #ended}
- * are thread-safe.
+ * Tries out a long autocommit write on the leader before proposing it to the Raft log. The trial
+ * can be cancelled if it takes too long, whereas a log entry cannot. The trial runs as {@link
+ * LongWork}, keeps other writes out of the log from the start, and takes no row locks. Only {@link
+ * #cancel} and {@link #ended} are thread-safe.
  */
 public final class WriteTrial implements AutoCloseable {
   /**
-   * The transaction limits for the leader's trial run of a write. There are no timeouts here,
-   * because the request's timeout and the limit on blocking other writes already apply. The
-   * statements may be as large as a log entry.
+   * The limits of the transaction in which the leader tries out a write. Its statements may be as
+   * large as a log entry. Its timeouts are disabled, because two other limits already end a long
+   * trial: the request's timeout, and the limit on how long other writes may be blocked.
    */
   private static final TransactionLimits LIMITS =
       new TransactionLimits(
@@ -110,8 +110,8 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Whether the write is a single CREATE INDEX. The leader can keep the outcome of its trial run,
-   * because that outcome does not depend on the client's session.
+   * Whether the write is a single CREATE INDEX. An index does not depend on the client's session,
+   * so the leader can keep the index built by the trial run instead of building it again.
    */
   public static boolean makesIndex(ExecuteCommand command) {
     String sql = command.statements().get(0).call().sql();

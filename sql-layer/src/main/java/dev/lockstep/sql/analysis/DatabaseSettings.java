@@ -81,7 +81,10 @@ public record DatabaseSettings(Map<String, String> values) {
     return sql.startsWith(STORE);
   }
 
-  /** Whether the SQL was generated from {@code ALTER DATABASE SET sql_mode = standard}. */
+  /**
+   * Whether the SQL is the internal INSERT to which {@code ALTER DATABASE SET sql_mode = standard}
+   * is translated.
+   */
   public static boolean isSwitch(String sql) {
     return sql.startsWith(STORE + "('" + SQL_MODE + "'");
   }

@@ -66,8 +66,9 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns the analysis, computing and caching it if necessary. May block on disk I/O, takes time
-   * proportional to the text, and stops soon after cancellation.
+   * Analyses the statements in {@code sql} and caches the result, or returns the cached result. May
+   * block on disk I/O, and takes time proportional to the length of the SQL. Stops soon after
+   * {@code patience} signals cancellation.
    *
    * @throws StatementException if any statement is invalid or refused, so that none may run; with
    *     57014 on cancellation; with 53000 if the analyzer is overloaded
@@ -132,8 +133,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns which generated keys and sequence values the statement needs, or null if that is not
-   * known yet. Safe to call on an event loop.
+   * Returns the cached analysis of which generated keys and sequence values the statement needs, or
+   * null on a cache miss. Does not block, so an event loop may call it.
    */
   public RowAccess rowAccessIfKnown(AnalyzedStatement statement) {
     boolean ofRowsAlone =
@@ -203,7 +204,8 @@ public final class StatementAnalyzer implements AutoCloseable {
     if (ranges == null) {
       return StatementRanges.OPAQUE;
     }
-    // Never cache statements such as CREATE USER, whose SQL may contain a password.
+    // The cache is keyed by SQL text, so leave out statements such as CREATE USER, which may
+    // contain a password.
     if (!ranges.isOpaque() || !AccessStatements.isMeantBy(StatementShape.of(sql))) {
       present.putRanges(sql, ranges);
     }
@@ -216,11 +218,13 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns and caches the tables that a statement uses in a schema version. May block on disk I/O.
+   * Returns the tables that a statement reads and writes under the given schema version, and caches
+   * the result. May block on disk I/O.
    *
-   * @param sql one statement, as it stands in the log
-   * @return {@link TableUse#UNKNOWN} also if it does not compile, or the file has another schema
-   * @throws SQLException a fault of this node
+   * @param sql one statement, as stored in the Raft log
+   * @return {@link TableUse#UNKNOWN} if the tables cannot be determined, for example because the
+   *     statement does not compile or the database has another schema version
+   * @throws SQLException on a fault of this node
    */
   public TableUse tableUse(String sql, int schemaVersion) throws SQLException {
     AnalysisCache present = cache;
@@ -260,8 +264,9 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Looks up the rows that a FOR UPDATE query selected, given their key values. Returns a key range
-   * for each row found, covering all of the row's columns.
+   * Returns one key range for each row that a FOR UPDATE query selected. The rows are looked up by
+   * their key {@code values}, and missing rows are skipped. Each range covers all columns of its
+   * row.
    */
   public List<KeyRange> rowRanges(RowLock.Key key, Collection<?> values, ScriptConnection on)
       throws SQLException {
@@ -354,8 +359,9 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns a describer for the writer's uncommitted schema. The caller must have exclusive use of
-   * the writer during this call, and must close the describer.
+   * Returns an object that determines the parameter and column types of {@code sql}, taking into
+   * account the uncommitted DDL on the write connection. The caller must have exclusive use of
+   * {@code writer} during this call, and must close the returned object.
    */
   public SchemaDescriber describerWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {

@@ -44,7 +44,10 @@ import java.util.Set;
  * Lockstep's SQL functions registered. An instance is valid until the schema changes.
  */
 public final class StatementCompiler {
-  /** SQLSTATEs that may indicate standard SQL which SQLite does not support. */
+  /**
+   * The SQLSTATEs with which SQLite may reject valid standard SQL that it does not support. After
+   * such an error, translating the statement may help.
+   */
   private static final Set<String> MAYBE_STANDARD =
       Set.of(
           Refusal.SYNTAX,
@@ -123,10 +126,15 @@ public final class StatementCompiler {
   }
 
   /**
-   * Whether this compiler's cached schema information is still valid after the DDL statement. It is
-   * invalid after ALTER or DROP, which let SQLite reuse the page numbers that identify tables. It
-   * is also invalid if a new table is named like a virtual table's storage, such as {@code
-   * docs_idx} for the virtual table {@code docs}.
+   * Whether this compiler's cached schema information is still valid after the given DDL statement.
+   * It becomes invalid in two cases:
+   *
+   * <ul>
+   *   <li>After ALTER or DROP. Tables are identified by their root page numbers, which SQLite may
+   *       then reuse.
+   *   <li>If a new table's name suggests that it stores a virtual table's data, such as {@code
+   *       docs_idx} for the virtual table {@code docs}.
+   * </ul>
    */
   boolean knows(StatementShape definition) {
     if (!TextRules.onlyAdds(definition)) {
@@ -200,8 +208,8 @@ public final class StatementCompiler {
   }
 
   /**
-   * Returns replacement statements for an ALTER TABLE that SQLite may fail to execute. Returns any
-   * other statement unchanged.
+   * Replaces an ALTER TABLE with equivalent statements if SQLite can compile it but might fail to
+   * execute it. Returns any other statement unchanged.
    */
   private List<AnalyzedStatement> withAlteration(AnalyzedStatement compiled)
       throws StatementException, SQLException {
@@ -216,8 +224,9 @@ public final class StatementCompiler {
   }
 
   /**
-   * Retries the analysis of a write that did not compile, by splitting the write into parts or by
-   * turning foreign keys off. Returns null if neither applies.
+   * Tries other ways to analyse a write that SQLite could not compile: splitting DDL into several
+   * statements, separating a FOR UPDATE subquery, or turning foreign keys off. Returns null if none
+   * applies.
    */
   private List<AnalyzedStatement> recover(StatementShape shape, SqlError error)
       throws StatementException, SQLException {
@@ -235,9 +244,9 @@ public final class StatementCompiler {
   }
 
   /**
-   * Adds a foreign key check, where needed, to the DELETE that implements TRUNCATE. The check reads
-   * {@code PRAGMA foreign_keys}. All replicas get the same value, because the log entry carries
-   * that setting.
+   * Adds a foreign key check, if needed, to a DELETE that was generated from TRUNCATE. The check
+   * reads {@code PRAGMA foreign_keys}. That is safe to replicate, because every replica takes this
+   * setting from the log entry.
    */
   private AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
     String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
@@ -281,8 +290,8 @@ public final class StatementCompiler {
       }
       List<String> virtual = virtualTables.named(program.virtualTables());
       SystemRead read = SystemStatements.read(program, connection, virtual);
-      // Do not apply the SQL mode to a query on system tables only, so that tools get the same
-      // results in both modes.
+      // If the query reads only system tables, do not rewrite it for the database's SQL mode. Tools
+      // that inspect the database then get the same results in every mode.
       return (read.content().isEmpty() ? analyzed : mode.finish(shape, analyzed).get(0))
           .withSystemRead(read);
     } catch (SQLException failure) {
@@ -349,7 +358,8 @@ public final class StatementCompiler {
     } catch (StatementException e) {
       if (error.sqlState().equals(Refusal.SYNTAX)
           || (mode.isStandard() && !isMaybeStandard(e.error()))) {
-        // The translation exposed the real error, which the unsupported syntax had hidden.
+        // Report the translated statement's error, which is the real one. The original statement
+        // failed earlier only because SQLite does not support its syntax.
         throw e.withoutPlace();
       }
       return null;
@@ -363,8 +373,9 @@ public final class StatementCompiler {
   }
 
   /**
-   * Returns an EXPLAIN statement that fails with the same error, or null if the error does not
-   * depend on the schema. Also returns null for a PRAGMA, because compiling a PRAGMA can have side
+   * Returns an EXPLAIN statement that reproduces the given compile error without running the
+   * statement. Returns null for a syntax error, which does not depend on the schema. Also returns
+   * null unless the statement is a query, DML or DDL; merely compiling a PRAGMA can have side
    * effects.
    */
   private static String probe(StatementShape shape, SqlError error) {
@@ -454,13 +465,14 @@ public final class StatementCompiler {
     if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
       throw TextRules.lock();
     }
-    // DDL always counts as a write: IF NOT EXISTS may be a no-op now but not when it is applied.
+    // DDL always counts as a write. Even if CREATE ... IF NOT EXISTS would do nothing now, the
+    // object may be gone by the time that the log entry is applied.
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
     NodeValues read =
         FunctionRules.check(
             program, virtualTables, locks || stores(shape, program), !feedRoots.isEmpty());
-    // For a write, ignore reads of values that differ between nodes. SQLite itself reads such
-    // values, like root page numbers, to run ALTER and DROP.
+    // Only read-only statements are marked as reading values that differ between nodes. In a write,
+    // such reads may be SQLite's own: ALTER and DROP read root page numbers, for example.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
     boolean insert =
         shape.kind() == StatementKind.DML
@@ -482,7 +494,10 @@ public final class StatementCompiler {
         .anyMatch(token -> Feed.isStorage(SqlNames.lower(token.unquoted(shape.sql()))));
   }
 
-  /** Whether the statement may store values that it reads. Among DDL, only CREATE TABLE can. */
+  /**
+   * Whether the statement may write values that it reads into a table, as {@code INSERT … SELECT}
+   * does. The only DDL that can do so is CREATE TABLE, with {@code AS SELECT}.
+   */
   private static boolean stores(StatementShape shape, Program program) {
     return shape.kind() == StatementKind.DDL
         ? shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE")
@@ -497,8 +512,8 @@ public final class StatementCompiler {
       InsertTarget target)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
-      // SQLite reports result columns for the internal checks of some ALTER TABLE statements, but
-      // no rows.
+      // DDL returns no rows, so ignore its result columns. SQLite reports such columns for some
+      // ALTER TABLE statements, which run checks internally.
       List<ColumnInfo> columns =
           shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
       return new AnalyzedStatement(

@@ -77,7 +77,10 @@ public final class Connections {
     }
   }
 
-  /** Opens a file that never changes and may be on a read-only file system. */
+  /**
+   * Opens a database file in SQLite's immutable mode, which also works on a read-only file system.
+   * The file must never change.
+   */
   public static SQLiteConnection unchanging(Path file) throws SQLException {
     String name = "file:" + file.toAbsolutePath().toUri().getRawPath() + "?mode=ro&immutable=1";
     return limited(new JDBC4Connection("jdbc:sqlite:" + name, name, properties(common())));

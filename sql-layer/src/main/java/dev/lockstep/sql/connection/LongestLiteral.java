@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Computes how far a connection's limit on value sizes can safely be lowered. SQLite does not
- * properly report a literal that exceeds the limit: a blob becomes NULL, and a column default fails
- * as out of memory. The limit must therefore be at least the length of the longest query and of the
- * longest CREATE statement in the schema.
+ * Computes the lowest safe setting for SQLite's limit on the size of a value. The limit must not be
+ * below the size of any literal, because SQLite mishandles oversized literals: a blob becomes NULL,
+ * and a column default fails as out of memory. A literal cannot be longer than its statement, so
+ * this class measures the queries and the schema's CREATE statements.
  */
 final class LongestLiteral {
   private static final int BYTES_OF_A_CHAR = 3;
@@ -26,11 +26,12 @@ final class LongestLiteral {
   }
 
   /**
-   * Returns {@code wantedBytes}, raised if a literal in the queries or the schema could be longer.
+   * Returns the value size limit to set in SQLite. This is {@code wantedBytes}, or more if a
+   * literal in the queries or the schema could exceed that size.
    *
-   * @param version the schema version
-   * @param committed whether the schema is committed; uncommitted schemas can share a version
-   *     number
+   * @param version the schema version, by which the schema's size is cached
+   * @param committed whether the schema is committed. If not, nothing is cached, because different
+   *     uncommitted schemas can have the same version
    */
   int limitFor(int wantedBytes, List<String> queries, int version, boolean committed)
       throws SQLException {

@@ -5,9 +5,10 @@ import java.sql.SQLException;
 import org.sqlite.ProgressHandler;
 
 /**
- * A reader's progress handler. It makes interrupts persistent, since SQLite loses an interrupt that
- * arrives just before a statement starts, and aborts sorts that exceed the memory budget. {@link
- * #setInterrupted} may be called from any thread.
+ * The callback that SQLite invokes periodically during a query on a read-only connection. It aborts
+ * the query if a sort exceeds the memory budget, or if {@link #setInterrupted} has set a flag,
+ * which any thread may do. The flag is needed because SQLite's own interrupt is lost if it arrives
+ * just before a statement starts.
  */
 final class ReaderProgress extends ProgressHandler {
   /**
@@ -18,7 +19,7 @@ final class ReaderProgress extends ProgressHandler {
 
   private volatile boolean interrupted;
 
-  // The forecast for the sort being monitored, or null.
+  // Estimates how much memory the running query needs for sorting; null if that is not monitored.
   private SortForecast sort;
   private QueryMemory room;
 
@@ -30,8 +31,11 @@ final class ReaderProgress extends ProgressHandler {
   }
 
   /**
-   * Starts estimating how much memory the connection's sorts need, and reserving it from the budget
-   * {@code newRoom}. This lasts until the next {@link #install}.
+   * Starts monitoring the memory that the connection uses for sorting, until the next {@link
+   * #install}.
+   *
+   * @param newSort estimates the memory needed
+   * @param newRoom the budget from which that memory is reserved
    */
   void follow(Connection connection, SortForecast newSort, QueryMemory newRoom)
       throws SQLException {

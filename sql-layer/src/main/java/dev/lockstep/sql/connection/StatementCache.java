@@ -84,7 +84,10 @@ final class StatementCache implements AutoCloseable {
     this.plans = new PlanReuse(connection);
   }
 
-  /** Lets cached statements keep their parameters, and so their query plans, where that is safe. */
+  /**
+   * Stops clearing the parameters of cached statements between uses, where that is safe. Clearing
+   * them can make SQLite discard the query plan and recompile the statement.
+   */
   void reusePlans() {
     reusesPlans = true;
   }

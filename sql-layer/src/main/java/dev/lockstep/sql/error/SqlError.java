@@ -3,11 +3,12 @@ package dev.lockstep.sql.error;
 import java.util.Objects;
 
 /**
- * An error as clients see it.
+ * An SQL error in the form that is sent to clients.
  *
- * @param sqlState five characters, never {@code 0A000} (pools evict on it) and never class 08
- * @param vendorCode SQLite's primary result code, or 0 where the error is not SQLite's
- * @param message SQLite's own text without decoration ({@code UNIQUE constraint failed: t.c})
+ * @param sqlState the five-character SQLSTATE. Never {@code 0A000}, which makes connection pools
+ *     discard the connection, and never of class 08 (connection errors)
+ * @param vendorCode SQLite's primary result code, or 0 if the error does not come from SQLite
+ * @param message SQLite's message with nothing added, such as {@code UNIQUE constraint failed: t.c}
  */
 public record SqlError(String sqlState, int vendorCode, String message) {
   public SqlError {

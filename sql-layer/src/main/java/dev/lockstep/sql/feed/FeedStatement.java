@@ -84,9 +84,10 @@ public final class FeedStatement {
   }
 
   /**
-   * Applies this statement to the schema: creates, replaces or drops the feed's view, and creates a
-   * new feed's internal table. Triggers and feed contents are left to {@link FeedCapture}, because
-   * a schema-only copy of the database does not need them.
+   * Makes this statement's schema changes: creates, replaces or drops the feed's view, and creates
+   * the internal table of a new feed. {@link FeedCapture} handles the feed's triggers and rows
+   * separately, because this method also serves schema-only copies of the database, which need
+   * neither.
    */
   public void define(Connection connection) throws StatementException, SQLException {
     Feed present = Feeds.find(connection, name);

@@ -32,7 +32,7 @@ public enum MathFunction {
 
   private static final double LN_2 = 0x1.62e42fefa39efp-1;
 
-  /** The magnitude from which x² + 1 equals x² in double precision. */
+  /** For arguments of at least this magnitude, x² + 1 rounds to x² in double precision. */
   private static final double LARGE = 0x1p28;
 
   private final String sqlName;

@@ -118,8 +118,9 @@ public final class ModeSwitch {
   }
 
   /**
-   * Returns one aggregate expression for each rule that the table's rows must satisfy. Each
-   * expression yields a message with the number of violating rows, or an empty string.
+   * Returns SQL aggregate expressions that check the table's existing rows, one for each rule of
+   * the standard SQL mode, such as that a column's values fit its type. Each yields a message with
+   * the number of violating rows, or an empty string if there are none.
    */
   private static List<String> reports(String name, TypedTable table) {
     List<String> reports = new ArrayList<>();

@@ -15,10 +15,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The lower-case names of the tables that one statement reads and writes under one schema. The sets
- * include every table that the bytecode opens, so views, triggers and cascades are covered, and an
- * index counts as its table. They decide what a read may see, and so do not rely on the data flow
- * analysis used for key ranges, which are only advisory.
+ * The lower-case names of the tables that one statement reads and writes. Every table that the
+ * statement's SQLite bytecode opens is included, so views, triggers and cascades are covered. An
+ * index counts as its table.
+ *
+ * <p>The consistency of reads depends on these sets being complete. They are therefore computed
+ * independently of the analysis of key ranges, whose results are only hints.
  *
  * @param reads null if the result may depend on more than the rows of user tables
  * @param writes null if the statement may change more than rows, or tables that its bytecode does
@@ -34,8 +36,9 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
   public static final int CHARACTERS_MAX = 16 << 10;
 
   /**
-   * Returns the tables that a statement uses. Queries and DML are compiled to find out. Among other
-   * statements, only CREATE INDEX and savepoint statements are known to change no rows.
+   * Returns the tables that a statement reads and writes. Queries and DML are compiled to find out.
+   * CREATE INDEX and savepoint statements are known to change no rows. Any other statement yields
+   * {@code UNKNOWN}.
    *
    * @throws SQLException if the statement does not compile, or the database fails
    */

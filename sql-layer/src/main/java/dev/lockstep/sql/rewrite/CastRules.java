@@ -99,12 +99,15 @@ final class CastRules {
         || (constant != null && !constant.endsWith(" '") && !constant.equals("''"));
   }
 
-  /** Drops the trailing blanks of a value for a CHAR column, in plain SQLite where possible. */
+  /**
+   * Returns an expression that removes the trailing spaces from a value assigned to a CHAR column.
+   * Uses only SQLite's built-in functions where possible.
+   */
   private Operand unpadded(Operand value, ColumnType target, String column)
       throws StatementException {
     String sql = "rtrim(" + value.sql() + ")";
     if (target.size() == 1) {
-      // A blank CHAR(1) is stored as one space.
+      // Trimming a blank CHAR(1) value would leave an empty string. Store one space instead.
       sql =
           value.isRepeatable()
               ? "CASE %1$s WHEN '' THEN ' ' ELSE %1$s END".formatted(sql)
@@ -140,8 +143,8 @@ final class CastRules {
   }
 
   /**
-   * Rewrites a cast to a binary or JSON type, and rejects casts to unknown types, which SQLite
-   * would treat as numeric.
+   * Rewrites a cast to a binary or JSON type. Throws if the type name is unknown, because SQLite
+   * would silently cast the value to a number.
    */
   private Operand castToUnchecked(Expression node, Operand operand) throws StatementException {
     return switch (SqlNames.upper(node.name()).replaceFirst("(?s)\\s*\\(.*", "")) {
@@ -165,9 +168,9 @@ final class CastRules {
   }
 
   /**
-   * Performs the conversion steps that can be chosen from the operand's static type, such as
-   * rounding a decimal to the target's scale or cutting the time off a timestamp. The caller must
-   * still check that the value fits the target type.
+   * Converts an operand toward the target type, as far as the two types alone determine how. For
+   * example, rounds a decimal to the target's scale, or cuts the time off a timestamp. The caller
+   * must still check that the value fits the target type.
    */
   private Operand approach(Operand operand, OperandType target) throws StatementException {
     OperandType type = operand.type();
@@ -192,9 +195,9 @@ final class CastRules {
 
   /**
    * Returns whether the operand is a column plus an integer literal, as in {@code version + 1}.
-   * Such a sum needs no overflow check of its own, because an overflowed result fails the range
-   * check of every integer type. Other expressions could overflow, lose digits, and then return
-   * into the valid range.
+   * Such a sum needs no separate overflow check: if it overflows, the result is too large for any
+   * integer type, and the type's range check rejects it. In contrast, {@code a + b - c} could
+   * overflow, lose digits, and still end up in range.
    */
   private static boolean isIncrement(Operand operand) {
     if (!operand.is(Form.ARITHMETIC)) {
@@ -230,8 +233,9 @@ final class CastRules {
   }
 
   /**
-   * Converts the operand of WHERE, AND or the like to a boolean. SQLite would read any value as a
-   * number, so that 'true' is false. Integers are accepted; see {@link OperandType#isInteger}.
+   * Converts an operand that is used as a condition, as after WHERE or AND, to a boolean. Without
+   * this, SQLite would read the string 'true' as the number 0, which is false. Integers (see {@link
+   * OperandType#isInteger}) are left unchanged.
    */
   Operand toCondition(Operand operand) throws StatementException {
     if (operand.adapts()) {
@@ -265,7 +269,8 @@ final class CastRules {
   }
 
   /**
-   * Makes an integer expression fail on overflow, where SQLite would continue with a rounded REAL.
+   * Rewrites an integer expression so that an overflow causes an error. SQLite alone would silently
+   * switch to an inexact floating-point value.
    */
   Operand withoutOverflow(Operand operand) {
     return operand.type().mayOverflow()

@@ -6,13 +6,19 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.List;
 
-/** Rewrites calls for whose arguments SQLite has another domain than PostgreSQL. */
+/**
+ * Rewrites function calls whose out-of-range arguments SQLite and PostgreSQL treat differently. For
+ * example, {@code sqrt(-1)} is NULL in SQLite but an error in PostgreSQL.
+ */
 final class DomainRules {
   private static final String SUBSTRING_BOUND = "lockstep_substring_bound";
 
   private DomainRules() {}
 
-  /** Makes a call such as {@code sqrt(-1)} fail where SQLite returns NULL or infinity. */
+  /**
+   * Wraps a call of a math function so that invalid arguments, as in {@code sqrt(-1)}, cause an
+   * error. SQLite alone would return NULL or infinity.
+   */
   static Operand finite(Operand call, List<Operand> arguments) {
     String name = call.node().name();
     List<String> values = arguments.stream().map(argument -> "(" + argument.sql() + ")").toList();
@@ -28,10 +34,15 @@ final class DomainRules {
   }
 
   /**
-   * Keeps {@code substr} and {@code substring} from counting backwards for a negative start or
-   * length. Two forms keep SQLite's meaning, because frameworks emulate other functions with them:
-   * {@code substr(s, -n)} for {@code right}, and {@code substr(s, 1, n)}, which is empty for a
-   * negative length, for {@code lpad}.
+   * Rewrites {@code substr} and {@code substring} so that a negative start or length does not count
+   * backwards, as it would in SQLite. Two forms are left unchanged, because frameworks rely on
+   * them:
+   *
+   * <ul>
+   *   <li>{@code substr(s, -n)}, with which they emulate {@code right}
+   *   <li>{@code substr(s, 1, n)}, which is empty for a negative n, and with which they emulate
+   *       {@code lpad}
+   * </ul>
    */
   static void substring(RewriteContext context, Expression call, List<Operand> arguments) {
     Operand start = arguments.get(1);

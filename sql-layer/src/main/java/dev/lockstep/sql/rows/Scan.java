@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rows that one bytecode instruction finds or writes. A scan is like a {@link KeyRange}, but
- * its bounds are symbolic {@link Term}s rather than values. Filled by {@link RangeFinder}, and not
- * changed afterwards.
+ * Describes which rows of a table one SQLite bytecode instruction reads or writes. A scan resembles
+ * a {@link KeyRange}, but its bounds are expressions ({@link Term}s) that are not yet evaluated.
+ * {@link RangeFinder} fills in a scan, which does not change afterwards.
  */
 final class Scan {
   /** A scan's constraint on one axis (an indexed column). */
@@ -15,8 +15,8 @@ final class Scan {
     int axis();
 
     /**
-     * Returns the possible values of each bound: two lists for {@link Between}, one for {@link
-     * Equal}.
+     * Returns the values that the column is compared with. {@link Between} returns two lists, with
+     * the possible lower and upper bounds. {@link Equal} returns a single list.
      */
     default List<List<Term>> bounds() {
       return this instanceof Between between
@@ -26,7 +26,8 @@ final class Scan {
   }
 
   /**
-   * The condition that an indexed column, numbered {@code axis}, equals one of the given values.
+   * Requires an indexed column to equal one of the values in {@code terms}. {@code axis} identifies
+   * the column.
    */
   record Equal(int axis, List<Term> terms) implements Condition {}
 
@@ -38,7 +39,10 @@ final class Scan {
       int axis, List<Term> low, boolean lowExcluded, List<Term> high, boolean highExcluded)
       implements Condition {}
 
-  /** Limits a scan to its first {@code count} rows, in the order of one indexed column (axis). */
+  /**
+   * Says that a scan reads only its first {@code count} rows, ordered by the indexed column that
+   * {@code axis} identifies.
+   */
   record Limit(int axis, boolean ascending, Term count) {}
 
   final Table table;
@@ -48,18 +52,24 @@ final class Scan {
   /** The scan's row limit, or null if it may read its whole range. */
   Limit limit;
 
-  /** Whether a search key that contains NULL matches no row, as in a uniqueness check. */
+  /**
+   * Whether the scan finds no rows if its search key contains NULL. That is true of a uniqueness
+   * check, because NULLs never count as duplicates.
+   */
   boolean skipsNull;
 
   /** Whether this scan is a uniqueness check, which fails the statement if it finds a row. */
   boolean checksUniqueness;
 
-  /** Whether the scan's key includes an indexed expression, which key ranges cannot represent. */
+  /**
+   * Whether the scan searches an index on an expression, such as {@code lower(name)}. Key ranges
+   * cannot represent a condition on an expression.
+   */
   boolean open;
 
   /**
-   * Whether this scan's rows can be queried before the statement runs, with the same result that
-   * the statement will get.
+   * Whether a separate query, run before the statement, would find the same rows as this scan does
+   * during the statement.
    */
   boolean canBeLookedUp = true;
 

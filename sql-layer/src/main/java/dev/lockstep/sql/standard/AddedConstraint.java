@@ -123,8 +123,8 @@ final class AddedConstraint {
             .map(item -> Words.name(words.unquoted(item.begin())))
             .collect(Collectors.joining(", "));
     String changed = present.with(constraint);
-    // Compile the new CREATE TABLE first: storing one that SQLite cannot parse would make the whole
-    // database unreadable.
+    // Check that the changed table definition compiles before storing it. A stored definition that
+    // SQLite cannot parse would make the whole database unreadable.
     schema.check("CREATE TABLE " + check + " " + changed);
     List<String> statements = new ArrayList<>();
     statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");

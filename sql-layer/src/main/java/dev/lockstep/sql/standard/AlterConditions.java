@@ -34,8 +34,8 @@ final class AlterConditions {
     boolean exists =
         schema.columns(table).stream()
             .anyMatch(present -> SqlNames.same(present.name(), words.unquoted(column)));
-    // Replace the ALTER TABLE with a no-op only if this is its sole action, since the no-op would
-    // skip any other actions too.
+    // An ALTER TABLE may list several actions. Replace it with a no-op only if it has just this
+    // one, or the other actions would be lost.
     boolean isAlone = words.items(column, words.size()).size() == 1;
     return exists == adds && isAlone && schema.isTable(table)
         ? nothing(table)
@@ -47,9 +47,11 @@ final class AlterConditions {
   }
 
   /**
-   * Returns a DDL statement that does nothing, by dropping a nonexistent index.
+   * Returns a DDL statement that has no effect: DROP INDEX IF EXISTS for an index that does not
+   * exist.
    *
-   * @param table a name that no index has: a table's name or an unused name
+   * @param table the index name to use. It must be unused or the name of a table, which no index
+   *     can share
    */
   static String nothing(String table) {
     return "DROP INDEX IF EXISTS " + Words.name(table);

@@ -64,7 +64,8 @@ public final class TableElements {
     for (int begin = first; begin < limit; ) {
       boolean named = words.are(begin, "CONSTRAINT");
       int keyword = named ? begin + 2 : begin;
-      // SQLite accepts "CONSTRAINT name" with no constraint after it.
+      // SQLite accepts "CONSTRAINT name" on its own. If another CONSTRAINT follows the name
+      // directly, this clause therefore ends there.
       int end =
           words.are(keyword, "CONSTRAINT")
               ? keyword

@@ -7,16 +7,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * An UPDATE or DELETE that contains a {@code FOR UPDATE} subquery. In a transaction the subquery
- * runs first, and is then replaced by its result rows. All parameters in the SQL fragments are
- * numbered.
+ * An UPDATE or DELETE that contains a {@code FOR UPDATE} subquery, split around that subquery. A
+ * transaction first runs the subquery alone, and then runs the write with the resulting rows in the
+ * subquery's place. Parameters in both SQL fragments have explicit numbers, as in {@code ?1}.
  *
  * @param before the SQL before the subquery
  * @param after the SQL after the subquery
  * @param queryParameterCount the highest parameter number in the subquery
  */
 public record LockingWrite(String before, String after, Use use, int queryParameterCount) {
-  /** How the write uses the subquery: after {@code =}, after {@code IN}, or otherwise. */
+  /**
+   * How the UPDATE or DELETE uses the subquery's result: as a VALUE after {@code =}, as a LIST
+   * after {@code IN}, or as a TABLE anywhere else.
+   */
   public enum Use {
     VALUE,
     LIST,

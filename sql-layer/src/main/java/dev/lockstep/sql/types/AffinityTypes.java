@@ -10,7 +10,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Obtains a query's column types from SQLite, by creating a view of the query in a schema copy. */
+/**
+ * Asks SQLite for the types of a query's result columns. To do so, briefly creates a view of the
+ * query in a scratch database with the same schema, and reads the view's column types.
+ */
 public final class AffinityTypes {
   private static final String VIEW = "lockstep_types";
 

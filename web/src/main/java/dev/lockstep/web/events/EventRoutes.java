@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The endpoints below {@code /events}. Each stream has its own database connection as the caller.
- * Nothing is kept between streams, so a client can resume at any web port. Thread-safe.
+ * The HTTP endpoints under {@code /events}, which stream server-sent events. Each stream has its
+ * own database connection, opened with the caller's credentials. No state outlives a stream, so a
+ * client can resume on any of the cluster's web ports. Thread-safe.
  */
 public final class EventRoutes implements WebService {
   private static final String FEEDS = "/events/feeds/";

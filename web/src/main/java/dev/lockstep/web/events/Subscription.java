@@ -10,9 +10,10 @@ import java.util.List;
 /** The source of one client's events. A subscription ends when its connection is closed. */
 interface Subscription {
   /**
-   * Returns the next events, or an empty list if there are none within the wait.
+   * Returns the next events, or an empty list if none arrives within {@code wait}.
    *
-   * @param memory charged for the events, and released when they have been sent
+   * @param memory the lease from which the events' memory is reserved; it is released after they
+   *     are sent
    */
   List<ServerSentEvent> next(Duration wait, MemoryLease memory) throws SQLException, HttpException;
 

@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Limits the memory for the results that a pipeline request buffers before responding. Confined to
- * the request's thread.
+ * Limits the memory used by one pipeline request (an HTTP request with several SQL operations),
+ * whose results are buffered until the response is sent. Used only by the request's thread.
  */
 final class ResultBudget {
   /** The approximate JSON overhead per value, excluding the value's content. */

@@ -142,7 +142,10 @@ public final class ClusterAddress {
     }
   }
 
-  /** Opens a JDBC connection. Nothing that a request has sent becomes part of the URL. */
+  /**
+   * Opens a JDBC connection with the HTTP caller's credentials. No text from the HTTP request is
+   * put into the JDBC URL.
+   */
   Connection connect(UserPassword caller, String database) throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("user", caller.user());

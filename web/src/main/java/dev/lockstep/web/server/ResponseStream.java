@@ -73,8 +73,8 @@ final class ResponseStream extends OutputStream {
   }
 
   /**
-   * Replaces the response with an error response, or closes the socket if part of the original
-   * response has already been sent.
+   * Discards the response written so far and writes an error response instead. If part of the
+   * response has already been sent, it is too late for that, and the socket is closed.
    */
   void replaceBy(HttpException error) {
     if (lastWrite != null) {

@@ -1,2 +1,5 @@
-/** The HTTP server: sockets, limits, the guard against other sites, logins and routes. */
+/**
+ * The HTTP server. It accepts connections, enforces limits, rejects cross-site requests,
+ * authenticates callers and routes their requests.
+ */
 package dev.lockstep.web.server;

@@ -53,7 +53,8 @@ public final class SourceText implements AutoCloseable {
       case 0xFEFF -> StandardCharsets.UTF_16BE;
       case 0xFFFE -> StandardCharsets.UTF_16LE;
       case 0xEFBB -> StandardCharsets.UTF_8;
-      // UTF-16 without a byte order mark has a zero byte in each Latin letter.
+      // There is no byte order mark. In UTF-16, one of the two bytes of a Latin letter is zero, so
+      // a zero byte reveals both that encoding and its byte order.
       default ->
           first == 0
               ? otherwise

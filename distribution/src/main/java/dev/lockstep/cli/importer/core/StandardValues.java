@@ -14,8 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Converts values as a database in the standard SQL mode (which enforces column types) would. An
- * import uses this class to find values that would be rounded or rejected before it writes any row.
+ * Converts imported values to their columns' types, by the rules of the standard SQL mode (in which
+ * the database enforces column types). An import can thus find the values that would be rounded or
+ * rejected before it writes any row.
  */
 public final class StandardValues {
   private static final MathContext DIGITS = new MathContext(Decimals.DIGITS_MAX);
@@ -103,8 +104,8 @@ public final class StandardValues {
   }
 
   /**
-   * Rounds a fraction to the maximum supported precision. Without rounding, a longer fraction would
-   * be rejected and imported as NULL.
+   * Rounds a number with decimal places to the maximum supported number of digits. A number with
+   * more digits would be rejected and imported as NULL.
    */
   private static Object withinLimits(Object value, ColumnType type) throws InvalidValueException {
     if (type.kind() != ColumnType.Kind.DECIMAL && type.kind() != ColumnType.Kind.INTEGER) {

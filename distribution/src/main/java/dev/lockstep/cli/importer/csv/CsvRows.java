@@ -17,10 +17,10 @@ final class CsvRows implements AutoCloseable {
   private final int width;
 
   /**
-   * Opens the file.
+   * Opens the CSV file.
    *
-   * @param hasKey whether any imported column rejects NULL, in which case an empty row cannot be
-   *     data
+   * @param hasKey whether any target column rejects NULL. If so, an empty row could not be
+   *     imported, and is not treated as data
    */
   CsvRows(Path file, Charset charset, CsvLayout layout, CsvFlags flags, boolean hasKey)
       throws IOException, ImportException {
@@ -71,8 +71,9 @@ final class CsvRows implements AutoCloseable {
   }
 
   /**
-   * Returns the row with exactly as many fields as the header. Extra blank fields are dropped.
-   * Throws if fields are missing, or if an extra field has a value.
+   * Returns the row with exactly as many fields as the header, by dropping extra fields that are
+   * blank. Throws if the row has too few fields, or has a value in a field that the header does not
+   * name.
    */
   private CsvRow fitted(CsvRow row) throws ImportException {
     int size = row.fields().size();

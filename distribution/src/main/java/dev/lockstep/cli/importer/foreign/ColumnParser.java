@@ -132,8 +132,8 @@ final class ColumnParser {
       in.until(CLAUSES);
       context.report().leftOut("ON UPDATE of " + table.nameOf(column));
     } else if (in.isAt("FIRST", "AFTER")) {
-      // Column reordering is not translated. Report data loss, because an INSERT without column
-      // names would fill the wrong columns.
+      // FIRST and AFTER set the column's position, which the import does not support. Report this
+      // as data loss, because an INSERT without column names would then fill the wrong columns.
       context.loseStatement(table.nameOf(column) + " " + in.oneOrMoreUntil(CLAUSES));
     } else {
       context.report().leftOut(in.oneOrMoreUntil(CLAUSES) + " of " + table.nameOf(column));

@@ -126,8 +126,9 @@ final class ConstraintWriter {
     List<String> parentColumns =
         options.group().items().stream().map(item -> item.take().text()).toList();
     String keys = keys(constraint);
-    // If the referenced table is missing from the dump, do not point the foreign key at a
-    // same-named table from another schema.
+    // Give up on the foreign key if it does not reference a unique key. Also give up if the
+    // referenced table is not in the dump but a table of another schema has its name, since the key
+    // would then point at the wrong table.
     if (keys == null
         || (parent == null
             ? context.schema().isTaken(parentName.name())

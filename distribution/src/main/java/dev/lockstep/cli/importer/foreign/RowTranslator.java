@@ -21,8 +21,10 @@ final class RowTranslator {
   private final String into;
 
   /**
-   * @param source the table that the statement names
-   * @param columnList the columns that the statement names; empty for all
+   * Creates a translator for the rows of one INSERT or COPY statement.
+   *
+   * @param source the table that the statement inserts into
+   * @param columnList the statement's column list; empty means all columns
    */
   RowTranslator(
       DumpContext context, ValueTranslator literals, DumpTable source, DumpTokens columnList)
@@ -74,8 +76,9 @@ final class RowTranslator {
     DumpToken literal = ValueTranslator.literalOf(value);
     if (literal != null) {
       if (!table.isExisting) {
-        // Change a BOOLEAN column to INTEGER if this value requires it. That is still possible,
-        // because a dry run translates all rows before the table is created.
+        // Change a BOOLEAN column to INTEGER if this value does not fit a boolean. The type can
+        // still change, because the import makes a first pass over all rows before it creates the
+        // table.
         column.widenFor(literal);
       }
       return literals.translate(literal, column.type, table.nameOf(column));

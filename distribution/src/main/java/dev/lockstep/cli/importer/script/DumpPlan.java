@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of a dry run over an SQL file, such as which existing tables the file uses. Before
- * anything is executed, the dry run rejects a file that is truncated or creates an object that
- * already exists.
+ * Describes what importing an SQL file would do, such as which existing tables it would use. The
+ * plan is built by scanning the file before anything is executed. The scan fails if the file is
+ * truncated, or if it creates an object that already exists.
  */
 final class DumpPlan {
   /** How much of a statement is examined, since an INSERT can be very long. */
@@ -46,9 +46,9 @@ final class DumpPlan {
   private boolean computesValues;
 
   /**
-   * Whether to check INSERT statements for computed values such as {@code 1 / 2}, whose result may
-   * depend on the SQL mode. False for a PostgreSQL or MySQL dump, because its translation already
-   * accounts for how SQLite computes.
+   * Whether to look for computed values in INSERT statements, such as {@code 1 / 2}, whose result
+   * may depend on the SQL mode. This is unnecessary for a PostgreSQL or MySQL dump, whose
+   * expressions have already been translated for SQLite.
    */
   private boolean examinesValues;
 
@@ -274,7 +274,10 @@ final class DumpPlan {
     }
   }
 
-  /** Notes the tables that the queries in a statement read. */
+  /**
+   * Records the tables that the statement reads, found by looking at the name after each FROM and
+   * JOIN.
+   */
   private void useRead(DumpWords words) {
     while (words.skipTo("FROM", "JOIN")) {
       String table = words.name();

@@ -41,7 +41,10 @@ final class DumpWords {
     return true;
   }
 
-  /** Moves past the next of these keywords. Returns false if none follows. */
+  /**
+   * Skips tokens up to and including the first one that matches any of these keywords. Returns
+   * false if none matches.
+   */
   boolean skipTo(String... words) {
     while (!isEnd()) {
       for (String word : words) {

@@ -18,11 +18,14 @@ final class NodeMain {
         .invoke(null, (Object) args);
   }
 
-  /** Exits at the end of standard input, a pipe that only the parent process holds open. */
+  /**
+   * Waits for the parent process to end, and then exits. Standard input is a pipe that only the
+   * parent holds open, so the end of input means that the parent is gone.
+   */
   private static void exitWithParent() {
     try {
       while (System.in.read() >= 0) {
-        // Nothing is ever sent.
+        // The parent never writes to the pipe, so read() blocks until the pipe is closed.
       }
     } catch (IOException e) {
       // The pipe broke: the parent has gone.

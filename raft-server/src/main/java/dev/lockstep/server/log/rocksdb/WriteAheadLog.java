@@ -47,8 +47,8 @@ final class WriteAheadLog {
       files = list.filter(file -> file.toString().endsWith(".log")).sorted().toList();
     }
     for (int i = 0; i < files.size(); i++) {
-      // A file may end in a partly written record only if all later files are empty. Empty later
-      // files are normal: RocksDB creates the next file before it deletes the incomplete file.
+      // Only the last non-empty file may end in a partly written record. Empty files can follow it,
+      // because RocksDB creates the next file before it deletes the incomplete one.
       boolean complete = false;
       for (Path later : files.subList(i + 1, files.size())) {
         complete |= Files.size(later) > 0;
@@ -77,7 +77,8 @@ final class WriteAheadLog {
           int next = recordEnd(position, length);
           if (next < 0) {
             if (isZero(position, length)) {
-              // Zeros are either preallocated space or a block that never reached the disk.
+              // The rest of this block is zeros. In the last block, that is just preallocated
+              // space. In an earlier block, it may be data that never reached the disk.
               damage = start + BLOCK_BYTES < channel.size() ? start + position : -1;
               break;
             }
@@ -87,8 +88,8 @@ final class WriteAheadLog {
           }
         }
         if (damage >= 0) {
-          // A later write proves that the broken record was once complete, and so is not a torn
-          // write.
+          // Look for the start of another write after the broken record. If there is one, the
+          // record was once complete, so it was corrupted later rather than cut off by a crash.
           int from = start <= damage ? (int) (damage - start) + 1 : 0;
           if (complete || hasBeginning(from, length)) {
             return damage;

@@ -55,7 +55,7 @@ public final class Rebuild implements AutoCloseable {
   /** Installs a database downloaded from another node as this node's database. */
   public interface Installation {
     /**
-     * Replaces this node's database with the downloaded copy.
+     * Replaces this node's database with a copy that was downloaded from another node.
      *
      * @param reason why the current database is considered wrong
      */
@@ -157,8 +157,8 @@ public final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Whether the calling thread is no longer the active rebuild thread. Another thread may then have
-   * started a new rebuild.
+   * Whether the calling thread has already given up its role as the rebuild thread. If so, a new
+   * rebuild may be running on another thread.
    */
   private synchronized boolean isEnded() {
     return thread != Thread.currentThread();
@@ -195,8 +195,8 @@ public final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Cancels any queued rebuild request. That request concerns the old database, which is about to
-   * be replaced anyway.
+   * Discards any queued request for another rebuild. Called just before a new database is
+   * installed, which makes requests to replace the old one obsolete.
    */
   private synchronized void expectNone() {
     next = null;

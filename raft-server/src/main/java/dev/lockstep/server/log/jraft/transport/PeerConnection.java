@@ -27,7 +27,10 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   enum Use {
     /** Small requests, each with a fixed timeout. */
     URGENT,
-    /** Large requests, which time out only when the connection makes no progress. */
+    /**
+     * The connection carries large requests. They have no fixed timeout, and time out only if data
+     * stops flowing.
+     */
     BULK
   }
 
@@ -43,8 +46,9 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * The handshake timeout. It exceeds SOFAJRaft's connect timeout, so that the connection to a
-   * slow, freshly started peer is ready when SOFAJRaft retries.
+   * The timeout for the handshake with the peer. It is longer than SOFAJRaft's connect timeout, so
+   * a handshake with a slow, freshly started peer continues after SOFAJRaft gives up. SOFAJRaft's
+   * next attempt then finds the connection ready.
    */
   private static final int GREETING_MILLIS_MAX = 5_000;
 
@@ -70,7 +74,10 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private volatile boolean open;
   private volatile long heardNanos = System.nanoTime();
 
-  /** When the socket last accepted data. Confined to the event loop, like {@link #toTakeBytes}. */
+  /**
+   * When the socket last accepted outgoing data. Only the event loop uses this field and {@link
+   * #toTakeBytes}.
+   */
   private long takenNanos = System.nanoTime();
 
   private long toTakeBytes;
@@ -194,7 +201,10 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     }
   }
 
-  /** Returns when the connection was last seen to send or receive data. */
+  /**
+   * Returns the last time at which the connection sent or received data. Sending is detected by a
+   * change in the number of buffered bytes since the previous call.
+   */
   private long movedNanos(long nowNanos) {
     Channel to = channel;
     ChannelOutboundBuffer waiting = to == null ? null : to.unsafe().outboundBuffer();
@@ -327,7 +337,8 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     if (type.isRequest()) {
       throw new PeerProtocolException("answers with " + type);
     }
-    // Null if the call has already timed out.
+    // If the request has already timed out, its call is no longer registered, and the response is
+    // dropped.
     PeerCall call = remove(number);
     if (call != null) {
       call.answered(message);

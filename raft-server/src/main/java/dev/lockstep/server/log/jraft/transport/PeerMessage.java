@@ -44,7 +44,7 @@ enum PeerMessage {
   READ_INDEX(11, true, ReadIndexRequest.getDefaultInstance()),
   INDEX_READ(12, false, ReadIndexResponse.getDefaultInstance()),
   PING(13, true, PingRequest.getDefaultInstance()),
-  /** The response to a ping or to any failed request. */
+  /** A response that carries only a status. It answers a ping, and also any request that failed. */
   STATUS(14, false, ErrorResponse.getDefaultInstance());
 
   /** A flag in the message code: a CRC-32C follows the message. */

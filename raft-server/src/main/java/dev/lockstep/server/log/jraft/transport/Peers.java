@@ -60,7 +60,10 @@ public final class Peers {
     return Math.max(0, names.places.indexOf(self));
   }
 
-  /** Returns this member's zero-based position in the member list without {@code other}. */
+  /**
+   * Returns the zero-based position that this member would have in the member list if the member
+   * {@code other} were removed.
+   */
   public int rankWithout(String other) {
     Names now = names;
     int position = Math.max(0, now.places.indexOf(self));
