@@ -266,7 +266,10 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     }
   }
 
-  /** Counts the snapshots that a node finishes from now on. Used by several threads. */
+  /**
+   * Counts the snapshots that a node has completed since this object was created, by listing the
+   * node's snapshot directory. Used by several threads.
+   */
   private static final class SnapshotCount {
     private final Path directory;
     private final Set<String> known = ConcurrentHashMap.newKeySet();

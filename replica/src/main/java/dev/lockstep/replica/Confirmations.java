@@ -15,9 +15,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class Confirmations {
   /**
-   * How long a read waits for the replica to catch up before falling back to a node. Falling back
-   * at once could keep the replica unused. Each node response shows the application newer data, and
-   * the replica must reach that data before it may serve the next read.
+   * How long a read waits for the local replica to catch up before the read is sent to a cluster
+   * node instead. Without a wait, the replica might never be used: it must be as recent as all data
+   * that the application has seen, and each read from a node shows the application still newer
+   * data.
    */
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -93,8 +94,8 @@ final class Confirmations {
     try {
       latest = new Confirmation(logIndex, askedNanos);
       slow = System.nanoTime() - askedNanos > WAIT_NANOS;
-      // Clear the request for a poll. A waiting read that needs still newer data will set the flag
-      // again.
+      // The poll of the change feed that reads asked for is now complete. If a waiting read needs
+      // even newer data, it will set hasDemand again.
       hasDemand = false;
       confirmed.signalAll();
     } finally {

@@ -52,7 +52,9 @@ final class ReplicaReaders {
   private boolean closed;
 
   /**
-   * The feed's position at the last commit (0 before the first), or {@link ReplicaReader#CHANGING}.
+   * The version of the replica's data: the position in the change feed up to which changes have
+   * been committed to the file. It is 0 before the first commit, and {@link ReplicaReader#CHANGING}
+   * during a commit.
    */
   private volatile long version;
 
@@ -79,8 +81,8 @@ final class ReplicaReaders {
   }
 
   /**
-   * Returns a Raft log index that bounds the replica's content: no query on the replica has seen a
-   * change with a higher index.
+   * Returns an upper bound on how recent the replica's data is, as a Raft log index. No query on
+   * the replica has seen a change made by a later log entry.
    */
   long contentIndex() {
     return contentIndex;

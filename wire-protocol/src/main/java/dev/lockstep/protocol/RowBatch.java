@@ -68,7 +68,11 @@ public final class RowBatch {
     return new RowBatch(count, buffer, offset, in.position() - offset);
   }
 
-  /** Returns the rows that follow a prefix obtained from {@link #first}. */
+  /**
+   * Returns this batch without its leading rows.
+   *
+   * @param first the leading rows to omit, as returned by {@link #first} on this batch
+   */
   public RowBatch after(RowBatch first) {
     return new RowBatch(
         rowCount - first.rowCount, buffer, offset + first.length, length - first.length);

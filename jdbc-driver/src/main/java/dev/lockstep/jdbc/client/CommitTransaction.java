@@ -11,16 +11,18 @@ import java.sql.SQLException;
  * Commits a transaction, even across a failover.
  *
  * <p>If the response to the commit is lost, the driver asks the leader whether the commit was
- * applied. If not, the driver replays the transaction and commits again. Both commits carry the
+ * applied. If not, the driver re-executes the transaction and commits again. Both commits carry the
  * same sequence number, so at most one takes effect.
  *
- * <p>If the replay fails, the first commit may still be in flight. The driver then makes the leader
- * settle the outcome for good, as for any {@link Write}.
+ * <p>If the re-execution fails, the driver cannot simply report a rollback, because the first
+ * commit may still be applied later. As for any {@link Write}, it then makes the leader decide the
+ * final outcome.
  */
 final class CommitTransaction extends Write {
   /**
-   * The kind of message that was sent last while trying to commit. Meaningful only until the driver
-   * gives up retrying the commit.
+   * Which request the driver sent last: a replay of the transaction, the commit itself, or a
+   * question about the commit's outcome. The phase no longer applies once the driver has stopped
+   * retrying the commit.
    */
   private enum Phase {
     RESUME,
@@ -97,7 +99,8 @@ final class CommitTransaction extends Write {
     if (reason.isTransactionLost()) {
       transaction.leave();
     }
-    // The error concerns only this attempt. An earlier attempt may still have been applied.
+    // Do not throw the error directly. It shows only that this attempt to commit failed, and an
+    // earlier attempt may still have been applied.
     giveUp(reason.toSqlException());
   }
 

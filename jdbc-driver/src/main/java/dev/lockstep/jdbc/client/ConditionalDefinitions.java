@@ -31,7 +31,11 @@ final class ConditionalDefinitions {
 
   private ConditionalDefinitions() {}
 
-  /** Runs the request until it succeeds, or fails twice in a row with the same error. */
+  /**
+   * Runs the request, and retries it if its error may be due to another client's concurrent schema
+   * change. Gives up when the same error occurs twice in a row, or after the maximum number of
+   * attempts.
+   */
   static <T> T run(ExecutionRequest request, Attempt<T> attempt) throws SQLException {
     String lastError = "";
     for (int attempts = 1; ; attempts++) {

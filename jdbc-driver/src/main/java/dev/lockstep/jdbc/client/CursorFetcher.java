@@ -20,8 +20,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Fetches the remaining rows of open results, from another node if the first one is lost. Callers
- * hold the lock of the {@link ClusterClient}.
+ * Fetches further rows of a query's result from its server-side cursor. If the node that holds the
+ * cursor is lost, continues on another node. Callers hold the lock of the {@link ClusterClient}.
  */
 final class CursorFetcher {
   private final ClusterClient client;

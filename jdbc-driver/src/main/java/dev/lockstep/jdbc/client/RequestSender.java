@@ -29,7 +29,10 @@ final class RequestSender {
     this.abortConnection = abortConnection;
   }
 
-  /** Sends an operation, with retries and failover, until its answer is final. */
+  /**
+   * Sends a request to the cluster and returns the answer. After a temporary failure, sends the
+   * request again, to another node if necessary.
+   */
   Exchange.Answer exchange(Operation operation, int timeoutMillis, boolean follower)
       throws SQLException {
     Retry retry = new Retry(operation, options.failoverTimeoutMillis(), timeoutMillis);

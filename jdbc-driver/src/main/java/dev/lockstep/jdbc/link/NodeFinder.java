@@ -243,9 +243,9 @@ public final class NodeFinder {
   }
 
   /**
-   * Returns whether to keep trying after every node has failed to accept a connection. True if at
-   * least one node said that it is joining or stopping, and at least one other node did not
-   * respond. The silent node may just be a slow leader.
+   * Returns whether the failure to connect to any node may be temporary, so that the search should
+   * continue. That is assumed if one node answered that it is joining or stopping, while another
+   * did not answer at all. The latter may just be a slow leader.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;

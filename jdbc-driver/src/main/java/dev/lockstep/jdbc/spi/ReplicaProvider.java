@@ -37,8 +37,9 @@ public interface ReplicaProvider {
   }
 
   /**
-   * The read-only, linearizable connection over which a replica reads from the cluster. Also
-   * exposes the cluster's identity and the log indexes that nodes report with their responses.
+   * A local replica's connection to the cluster. The connection is read-only, and its reads are
+   * linearizable. This interface also tells which cluster it leads to, and which Raft log indexes
+   * the nodes have reported on it.
    */
   interface Upstream {
     /** Returns the connection, which the replica must close. */
@@ -53,8 +54,8 @@ public interface ReplicaProvider {
     long logIndex();
 
     /**
-     * Returns a Raft log index that serves as a version number of the schema, the privileges and
-     * the SQL mode. It changes whenever any of them changes.
+     * Returns a Raft log index that changes whenever the database's schema, privileges or SQL mode
+     * change. A replica can use it as a version number to detect such changes.
      */
     long definitionIndex();
   }

@@ -56,8 +56,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member's copy of a database, as the log and the rest of the node see it. The methods of
- * {@link StateMachine} are called by the log's thread; all others by any thread.
+ * This node's copy of a database, and the Raft state machine that applies committed entries to that
+ * copy. The Raft log's thread calls the methods of {@link StateMachine}; any thread may call the
+ * others.
  */
 public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -160,8 +161,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Returns the snapshots of the database content that are kept at certain log indexes, to compare
-   * replicas.
+   * Returns the database snapshots that this replica keeps so that its rows can be compared with
+   * those of other replicas at the same log index.
    */
   public ContentSnapshots contents() {
     return writer.contents();
@@ -251,7 +252,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.settings();
   }
 
-  /** Returns the latest timestamp of the applied commands, a lower bound for new commands. */
+  /**
+   * Returns the latest timestamp of any applied command, in epoch milliseconds. A new command must
+   * not get an earlier timestamp.
+   */
   public long lastClockMillis() {
     return writer.applied().clockMillis();
   }
@@ -445,8 +449,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Records that a client is reading from this replica. While clients read, the log does not delay
-   * applying entries.
+   * Records that a client is reading from this replica. The Raft log may postpone applying
+   * committed entries on a replica that nobody reads, and this call prevents that.
    */
   public void reading() {
     if (!read.get()) {
@@ -569,9 +573,9 @@ public final class Replica implements StateMachine, AutoCloseable {
       throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
     }
     if (state.index() > givenIndex) {
-      // Refuse the snapshot. The database is ahead of the last entry that the Raft log has
-      // delivered, as happens after a restart. The log would label the snapshot with too low an
-      // index.
+      // After a restart, the database can contain entries that the Raft log has not delivered again
+      // yet. Take no snapshot then: the log would label it with the last delivered index, which is
+      // lower than that of the snapshot's data.
       throw new StateException(
           "no snapshot is taken before the log has come to index "
               + state.index()

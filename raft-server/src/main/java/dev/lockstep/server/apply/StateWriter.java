@@ -67,8 +67,8 @@ final class StateWriter {
    */
   private volatile long lastChangeIndex;
 
-  // This field and the next hold the values last reported to listeners. Confined to the apply
-  // thread.
+  // The schema version and the member list that were last reported to listeners. Only the thread
+  // that applies log entries uses these two fields.
   private long toldSchemaVersion;
 
   private MemberList toldMembers;
@@ -191,8 +191,9 @@ final class StateWriter {
   }
 
   /**
-   * Captures the database content for a comparison between replicas. Called right after the commit
-   * of a command that requests this.
+   * Takes a snapshot of the database as of the command that was just committed, so that replicas
+   * can compare their rows at the same log index. Called only for commands that request such a
+   * comparison.
    */
   private void fixContent(Command command, AppliedState state) {
     if (command instanceof Checkpoint checkpoint) {

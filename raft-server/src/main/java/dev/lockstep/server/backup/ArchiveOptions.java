@@ -46,7 +46,11 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
     return directory != null || store != null;
   }
 
-  /** Returns whether archiving may place files in the node's given spool directory. */
+  /**
+   * Returns whether these settings can put files into {@code spool}, the node's directory for
+   * archive files that await upload. That is the case if the archive is in an object store, or in a
+   * directory within {@code spool}.
+   */
   public boolean uses(Path spool) {
     return store != null
         || (directory != null

@@ -46,7 +46,7 @@ public record BackupManifest(
   private static final long FILE_BYTES_MAX = 1 << 16;
   private static final int BUFFER_BYTES = 1 << 20;
 
-  /** What a database file holds beside the users' tables. */
+  /** Whether a backup contains only the user's tables, or Lockstep's internal tables as well. */
   public enum Form {
     /** Only the user's tables. */
     PLAIN,

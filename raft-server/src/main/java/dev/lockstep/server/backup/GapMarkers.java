@@ -19,7 +19,10 @@ final class GapMarkers {
 
   private GapMarkers() {}
 
-  /** Durably marks a gap that ends at this index. */
+  /**
+   * Durably creates a marker file, which records that the archive lacks a range of log entries
+   * ending at {@code index}.
+   */
   static void put(Path directory, long index) throws IOException {
     Path marker = directory.resolve(String.format(Locale.ROOT, "%019d%s", index, SUFFIX));
     if (!Files.exists(marker)) {
@@ -35,7 +38,10 @@ final class GapMarkers {
     return markers(directory).stream().mapToLong(GapMarkers::indexOf).max().orElse(0);
   }
 
-  /** Removes the markers that a base backup at this index covers. */
+  /**
+   * Deletes the marker files of the archive's gaps that end at or before the log index. Once there
+   * is a base backup at that index, a restore from it does not need the missing entries.
+   */
   static void removeUpTo(Path directory, long index) throws IOException {
     for (Path marker : markers(directory)) {
       if (indexOf(marker) <= index) {

@@ -53,7 +53,10 @@ public final class PointInTime {
    * @param time the latest time to include, by the database's clock
    */
   public record Target(long index, Instant time) {
-    /** The target that restores everything in the archive. */
+    /**
+     * A target with no limit on log index or time, so that the restore applies all archived
+     * entries.
+     */
     public static final Target LATEST = new Target(Long.MAX_VALUE, Instant.MAX);
 
     public static Target index(long index) {
@@ -301,8 +304,9 @@ public final class PointInTime {
   }
 
   /**
-   * Rejects a target time before the archive's first base backup. The check is needed only if the
-   * restored database has never been written, and therefore has no timestamp.
+   * Throws if the time to restore to is earlier than the archive's first base backup. This check
+   * covers only a database that has never been written, because such a database has no timestamp of
+   * its own to compare with that time.
    */
   private void requireBegun(Path directory, AppliedState state) throws IOException {
     if (state.clockMillis() > 0) {
@@ -329,9 +333,10 @@ public final class PointInTime {
   }
 
   /**
-   * Looks for a clock reset after the log index {@code leap}, where the leader's clock jumped
-   * ahead. The entries between the jump and the reset have timestamps that are too late. They
-   * belong in the restore if the reset itself is not after the restore's target.
+   * Finds the log entry that reset the database's clock after the clock had jumped into the future
+   * at log index {@code leap}. Entries between the jump and the reset were written earlier than
+   * their timestamps claim. If the restore includes the reset, it must therefore include those
+   * entries too.
    *
    * @return the log index of the reset; 0 if there is no reset or it is after the target
    */
@@ -349,10 +354,11 @@ public final class PointInTime {
   }
 
   /**
-   * Applies archived entries to the replica until the target is reached.
+   * Applies archived log entries to the replica, up to the time or index that is being restored.
    *
    * @param beforeIndex entries up to this index are applied regardless of their timestamps
-   * @return the index of the first excluded entry if its timestamp jumps suspiciously; otherwise 0
+   * @return the index of the entry at which the replay stopped, if its timestamp is so far after
+   *     the previous one that the leader's clock may have jumped ahead; otherwise 0
    */
   private long replay(Path directory, Replica replica, ReplayCheck check, long beforeIndex)
       throws IOException {

@@ -23,8 +23,9 @@ public interface ClientService {
   }
 
   /**
-   * The response to a Hello or login message. If {@code conversation} and {@code next} are both
-   * null, the client was rejected and the connection is closed after the answer.
+   * The node's response to a client's Hello or login message, and what happens next. The client is
+   * either logged in ({@code conversation} is set), must continue the login ({@code next} is set),
+   * or is rejected and disconnected after the answer (both are null).
    *
    * @param conversation the handler for the client's requests, or null if the client is not logged
    *     in

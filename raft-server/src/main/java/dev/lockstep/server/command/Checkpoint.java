@@ -6,9 +6,10 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.Arrays;
 
 /**
- * A log command that makes the replicas check that they have not diverged; unrelated to WAL
- * checkpoints. They compare a hash of all results so far, and a hash of one range of rows. The
- * entry itself carries no hash: replicas exchange theirs, so the leader is not assumed to be right.
+ * A log command that makes the replicas check that their data is still identical. It is unrelated
+ * to SQLite's WAL checkpoints. Each replica computes one hash of all command results so far, and
+ * another of a range of rows. The replicas then exchange their hashes. The command carries no
+ * expected hash, because the leader may be the one that is wrong.
  *
  * @param place where the range begins; empty for the beginning of the database
  * @param rowsMax the approximate maximum number of rows in the range

@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** File operations that tests override to simulate a crash after each step. */
+/**
+ * Performs file system operations such as copying, deleting and fsyncing. They are instance methods
+ * so that tests can override them to simulate a crash after any operation.
+ */
 public class FileOperations {
   /** The number of bytes between fsyncs when a large file is copied. */
   static final long FORCED_BYTES = 4 << 20;

@@ -12,7 +12,10 @@ public final class TransferThrottle {
 
   private final long bytesPerSecond;
 
-  /** The {@link System#nanoTime} at which the next bytes may pass. */
+  /**
+   * The earliest {@link System#nanoTime} at which more bytes can be transferred without exceeding
+   * the rate limit.
+   */
   private long free = System.nanoTime();
 
   private volatile boolean ended;

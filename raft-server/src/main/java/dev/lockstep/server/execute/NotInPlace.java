@@ -1,9 +1,10 @@
 package dev.lockstep.server.execute;
 
 /**
- * Signals that the leader cannot reuse its earlier, uncommitted execution of a command, for example
- * because the command's session has changed. The SQLite transaction must be rolled back and the
- * command applied normally.
+ * Signals that a command cannot be applied "in place", that is, by committing the SQLite
+ * transaction in which the leader already ran it before replication. One cause is that the
+ * command's session has changed since. The caller must roll that transaction back and execute the
+ * command again.
  */
 public final class NotInPlace extends Exception {
   private static final long serialVersionUID = 1L;

@@ -32,17 +32,21 @@ public final class OperationBudget {
   /** The number of SQLite operations allowed for each row of parameters in a batch. */
   static final long EACH_ROW = 500;
 
-  /** The minimum number of SQLite operations allowed for replaying a transaction at its commit. */
+  /**
+   * Replicas re-execute a transaction's statements when it commits, under a limit on the number of
+   * SQLite bytecode operations. That limit is never lower than this value.
+   */
   public static final long SCRIPT_LEAST = 10_000_000;
 
   /**
-   * A transaction's replay at commit may execute this many times the SQLite operations that its
-   * statements originally took.
+   * A safety factor: when a transaction is re-executed at commit, it may use this multiple of the
+   * SQLite bytecode operations that its statements needed the first time.
    */
   private static final long SCRIPT_SPARE = 10;
 
   /**
-   * The budget of a write, as a multiple of the operations that its trial run on the leader took.
+   * A safety factor: when a write is applied, it may execute this multiple of the SQLite operations
+   * that it needed in a trial run on the leader.
    */
   private static final long SPARE = 2;
 
@@ -57,24 +61,26 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns the budget for a write whose trial run on the leader took this many operations. The
-   * margin allows for slightly different data, but stops endless loops.
+   * Returns how many SQLite operations a write may execute when it is applied, given how many it
+   * took in a trial run on the leader. The limit is higher than the measured count, since the data
+   * may have changed slightly, but still stops an endless loop.
    */
   public static long afterTrial(long operations) {
     return SPARE * operations + LEAST;
   }
 
   /**
-   * Returns the minimum budget of SQLite operations for a write. The leader normally measures the
-   * budget in a trial run, but an incomplete run would give too low a figure.
+   * Returns the lowest limit on SQLite operations that the leader sets for this write. The leader
+   * normally derives the limit from a trial run of the write, but a trial that ended early would
+   * give too low a limit.
    */
   public static long untried(ExecuteCommand command) {
     return 10 * ofFormat(command);
   }
 
   /**
-   * Returns the limit on SQLite operations to store in a transaction's log entry, or 0 if the
-   * default limit suffices.
+   * Returns how many SQLite operations replicas may spend on re-executing a transaction, or 0 if
+   * the default limit suffices. The result is stored in the transaction's log entry.
    *
    * @param operations the number of SQLite operations that the transaction's requests used when
    *     they last ran in sequence
@@ -112,9 +118,10 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns a command's limit on SQLite operations, minus a safety margin for inexact counting.
-   * Counts are inexact when commands run in a batch on cached statements: they may be too high, or
-   * up to 10% too low. A command that exceeds the reduced limit is rerun alone for an exact count.
+   * Returns how many SQLite operations a command may use before it must be rerun alone to get an
+   * exact count. Commands normally run in batches on cached statements, where the count may be too
+   * high, or up to 10% too low. The result is therefore the command's real limit minus a safety
+   * margin of 10%.
    *
    * <p>For a transaction the margin is 50%. Replicas of an older version may skip queries whose
    * data has not changed, and so count up to another 10% of the limit less. With a smaller margin,

@@ -12,7 +12,7 @@ public interface RowSink {
    */
   RowSink NOWHERE = () -> false;
 
-  /** Refuses the result, for a connection that has too many open results. */
+  /** A sink that fails the statement with the error "too many open results on this connection". */
   RowSink TOO_MANY =
       new RowSink() {
         @Override

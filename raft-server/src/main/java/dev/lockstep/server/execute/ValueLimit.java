@@ -12,10 +12,12 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Runs statements on the leader with a reduced limit on value size, so that they fail before
- * exhausting the node's memory. Replicas apply entries without this limit and may get a different
- * result. The leader must therefore neither commit such a run directly nor put its failure in the
- * log.
+ * A reduced limit on the size of SQL values, which the leader uses to make statements fail before
+ * they exhaust its memory.
+ *
+ * <p>Replicas apply log entries without this limit, so the same statements may give a different
+ * result there. After running statements under the limit, the leader must therefore neither commit
+ * their changes directly nor record their failure in the log.
  *
  * @param bytesMax the maximum size of a text, blob or row
  */

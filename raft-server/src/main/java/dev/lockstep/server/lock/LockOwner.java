@@ -28,9 +28,10 @@ public final class LockOwner {
   private volatile Object tag;
 
   /**
-   * The start of an idle period.
+   * Records since when a lock owner has been idle. The locks of an owner that stays idle may be
+   * revoked after a timeout.
    *
-   * @param patient whether the longer idle timeout applies before the owner's locks are revoked
+   * @param patient whether the owner gets the longer of the two idle timeouts
    */
   record Idleness(long sinceNanos, BooleanSupplier patient) {}
 

@@ -3,7 +3,8 @@ package dev.lockstep.server.log;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a proposal may wait for group commit, to share an fsync and a message.
+ * Says how long a proposed log entry may be held back for group commit, in which several entries
+ * share one fsync and one replication message.
  *
  * @param siblings how many other proposals are expected soon
  */
@@ -31,10 +32,11 @@ public record CommitDelay(int siblings, long nanos) {
   }
 
   /**
-   * Whether enough proposals are waiting to send them before the delay expires. A small batch keeps
-   * waiting, since the late proposals would otherwise form ever smaller batches. A large batch is
-   * sent once it has half of all expected proposals, so that the node can work on the other half
-   * while the batch is replicated.
+   * Whether a batch of {@code waiting} proposals should be sent now instead of waiting for the rest
+   * of the delay. True if no more proposals are expected. Also true if the batch is large and at
+   * least as many proposals are waiting as are still expected: the node can then work on the rest
+   * while the batch is replicated. A small batch keeps waiting, because the remaining proposals
+   * would otherwise form ever smaller batches.
    */
   public boolean isServedBy(int waiting) {
     return siblings == 0 || waiting >= Math.max(siblings, LARGE_GROUP);

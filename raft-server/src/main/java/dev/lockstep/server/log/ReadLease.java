@@ -19,8 +19,8 @@ public final class ReadLease {
   public static final int FORMAT = 2;
 
   /**
-   * The duration of a read lease. All members must agree on this value and on the vote delay, so
-   * both are part of the format version {@link #FORMAT}.
+   * The duration of a read lease. Leases are safe only if all members use the same value here and
+   * for {@code VOTE_DELAY_MILLIS}, so format version {@link #FORMAT} fixes both values.
    */
   static final long MILLIS = 40;
 
@@ -32,7 +32,13 @@ public final class ReadLease {
 
   private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(MILLIS);
 
-  /** A heartbeat round: when it started, and how often the lease had been revoked by then. */
+  /**
+   * A round of heartbeats, by which the leader asks the followers to confirm its leadership.
+   *
+   * @param epoch how often the lease had been revoked when the round started
+   * @param nanos the round's start by the monotonic clock
+   * @param wallMillis the round's start by the wall clock
+   */
   public record Question(long term, long epoch, long nanos, long wallMillis) {}
 
   private final LongSupplier nanoTime;
@@ -83,8 +89,9 @@ public final class ReadLease {
   }
 
   /**
-   * Whether the caller should renew the lease now. Once half of the lease has elapsed, returns true
-   * to the first caller, and occasionally to concurrent callers too.
+   * Returns whether the caller should renew the lease now, which is due once half of the lease has
+   * elapsed. Normally only the first caller gets true. The method takes no lock, so concurrent
+   * callers occasionally get true as well.
    */
   public boolean takeRenewal() {
     Question since = confirmed;
@@ -113,7 +120,10 @@ public final class ReadLease {
     confirmed = null;
   }
 
-  /** Lets heartbeat rounds that start from now on grant a lease again. */
+  /**
+   * Records that a membership change, during which the lease was suspended, has ended. Only
+   * heartbeats sent from now on can establish a new lease.
+   */
   public synchronized void membersChanged() {
     changesOfMembers--;
     epoch++;

@@ -152,7 +152,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
   }
 
-  /** Runs a task, and disconnects on failure so that the client retries instead of waiting. */
+  /**
+   * Runs a task while holding this connection's lock. If the task throws, closes the connection, so
+   * that the client retries instead of waiting for an answer.
+   */
   private void run(Runnable task) {
     try {
       locked(task);
@@ -215,8 +218,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Sends the current leader and members to the client, if the handshake is complete. */
   void push(Topology topology) {
     if (replyQueue == null) {
-      // The channel is not initialized yet. The client will learn the leader and members from the
-      // handshake response instead.
+      // The connection is so new that it has no reply queue yet. Nothing needs to be sent, because
+      // the response to the client's handshake will list the leader and the members.
       return;
     }
     reply(
@@ -385,9 +388,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       greet(frame);
       return;
     }
-    // Reject statements within transactions while the memory for unsent results is full. These
-    // statements do not check the limit when they produce rows. Autocommit queries need no check
-    // here, because they reserve memory as they read rows.
+    // If unsent results have used up their memory budget, reject a statement that belongs to a
+    // transaction now, because it would produce its rows without checking that budget. An
+    // autocommit query can proceed, because it reserves memory as it reads each batch of rows.
     if (frame.message() instanceof ClientMessage.Execute execute
         && execute.transaction() > 0
         && results.isFull()) {

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
  */
 final class StalledClientDetector {
   /**
-   * The value that the progress supplier returns when no large message is in transit any more,
-   * which ends the checks.
+   * A special value of {@code progress}. It means that the client is no longer sending or receiving
+   * a large message, so the detector can stop checking.
    */
   static final long DONE = Long.MIN_VALUE;
 
@@ -39,7 +39,10 @@ final class StalledClientDetector {
     this.stopped = stopped;
   }
 
-  /** Starts periodic checks, which continue until the progress is {@link #DONE}. */
+  /**
+   * Starts checking periodically that the client makes progress. The checks end when the client
+   * stalls, or when {@code progress} returns {@link #DONE} because the transfer is complete.
+   */
   void begin() {
     if (next == null) {
       goOn(DONE);

@@ -56,8 +56,9 @@ public final class Reads {
   }
 
   /**
-   * A callback that turns a query's result into the response for the client, or discards the
-   * result. Further rows of the result can still be read during the call.
+   * A callback that inspects a query's result before it is sent, and either builds the client's
+   * response or discards the result. The query is still open during the call, so the callback can
+   * read more rows.
    */
   public interface ResultFilter {
     /**
@@ -85,9 +86,9 @@ public final class Reads {
     long indexMin = fresh ? freshness.await(request, execute, plan) : 0;
     ReaderPool.Lease lease = readers.take(request);
     try {
-      // Reuse an open snapshot only if it is at the newest known log index. The client's index can
-      // be the higher one, because a commit becomes visible before the replica updates
-      // appliedIndex().
+      // A pooled connection may still have an SQLite snapshot open. Allow its reuse only if it
+      // includes the latest commit known to the replica or the client. The client can know of a
+      // later one, because a commit becomes visible before the replica updates appliedIndex().
       lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
           request,
@@ -183,7 +184,8 @@ public final class Reads {
       ahead = cursor.reserveAfter(batch) ? batch : null;
     } catch (SQLException e) {
       Failure failure = failure(e, 0, cursor.lease());
-      // The error closes the cursor, so do not tell the client to retry the fetch.
+      // NO_MEMORY would tell the client to retry the fetch. That cannot work, because the error
+      // closes the cursor, so send MEMORY_LOST instead.
       answer = failure.equals(Failures.NO_MEMORY) ? Failures.MEMORY_LOST : failure;
     } catch (ProtocolException e) {
       answer = rowTooLarge(e);

@@ -1,12 +1,15 @@
 package dev.lockstep.server.request;
 
 /**
- * Upgrades the format version of a new database before its first client is served. Every database
- * begins in format 1, which lacks some features. Upgrading later could abort clients' open
- * transactions.
+ * Upgrades a new database to the newest log format that all members support. Every database is
+ * created in format 1, which lacks some features. The upgrade happens before the first client is
+ * served, because it could abort open transactions.
  */
 public interface InitialFormat {
-  /** Whether the leader should call {@link #raise} before it serves a client. Does not block. */
+  /**
+   * Whether the new database still awaits the upgrade of its format version. If so, the leader
+   * should call {@link #raise} before it serves a client. Does not block.
+   */
   boolean isPending();
 
   /**

@@ -3,9 +3,9 @@ package dev.lockstep.server.request;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the total memory of large requests or answers across all connections, so that they cannot
- * crash the node. Small messages are not counted, because their number is limited elsewhere.
- * Thread-safe.
+ * Limits the memory that large requests or responses occupy, summed over all connections, so that
+ * the node does not run out of memory. Small messages are not counted, because a separate limit on
+ * their number already bounds their memory. Thread-safe.
  */
 public final class MemoryBudget {
   /** Requests and answers up to this many bytes are not counted. */
@@ -19,8 +19,9 @@ public final class MemoryBudget {
   }
 
   /**
-   * Grows a reservation if the budget allows. A sole holder may exceed the budget, so that no
-   * request is refused forever.
+   * Tries to increase the memory reserved by the caller, and returns false if that would exceed the
+   * budget. Always succeeds if nobody else has reserved memory, because a request larger than the
+   * whole budget could otherwise never run.
    *
    * @param from the size of the caller's current reservation in bytes
    * @param to the requested size of the reservation in bytes
@@ -34,7 +35,10 @@ public final class MemoryBudget {
     return false;
   }
 
-  /** Reserves memory unconditionally. Callers check {@link #isFull} before starting new work. */
+  /**
+   * Reserves memory even if that exceeds the budget. To limit the excess, callers check {@link
+   * #isFull} before they start new work.
+   */
   public void take(long bytes) {
     held.addAndGet(bytes);
   }
@@ -43,7 +47,10 @@ public final class MemoryBudget {
     return held.get() >= bytesMax;
   }
 
-  /** Whether enough is free for speculative work such as read-ahead. */
+  /**
+   * Whether less than a quarter of the budget is in use, so that memory can be spared for optional
+   * work such as prefetching rows.
+   */
   public boolean hasPlenty() {
     return held.get() < bytesMax / 4;
   }

@@ -134,8 +134,9 @@ public final class ServedDatabase {
   }
 
   /**
-   * Requests a Raft read index, using the leader's lease if leases are enabled and the log format
-   * supports them. Does not block.
+   * Requests a Raft read index: the log index that this node must have applied before it serves a
+   * linearizable read. Uses the leader's lease to save a round of heartbeats, if leases are enabled
+   * and the log format supports them. Does not block.
    */
   public void readIndex(ReplicatedLog.ReadIndexCompletion completion) {
     if (options.readLease() && replica.format() >= ReadLease.FORMAT) {
@@ -179,7 +180,10 @@ public final class ServedDatabase {
     return replica.diskFull().orElseGet(replica.room()::shortage);
   }
 
-  /** Returns the failure to send when a read index could not be obtained or applied. */
+  /**
+   * Returns the error for a client whose read failed because this node could not get a Raft read
+   * index, or could not apply the log up to that index.
+   */
   public Failure failureOfRead(LogFailure failure) {
     String full = fullDisk();
     if (failure.kind() != LogFailure.Kind.BUSY || full.isEmpty()) {
@@ -187,7 +191,8 @@ public final class ServedDatabase {
     }
     String message =
         "node " + options.nodeId() + " cannot apply what was committed, its disk is full: " + full;
-    // A follower reports itself as unavailable, which makes the driver retry on the leader.
+    // Only the leader reports "disk full". A follower reports "unavailable" instead, so that the
+    // driver retries the read on the leader.
     return leads() ? Failures.diskFull(message) : Failures.unavailable(message);
   }
 }

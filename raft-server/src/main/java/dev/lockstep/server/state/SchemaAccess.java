@@ -17,7 +17,10 @@ public interface SchemaAccess {
    */
   String referringToShadowTable() throws SQLException;
 
-  /** Announces that the next statement may change the schema. */
+  /**
+   * Records that the schema may be about to change. Call before executing a statement that may
+   * change it.
+   */
   void defining();
 
   /** Whether the schema may have changed since the last commit. */

@@ -11,19 +11,20 @@ import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
 /**
- * Prevents a transaction from writing after it has run a query that mixes table rows with
- * node-specific values, such as a join with a system table. Replicas cannot validate such a query,
- * so a write based on its result could cause a lost update. A ranked full-text search is exempt,
- * because the leader can rerun it at commit.
+ * Prevents a transaction from writing after a query that mixes table rows with values that differ
+ * between nodes, such as a join with a system table. At commit, replicas cannot rerun such a query
+ * to check that its rows are unchanged, so a write based on those rows could cause a lost update. A
+ * full-text search ordered by rank is exempt, because the leader can rerun it at commit.
  *
  * <p>The query is recorded in the transaction, so the driver replays it after a failover and the
  * new leader enforces the rule too.
  */
 final class NodeValueRule {
   /**
-   * A no-op statement that stands in for a join of user tables with system tables. The transaction
-   * records the no-op, so that the join is not replayed after a failover. The join's rows change
-   * constantly, and running it may terminate other connections.
+   * A harmless statement that a transaction records in place of a query that joins user tables with
+   * system tables. After a failover, this statement is replayed instead of the query. The query
+   * itself must not be replayed, because its result changes constantly and it may call a function
+   * that terminates other connections.
    */
   static final List<StatementCommand> PLACEHOLDER =
       List.of(new StatementCommand(new StatementCall("SELECT 1"), StatementCommand.Kind.QUERY));
@@ -35,9 +36,10 @@ final class NodeValueRule {
   private NodeValueRule() {}
 
   /**
-   * Enforces the rule for queries that mix table rows with node-specific values, such as a join
-   * with a system table. Such a query is rejected if the transaction has written. After such a
-   * query, the transaction may only read its snapshot.
+   * Checks that a transaction does not combine writes with a query that replicas cannot validate.
+   * Such a query mixes table rows with values that differ between nodes, as a join with a system
+   * table does. It is rejected if the transaction has written. Once it has run, the transaction may
+   * only read from its snapshot.
    *
    * @throws RefusedException with SQLSTATE 0AL01 if the request breaks this rule; the transaction
    *     stays open

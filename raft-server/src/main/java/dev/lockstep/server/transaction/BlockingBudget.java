@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class BlockingBudget {
   /**
-   * The running time up to which a write or transaction counts as short. It is also how long a
-   * thread waits for the shared write connection before it first interrupts the statement that
-   * occupies it.
+   * A write or transaction that runs for at most this long counts as short. A running statement is
+   * also interrupted for the first time once it has kept another thread waiting this long for the
+   * shared SQLite write connection.
    */
   public static final long SHORT_MILLIS = 50;
 
@@ -31,9 +31,9 @@ public final class BlockingBudget {
   static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
 
   /**
-   * How many times a slow statement is interrupted and retried to let waiting writes through. Each
-   * retry may run twice as long. After that, the statement may block those writes until its budget
-   * is used up.
+   * How many times a slow statement may be interrupted so that waiting writes can run. The
+   * statement is retried after each interruption, and may then make them wait twice as long. After
+   * the last interruption, it may block them until its time budget is used up.
    */
   static final int INTERRUPTIONS_MAX = 3;
 
@@ -51,9 +51,10 @@ public final class BlockingBudget {
   }
 
   /**
-   * Returns whether the running statement should be interrupted because other threads are waiting
-   * for the write connection. After the maximum number of interruptions, also deducts their waiting
-   * time from the budget.
+   * Returns whether the running statement has kept other threads waiting for the write connection
+   * so long that it should be interrupted. At first, only a short wait is allowed. Once the
+   * statement has been interrupted {@code INTERRUPTIONS_MAX} times, this method instead deducts the
+   * wait from the budget, and lets the statement run until the budget is used up.
    *
    * @param allNanos how long the other threads have waited in total
    * @param nanos how long they have waited since the previous call
@@ -63,7 +64,8 @@ public final class BlockingBudget {
       return allNanos >= SHORT_NANOS << interruptions;
     }
     spend(nanos);
-    // Even with the budget used up, give the statement a short time to finish.
+    // Even if earlier statements have used up the budget, let this statement block the other
+    // threads for SHORT_MILLIS before interrupting it.
     return isUsedUp() && allNanos >= SHORT_NANOS;
   }
 

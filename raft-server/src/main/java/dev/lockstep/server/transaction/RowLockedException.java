@@ -1,6 +1,9 @@
 package dev.lockstep.server.transaction;
 
-/** Signals that a requested row is locked by another transaction. The request has had no effect. */
+/**
+ * Signals that a client's request needs a row that another transaction has locked. The request has
+ * changed nothing.
+ */
 public final class RowLockedException extends Exception {
   private static final long serialVersionUID = 1L;
 

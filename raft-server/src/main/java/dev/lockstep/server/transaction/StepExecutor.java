@@ -26,13 +26,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs a transaction's next request on the shared write connection. The request is a write, or a
- * query that must see the transaction's own writes.
+ * Runs a transaction's next request on the node's shared SQLite write connection. The request is a
+ * write, or a query that must see the transaction's own writes.
  *
- * <p>A short transaction runs a write first, and then locks exactly the rows changed. If a lock is
- * unavailable, the write is rolled back and retried later. That would be too costly for a long
- * transaction, which instead first locks everything that the write might change. Call on the
- * transaction's thread, with the write connection's lock held.
+ * <p>Normally a write runs first, and exactly the rows that it changed are locked afterwards. If a
+ * lock is unavailable, the write is rolled back and retried later. Retrying is too costly for a
+ * transaction classified as long, for example because it changes many rows. Such a transaction
+ * first locks everything that the write might change.
+ *
+ * <p>Call on the transaction's thread, with the write connection's lock held.
  */
 final class StepExecutor {
   /** A transaction is classified as long once a single write changes more than this many rows. */
@@ -71,8 +73,8 @@ final class StepExecutor {
   BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
     if (session.isLong()) {
-      // Nothing to do: for a long transaction, validation has already replayed every earlier
-      // request.
+      // Nothing to replay. For a long transaction, session.validate() has already replayed all
+      // earlier requests.
       return new BitSet(0);
     }
     Set<String> appended = ranges.appendedTables();
@@ -95,8 +97,8 @@ final class StepExecutor {
     session.validate();
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
-      // Replay this transaction's writes to the table, so that the greatest key can be read from
-      // the table.
+      // The greatest key that this transaction has inserted is unknown. Replay its writes to the
+      // table, so that this key can be read from the table itself.
       session.replay(steps.neededBy(List.of(), steps.count(), Set.of(keyed.table())));
     }
     List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), writer(), own);
@@ -167,8 +169,9 @@ final class StepExecutor {
     boolean inPlace = true;
     try {
       capture.begin(ranges.ranges().get(0), ranges.parameterRows());
-      // The write may have to be undone. Set a savepoint only if the SQLite transaction holds
-      // earlier work to preserve; otherwise a full rollback is cheaper.
+      // This write may have to be undone. A savepoint is needed for that only if the open SQLite
+      // transaction contains earlier requests that must be kept. Otherwise it is cheaper to roll
+      // back the whole SQLite transaction.
       boolean hasSavepoint = session.holdsAnyStep();
       if (hasSavepoint) {
         connection.savepoint();
@@ -242,9 +245,10 @@ final class StepExecutor {
   }
 
   /**
-   * The result of running the statements of one request.
+   * The result of running the statements of one client request.
    *
-   * @param step null if the statements were rolled back and are not recorded
+   * @param step the record of the request that the transaction keeps for replaying it; null if the
+   *     statements were rolled back
    */
   private record Run(
       CommandResult result, Step step, int statementsRun, long operations, long cpuNanos) {

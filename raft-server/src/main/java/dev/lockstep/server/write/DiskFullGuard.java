@@ -106,9 +106,10 @@ final class DiskFullGuard {
   }
 
   /**
-   * Requests an abort of every proposed attempt of the given write. A log entry cannot be
-   * withdrawn, so the abort takes effect only if the entry ends up not being executed, for example
-   * because a named lock is busy.
+   * Tries to abort the write with this session and sequence number, including any retries of it
+   * that were also proposed. A proposed log entry cannot be withdrawn. The abort therefore takes
+   * effect only if applying the entry does not execute the write, for example because another
+   * session holds a named lock that it needs.
    */
   void end(SessionId session, long sequence, Failure why) {
     writes.stream().filter(write -> write.is(session, sequence)).forEach(write -> write.end(why));
@@ -159,9 +160,9 @@ final class DiskFullGuard {
           if (failure != null) {
             LOG.warn("nobody took the leadership over: {}", failure.message());
           }
-          // Set the flag even after a successful transfer. If this node becomes leader again during
-          // its shortage, the other nodes have the same problem, and clients should stop waiting
-          // for a new leader.
+          // Set offerFailed even if the transfer succeeded. If this node becomes leader again while
+          // it still lacks disk space or memory, the other nodes have the same problem. Clients
+          // should then get an error instead of waiting for a new leader.
           offerFailed = true;
         });
   }

@@ -21,7 +21,8 @@ final class Followers {
   }
 
   /**
-   * Whether a majority of voters, counting this node, has applied the index. Blocks for up to 1 s.
+   * Whether a majority of the voting members has applied the log up to {@code index}. This node is
+   * assumed to have done so. Blocks for up to one second to ask the other nodes.
    */
   boolean haveApplied(long index) {
     Map<String, PeerStatus> statuses = others.ask();

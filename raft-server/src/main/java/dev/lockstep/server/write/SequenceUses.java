@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Determines which sequence tables an SQL string may read or change, other than through {@code
- * nextval()}. The returned predicates expect lower-case names. Blocks; thread-safe.
+ * Detects SQL that may read or change a sequence directly, through the table that stores the
+ * sequence, instead of calling {@code nextval()}. The methods return predicates over lower-case
+ * table names. They may block, and are thread-safe.
  */
 public final class SequenceUses {
   private static final Set<String> BEFORE_TABLE = Set.of("from", "join", "update", "into");
@@ -35,8 +36,8 @@ public final class SequenceUses {
   }
 
   /**
-   * Returns a predicate that accepts the names of the tables that a client's SQL may access, other
-   * than through {@code NEXT VALUE FOR}.
+   * Returns a predicate that tells, for a table name, whether the given SQL may access that table.
+   * {@code NEXT VALUE FOR} does not count as an access to the sequence's table.
    */
   public Predicate<String> ofText(String text) throws SQLException {
     try {
@@ -58,9 +59,10 @@ public final class SequenceUses {
   }
 
   /**
-   * Guesses the tables that the SQL uses, by collecting the names after FROM, JOIN, UPDATE or INTO.
-   * Other names are ignored, because a column is often named like its sequence. Overlooking a
-   * sequence's table can cause a serialization failure or a gap in the sequence.
+   * Guesses which tables the SQL uses, in order to tell whether it accesses a table that stores a
+   * sequence. Collects only the names after FROM, JOIN, UPDATE or INTO, because a column often has
+   * the same name as its sequence. If the guess misses a sequence's table, the result can be a
+   * serialization failure or a gap in the sequence.
    */
   private static Set<String> named(String sql) {
     Set<String> tables = new HashSet<>();

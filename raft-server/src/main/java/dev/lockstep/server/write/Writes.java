@@ -302,8 +302,9 @@ public final class Writes implements AutoCloseable {
   }
 
   /**
-   * Closes a session that an operator has terminated, which releases its named locks. Does nothing
-   * unless this node is the leader; the locks then expire with their lease.
+   * Closes a session that an operator has terminated, in order to release its named locks. Only the
+   * leader can do that. On any other node the call does nothing, and the locks stay held until
+   * their lease expires.
    */
   public void closeSession(SessionId session) {
     LogStatus status = database.log().status();
@@ -318,7 +319,10 @@ public final class Writes implements AutoCloseable {
     database.log().propose(status.term(), proposal);
   }
 
-  /** Checks disk space, database size and replica faults. Call periodically, on one thread. */
+  /**
+   * Checks for conditions that prevent writes: a full disk, a database at its size limit, and a
+   * failed replica on the leader. Call periodically, on one thread.
+   */
   public void sweep(long nanoTime) {
     room.sweep(nanoTime);
     size.sweep();

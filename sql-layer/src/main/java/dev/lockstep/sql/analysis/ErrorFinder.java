@@ -133,11 +133,12 @@ final class ErrorFinder {
   }
 
   /**
-   * Uses binary search to find the first of the SQL fragments in {@code parts} that causes the
-   * compile error.
+   * Finds which of several suspect places in a statement ({@code parts}) is the first to cause the
+   * compile error {@code message}. Does a binary search, compiling a variant of the statement at
+   * each step. Returns null if no variant gives that error.
    *
-   * @param text builds a statement in which only the fragments up to a given index can cause the
-   *     error
+   * @param text given an index into {@code parts}, builds the variant in which the later places
+   *     cannot cause the error
    */
   private Part first(String message, List<Part> parts, IntFunction<String> text)
       throws SQLException {
@@ -214,9 +215,9 @@ final class ErrorFinder {
   }
 
   /**
-   * Finds which occurrence of a name causes a compile error. Returns the first occurrence for which
-   * the error remains after all later ones are replaced with {@code harmless}, or null if none is
-   * found.
+   * Finds which of a name's occurrences ({@code parts}) causes a compile error. To test an
+   * occurrence, replaces all later ones with the text {@code harmless} and compiles again. Returns
+   * the first occurrence for which the error remains, or null if none is found.
    *
    * @param unknown the prefix of SQLite's error for an unknown name, such as "no such function: "
    */

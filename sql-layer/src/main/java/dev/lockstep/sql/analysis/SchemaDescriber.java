@@ -5,8 +5,9 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import java.sql.SQLException;
 
 /**
- * Infers the types of statements that were analysed under an uncommitted schema. Keeps a copy of
- * that schema, so that the source connection need not be held. Not thread-safe.
+ * Infers the types of statements that depend on uncommitted schema changes. Works on its own copy
+ * of the changed schema, so that the connection that made the changes can be released. Not
+ * thread-safe.
  */
 public final class SchemaDescriber implements AutoCloseable {
   private final Analysis analysis;

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Refuses to insert a value such as {@code 'now'} where an index, constraint or generated column
- * would read the value as the current time, as with an index on {@code date(x)}. Only SQLite's
- * built-in date functions detect this case, so the INSERT is tried with those functions on an empty
- * schema copy. The check covers literals, but not parameters or values read from rows.
+ * Rejects an INSERT that stores a string such as {@code 'now'} where an index, constraint or
+ * generated column would interpret it as the current time, as an index on {@code date(x)} would.
+ * SQLite's built-in date functions detect this mistake, but Lockstep's replacements for them do
+ * not. The INSERT is therefore tried with the built-in functions, on an empty copy of the schema.
+ * Only literals are checked, not parameters or values read from rows.
  *
  * <p>Few statements insert such a string. Inspecting the bytecode would not be enough, because
  * SQLite omits CHECK constraints when compiling on a read-only connection.
@@ -38,8 +39,10 @@ final class StoredNowRules {
   private StoredNowRules() {}
 
   /**
-   * Throws if the INSERT stores a literal such as {@code 'now'} that an index, constraint or
-   * generated column would read as the current time. The INSERT must be known to compile.
+   * Throws if the INSERT stores a string such as {@code 'now'} that an index, constraint or
+   * generated column would interpret as the current time. An example is 'now' in column x when
+   * there is an index on {@code date(x)}. The caller must already have compiled the INSERT
+   * successfully.
    */
   static void check(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
@@ -54,7 +57,8 @@ final class StoredNowRules {
       if (!failure.isStatementError()) {
         throw e;
       }
-      // Ignore all other errors: they depend on the stored rows, and the schema copy has no rows.
+      // Report only SQLite's "non-deterministic use" error. Other errors depend on the stored rows,
+      // so they mean nothing on this empty copy of the schema.
       if (failure.error().message().contains(REFUSED)) {
         throw Refusal.of(Refusal.INVALID_DEFINITION, failure.error().message());
       }
@@ -62,7 +66,9 @@ final class StoredNowRules {
   }
 
   /**
-   * Whether a literal such as {@code 'now'} occurs other than as an argument of a date function.
+   * Whether the statement contains a string that means the current time, such as {@code 'now'}, and
+   * might store that string as it is. A direct argument of a date function, as in {@code
+   * date('now')}, does not count.
    */
   private static boolean insertsPresent(StatementShape shape) {
     Deque<Boolean> inFunction = new ArrayDeque<>();

@@ -33,14 +33,18 @@ final class OperationCount extends ProgressHandler {
     operationsMax = newOperationsMax;
   }
 
-  /** Turns counting on or off. Cleanup runs with counting off, so that it cannot hit the limit. */
+  /**
+   * Turns the counting of SQLite operations on or off. Callers turn it off while they clean up
+   * after a command, so that the command's operation limit cannot interrupt the cleanup.
+   */
   void setCounting(boolean newCounting) {
     counting = newCounting;
   }
 
   /**
-   * Suspends or resumes counting and interruption. SQLite also calls the handler at the end of a
-   * statement, so a BEGIN could otherwise be reported as interrupted although it succeeded.
+   * Pauses or resumes this progress handler. While paused, it neither counts operations nor
+   * interrupts statements. Statements such as BEGIN need this: SQLite also calls the handler when a
+   * statement ends, so an interrupt could report a failure for a statement that has taken effect.
    */
   void setPaused(boolean newPaused) {
     paused = newPaused;

@@ -19,7 +19,8 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * Creates an exception with a position, which appears in the message only after {@link #located}.
+   * Creates an exception for an error at a given place in the SQL. The message does not mention the
+   * place; {@link #located} returns a copy whose message does.
    */
   public StatementException(SqlError error, String probe, ErrorLocation place) {
     super(error.message() + " [" + error.sqlState() + "]");
@@ -77,9 +78,10 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * Returns an EXPLAIN query that reproduces this error for as long as its cause, such as a missing
-   * table, remains in the schema. Returns null if the error is unrelated to the schema. Also
-   * returns null if the failed statement follows DDL in the same SQL string.
+   * Returns an EXPLAIN query that tests whether this error still applies. For example, if a table
+   * is missing, the query fails in the same way until the table is created. Returns null if the
+   * error is unrelated to the schema, or if the failed statement follows DDL in the same SQL
+   * string.
    */
   public String probe() {
     return probe;

@@ -102,7 +102,8 @@ final class ReplaceRule {
 
   private Verdict judge(String sql) throws SQLException {
     StatementShape shape = StatementShape.of(sql);
-    // DROP TABLE deletes rows, and so can run triggers through foreign key actions.
+    // DROP counts as changing rows: DROP TABLE deletes the table's rows, which can cascade through
+    // foreign keys and fire the triggers of other tables.
     boolean changesRows = shape.kind() == StatementKind.DML || shape.word(0).equals("DROP");
     TriggerCalls plain = changesRows && (schemaReplaces || hasKeyword(sql)) ? explain(sql) : null;
     if (plain == null || plain.names().stream().noneMatch(ReplaceRule::captures)) {

@@ -45,14 +45,21 @@ public enum DateFunction {
     return this != TIMEDIFF && arguments <= timeValueIndex;
   }
 
-  /** Whether the argument at this index is a modifier. */
+  /**
+   * Whether this function treats the argument at the given index as a date modifier, such as {@code
+   * '+1 day'} or {@code 'localtime'}.
+   */
   public boolean takesModifier(int argument) {
     return this != TIMEDIFF && argument > timeValueIndex;
   }
 
   /**
-   * Whether passing the lower-case literal at the given argument index makes the call depend on the
-   * clock or the time zone.
+   * Whether a call of this function depends on the clock or the time zone if it gets {@code
+   * literal} as the argument at the given index.
+   *
+   * @param literal a string literal in lower case
+   * @param present the strings that mean the current time, such as 'now'
+   * @param place the modifiers that use the time zone, such as 'localtime'
    */
   public boolean dependsOnEnvironment(
       int argument, String literal, Set<String> present, Set<String> place) {

@@ -10,8 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 
 /**
- * The clock, random generator and session state that a connection's replaced functions use for the
- * current statement.
+ * Holds the current statement's time, random generator and session values. Lockstep replaces SQLite
+ * functions such as {@code random()} and {@code datetime()} with versions that read this context,
+ * so that every replica computes the same results.
  */
 public final class StatementContext {
   /** The clock is clamped to SQLite's date range, 0000-01-01 to 9999-12-31T23:59:59.999. */
@@ -44,8 +45,8 @@ public final class StatementContext {
   private BooleanSupplier stopping = () -> false;
 
   /**
-   * Sets the secret key for the random numbers of subsequent statements. Null selects the keyless
-   * generator of log format 1.
+   * Sets the secret key that is combined with each statement's seed to generate its random numbers.
+   * If the key is null, statements use the older generator of log format 1, which needs no key.
    */
   public void setRandomKey(RandomKey key) {
     randomKey = key;
@@ -121,7 +122,10 @@ public final class StatementContext {
     return numbers;
   }
 
-  /** Records that a function failed because of a node fault rather than a statement error. */
+  /**
+   * Records that an SQL function failed because of a problem with this node, and not because of a
+   * mistake in the statement.
+   */
   void setFault(SQLException newFault) {
     fault = newFault;
   }
@@ -164,14 +168,18 @@ public final class StatementContext {
     return isoNow().substring(0, SECONDS_CHARACTERS);
   }
 
-  /** Returns a hash of the clock and seed, which all statements of a transaction share. */
+  /**
+   * Returns an ID for the current transaction. The ID is a hash of the timestamp and the random
+   * seed, which are the same for all statements of a transaction.
+   */
   long transactionId() {
     return (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
   }
 
   /**
-   * Sets whether change feed triggers save their first error for {@link #captureError} instead of
-   * raising it. Also clears the saved error.
+   * Sets how errors are handled in the triggers that record row changes for change feeds. If {@code
+   * defer} is true, they do not fail the statement, and {@link #captureError} returns the first of
+   * them. Also clears any saved error.
    */
   public void deferCaptureErrors(boolean defer) {
     defersCaptureErrors = defer;
@@ -190,8 +198,9 @@ public final class StatementContext {
   }
 
   /**
-   * Returns the saved error of a change feed's trigger, with its SQLSTATE, as one string; null if
-   * there is none.
+   * Returns the first error that occurred while a trigger was recording a row change in a change
+   * feed, or null if no error was saved. Errors are saved only while they are being deferred. The
+   * string includes the SQLSTATE.
    */
   public String captureError() {
     return captureError;

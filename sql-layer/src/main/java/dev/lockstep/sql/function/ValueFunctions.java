@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Registers the SQL functions that older log formats lack: the functions of the standard mode,
- * REGEXP and {@code gen_random_uuid()}.
+ * Registers REGEXP, {@code gen_random_uuid()} and the helper functions of the standard SQL mode on
+ * an SQLite connection. These functions are available only from log format 3 on.
  */
 public final class ValueFunctions {
   /**
@@ -38,9 +38,9 @@ public final class ValueFunctions {
   }
 
   /**
-   * Whether the SQL appears to call a function that this class registers. The check looks only at
-   * tokens, so it can miss a call. A missed call fails at run time if the log format is older than
-   * {@link #FORMAT}.
+   * Whether the SQL appears to call one of this class's functions, such as {@code
+   * gen_random_uuid()}. The SQL is only tokenized, so a call can go undetected. If the cluster's
+   * log format is older than {@link #FORMAT}, such a call fails when the statement runs.
    */
   public static boolean areCalledBy(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);

@@ -166,9 +166,9 @@ public final class Program {
   }
 
   /**
-   * Records the table or index on which an SQLite bytecode instruction opens a cursor. Any earlier
-   * use of the cursor number is forgotten, because a trigger's bytecode may reuse the number for a
-   * different table.
+   * Handles a bytecode instruction that opens a cursor, by recording that the statement accesses
+   * the table or index at page {@code root}. Also forgets which table the cursor number stood for
+   * before, because a trigger's bytecode may reuse the number.
    */
   private void open(int cursor, int root, ResultSet row, boolean write) throws SQLException {
     int database = row.getInt(5);
@@ -291,8 +291,8 @@ public final class Program {
   }
 
   /**
-   * Returns the statement's calls to functions that are slow on two long arguments, or null if
-   * there are none.
+   * Returns the statement's calls to SQL functions, such as {@code instr()}, that become very slow
+   * when two of their arguments are both long. Returns null if there are no such calls.
    */
   PairwiseCalls pairwiseCalls() {
     return values.pairwiseCalls();
@@ -302,7 +302,11 @@ public final class Program {
     return functions.contains(function);
   }
 
-  /** Returns how the statement may depend on the client's time zone. */
+  /**
+   * Returns whether the statement calls SQLite's date functions and, if so, whether it contains a
+   * time zone modifier such as 'localtime'. This tells whether its result may depend on the
+   * client's time zone.
+   */
   public DateUse dates() {
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {

@@ -1,2 +1,5 @@
-/** Reads SQLite's bytecode to learn what a statement touches and what it may cost. */
+/**
+ * Analyses the bytecode that SQLite compiles for a statement, to find which tables and indexes the
+ * statement accesses and to estimate its cost.
+ */
 package dev.lockstep.sql.program;

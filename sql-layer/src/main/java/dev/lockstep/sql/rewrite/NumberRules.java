@@ -20,8 +20,9 @@ final class NumberRules {
 
   Operand literal(Expression node) {
     if (Operand.parseNumber(node.name()) instanceof Number number) {
-      // SQLite rounds a literal of more than 15 digits, so its scale is unknown. Exact calculations
-      // are unaffected, because they parse the literal themselves.
+      // SQLite rounds a literal of more than 15 digits, so give such a literal the type NUMERIC,
+      // which has no fixed number of decimal places. Lockstep's exact arithmetic still gets all
+      // digits, because it parses the literal's text itself.
       boolean rounded =
           number instanceof BigDecimal decimal && decimal.precision() > Decimals.DIGITS_MAX;
       return context.keep(
@@ -59,19 +60,20 @@ final class NumberRules {
   }
 
   /**
-   * Returns whether arithmetic of this result type is left to SQLite without rewriting. That
-   * applies if the type is unknown and the expression is part of a table definition, such as a
-   * CHECK. Such expressions cannot call Lockstep's functions, and contain no parameters that would
-   * require them.
+   * Returns whether an arithmetic expression must be left unchanged for SQLite to evaluate. That is
+   * the case if its result type is unknown and it is part of a table definition, such as a CHECK
+   * constraint. A table definition cannot call Lockstep's arithmetic functions. It also has no bind
+   * parameters, for which those functions would be needed.
    */
   private boolean staysDynamic(OperandType type) {
     return type.is(Kind.ANY) && context.destination == Destination.TABLE;
   }
 
   /**
-   * Returns whether the operand has an unknown type and is not simply a parameter or string
-   * literal. For example, {@code coalesce(qty, ?)} with a decimal parameter is always a decimal in
-   * PostgreSQL, but may yield an integer in SQLite.
+   * Returns whether the operand is an expression whose type is unknown until run time. A bare
+   * parameter or string literal does not count, because it adapts to its context. An example is
+   * {@code coalesce(qty, ?)} with a decimal parameter: it is always a decimal in PostgreSQL, but
+   * may yield an integer in SQLite.
    */
   private static boolean hidesType(Operand operand) {
     return operand.is(Kind.ANY) && !operand.adapts();
@@ -179,9 +181,9 @@ final class NumberRules {
           type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
     }
-    // In a view or table definition, prefer plain SQL, which other programs can evaluate.
-    // Elsewhere, pass repeatable = false so that write() uses lockstep_number(). That call is
-    // shorter than an overflow check in plain SQL, and runs only once per group.
+    // The flag decides how write() handles overflow. If true, it may use plain SQL that repeats the
+    // sum. Views and table definitions prefer that form, because other programs can evaluate it. If
+    // false, it calls lockstep_number(), which gives shorter SQL and runs only once per group.
     boolean repeatable = context.isPortable() && units.isRepeatable();
     return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
   }

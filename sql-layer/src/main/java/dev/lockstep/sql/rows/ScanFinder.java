@@ -40,8 +40,9 @@ final class ScanFinder {
   final Map<Integer, Scan> scans = new LinkedHashMap<>();
 
   /**
-   * Tracks rows that the bytecode fetches twice. A key is the index of the instruction that fetches
-   * a row again. Its value holds the indexes of the instructions that first found the row.
+   * SQLite's bytecode sometimes finds a row and later fetches the same row again by its key. This
+   * maps each instruction that fetches a row again to the instructions that first found the row.
+   * Instructions are identified by their position in the bytecode.
    */
   private final Map<Integer, Set<Integer>> refetches = new HashMap<>();
 
@@ -98,8 +99,9 @@ final class ScanFinder {
       indexRange(seek, tree, scan);
     }
     scan.columns |= scan.constrained();
-    // A scan of several rows counts as reading all indexed columns: once parameters are bound,
-    // SQLite may choose another index, which would then decide the order of the rows.
+    // If the scan can return several rows, treat it as reading every indexed column of the table.
+    // Any of those columns could determine the order of the rows, because SQLite may switch to
+    // another index once the parameters are bound.
     boolean onlyTests =
         seek.is("Count") || (LOOKUPS.contains(seek.opcode()) && !seek.is("SeekRowid"));
     if (onlyTests || namesOneRow(scan, tree)) {
@@ -131,7 +133,8 @@ final class ScanFinder {
   }
 
   private List<Term> fixed(Term term, Map<Table, Long> updated) {
-    // Values that compare as equal, such as 1 and 1.0, stay equal only under a numeric affinity.
+    // Look through a type conversion only if it is numeric. A column that equals the constant 1 may
+    // hold 1.0, and converting both to text would give different values.
     boolean numeric =
         term instanceof Term.Converted converted && converted.affinity() == SqliteValues.NUMERIC;
     if (!((numeric ? ((Term.Converted) term).term() : term) instanceof Term.Cell cell)) {
@@ -164,7 +167,9 @@ final class ScanFinder {
   }
 
   /**
-   * Analyses a lookup of one key. Returns false if the lookup only refetches a row found earlier.
+   * Handles a bytecode instruction that looks up a single key, by adding the key's fields to {@code
+   * scan} as equality conditions. Returns false, and adds nothing, if the instruction merely
+   * fetches a row again that an earlier instruction has found.
    */
   private boolean lookup(Instruction seek, Tree tree, Scan scan) throws SQLException {
     List<List<Term>> key = key(seek, tree);
@@ -193,8 +198,9 @@ final class ScanFinder {
       return List.of(data.values(seek.p3(), seek, SqliteValues.NUMERIC));
     }
     List<List<Term>> key = new ArrayList<>();
-    // If operand P4 gives no field count, the key is one packed record rather than a series of
-    // registers.
+    // The search key usually occupies one register per field, and the instruction's operand P4
+    // gives the number of fields. Without that number, the whole key is one record in a single
+    // register.
     Instruction record = keyLength(seek) == 0 ? data.record(seek.p3(), seek) : null;
     int length = record == null ? keyLength(seek) : record.p2();
     for (int i = 0; i < length; i++) {
@@ -313,8 +319,9 @@ final class ScanFinder {
   }
 
   /**
-   * Sets the scan's row limit if every row of the loop counts towards a LIMIT, or if the loop takes
-   * only its first row, as for {@code min()}.
+   * Records in {@code scan} how many rows its bytecode loop reads at most, if that is known. It is
+   * known in two cases: every row that the loop visits counts towards a LIMIT, or the loop stops
+   * after its first row, as for {@code min()}.
    *
    * @param body the index of the loop's first instruction after the end-of-range test
    */
@@ -340,9 +347,10 @@ final class ScanFinder {
   }
 
   /**
-   * Adds the bounds of a loop over an index to the scan. The loop starts at the seek's key and
-   * stops at the key of an end-of-range test. Both keys use the same registers, so the leading
-   * registers that are not rewritten in between are equality conditions.
+   * Determines which key range a bytecode loop reads from an index, and records the range in {@code
+   * scan}. The {@code seek} instruction gives the start key, and the loop's exit test gives the end
+   * key. SQLite builds both keys in the same registers. Leading fields that it does not overwrite
+   * are thus the same in both keys, and stand for equality conditions.
    */
   private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
     Instruction firstPass = firstOfTwoPasses(seek);

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a compound DDL statement into simple statements, each of which must be analysed against
- * the schema left by its predecessor.
+ * Splits DDL that SQLite cannot run as one statement: CREATE OR REPLACE VIEW, and ALTER TABLE with
+ * several actions. Each resulting statement must be analysed against the schema as the previous
+ * statement has changed it.
  */
 final class CompoundDefinition {
   /**

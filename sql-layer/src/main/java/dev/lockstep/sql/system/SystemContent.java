@@ -19,7 +19,8 @@ public interface SystemContent {
   void read(SystemTable table, Connection connection, Rows rows) throws SQLException;
 
   /**
-   * Cancels a client's work on any node; see {@link CancelFunction}. May block briefly.
+   * Cancels the running request of a client connection, whichever node the client is connected to.
+   * Implements the SQL functions of {@link CancelFunction}. May block briefly.
    *
    * @param connection an ID from {@code lockstep.connections}
    * @param whole whether to close the connection as well

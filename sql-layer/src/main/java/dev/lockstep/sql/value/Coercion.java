@@ -91,8 +91,8 @@ public final class Coercion {
     if (value == null) {
       return null;
     }
-    // Round times as on assignment, so that a value with nanoseconds matches the row that stored it
-    // with microseconds.
+    // Round fractional seconds as they are rounded when a value is stored. A time with nanoseconds
+    // is stored with microseconds, and a search for the same time should still find that row.
     int secondScale = Math.max(type.scale(), ColumnType.SECOND_SCALE);
     try {
       return switch (type.kind()) {
@@ -112,9 +112,11 @@ public final class Coercion {
   }
 
   /**
-   * Converts a number to the units of a decimal type, such as cents, for a sum that is then rounded
-   * to whole units. The number is rounded in advance, except for an exact half, whose rounding
-   * depends on the sign of the sum. A double holds every such sum exactly.
+   * Prepares a number for being added to a decimal column. The addition works in the column's
+   * smallest unit, such as cents, and rounds the sum to whole units. This method converts the
+   * number to that unit and rounds it in advance: 1.234 becomes 123 cents. An exact half is kept
+   * (1.235 becomes 123.5), because the direction of its rounding depends on the sign of the sum. A
+   * double represents such sums exactly.
    */
   static Object addend(Object value, ColumnType type, String column) throws InvalidValueException {
     if (value == null) {
@@ -367,7 +369,7 @@ public final class Coercion {
     }
     String whole = value instanceof String text ? text : literal(value);
     String beginning = cut(whole, SHOWN_CHARACTERS_MAX);
-    // SQLite would end the message at a NUL character.
+    // Replace NUL characters, because SQLite would cut off the error message at the first one.
     String shown = beginning.replace('\0', ' ') + (beginning.equals(whole) ? "" : "...");
     return value instanceof String ? literal(shown) : shown;
   }

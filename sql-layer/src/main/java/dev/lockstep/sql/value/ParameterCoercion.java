@@ -1,16 +1,16 @@
 package dev.lockstep.sql.value;
 
 /**
- * A conversion that a node applies to a bound value before the statement runs. Wrapping the
- * parameter in an SQL function would give the same value, but would hide from the lock manager
- * which rows the statement uses.
+ * Describes how a node converts a bind parameter's value to a column type before it runs the
+ * statement. The conversion could also be a function call in the SQL, but the lock manager could
+ * then no longer tell which rows a condition such as {@code id = ?} selects.
  *
  * @param number the parameter's number, from 1
  * @param column the column that the value is assigned to or compared with, for messages; may be
  *     null
  */
 public record ParameterCoercion(int number, ColumnType type, Use use, String column) {
-  /** What a statement does with a value. */
+  /** How a statement uses a value, which determines how the value is converted. */
   public enum Use {
     ASSIGN,
     CAST,
@@ -18,7 +18,10 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
     /** The value is added to a decimal column or subtracted from it. */
     ADD;
 
-    /** Converts a value for this use; see {@link Coercion}. */
+    /**
+     * Converts a value to the form that this use (an assignment, cast, comparison or addition)
+     * requires for the given type.
+     */
     public Object convert(Object value, ColumnType type, String column)
         throws InvalidValueException {
       return switch (this) {

@@ -107,8 +107,9 @@ final class DurableLog {
   }
 
   /**
-   * Returns the highest index at which this log and the follower's log have the same term, or -1 if
-   * their uncompacted parts have no such index.
+   * Returns the index of the last entry that this log has in common with the follower's log,
+   * judging by index and term. Returns -1 if there is no such entry in the parts of the logs that
+   * have not been compacted.
    */
   long agreement(DurableLog follower) {
     long first = Math.max(baseIndex, follower.baseIndex);

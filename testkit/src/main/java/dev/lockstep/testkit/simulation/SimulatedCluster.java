@@ -89,7 +89,10 @@ public final class SimulatedCluster {
     members.forEach(this::close);
   }
 
-  /** Kills a member between two events, without any further callbacks. */
+  /**
+   * Simulates killing a member's process. The crash happens between two events of the simulation,
+   * and the member's log makes no further callbacks.
+   */
   public void crash(String member) {
     SimulatedLog log = logs.remove(member);
     if (log == null) {
@@ -170,7 +173,10 @@ public final class SimulatedCluster {
     return Optional.ofNullable(running(member));
   }
 
-  /** Whether all members run and have handed everything committed to their state machines. */
+  /**
+   * Whether the cluster has no work left: all members are running, the leader has committed its
+   * whole log, and every member has delivered all committed entries to its state machine.
+   */
   public boolean settled() {
     return logs.size() == members.size()
         && leader().isPresent()

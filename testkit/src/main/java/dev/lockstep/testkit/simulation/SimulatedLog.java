@@ -117,7 +117,8 @@ final class SimulatedLog implements ReplicatedLog {
       if (role != Role.LEADER || ticket.term != disk.term) {
         refuse(ticket, LogFailure.Kind.NOT_LEADER);
       } else if (chance().with(conditions().busy())) {
-        // Only this proposal fails; later ones are still appended.
+        // Simulate a momentarily overloaded log, which rejects this proposal but may still append
+        // the following ones.
         refuse(ticket, LogFailure.Kind.BUSY);
       } else {
         long index = disk.lastIndex() + 1;
@@ -171,8 +172,8 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   /**
-   * Simulates the member's other threads while its state machine is busy. They may report a failed
-   * proposal or the loss of leadership.
+   * Simulates events that a real node's other threads could deliver while the state machine is in
+   * the middle of a call: the failure of a proposal, or the loss of leadership.
    */
   void meanwhile() {
     if (!running()) {
@@ -382,7 +383,10 @@ final class SimulatedLog implements ReplicatedLog {
     }
   }
 
-  /** Advances the commit index, checking each entry against the global history. */
+  /**
+   * Advances this member's commit index. Checks each newly committed entry against the simulation's
+   * record of what all members have committed.
+   */
   void commitUntil(long index) {
     if (index <= commit) {
       return;

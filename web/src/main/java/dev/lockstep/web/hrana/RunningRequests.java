@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The requests that a second request can cancel by their id. Safe for use by several threads. */
+/**
+ * Tracks running HTTP requests by their {@code Lockstep-Request-Id} header, so that a client can
+ * cancel one by sending another request with that id. Thread-safe.
+ */
 final class RunningRequests {
   private record Key(Account account, String id) {}
 

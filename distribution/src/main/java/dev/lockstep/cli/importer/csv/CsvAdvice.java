@@ -15,9 +15,9 @@ final class CsvAdvice {
   private CsvAdvice() {}
 
   /**
-   * The error for a file without a header that matches the table.
+   * Returns the error for a CSV file whose first row does not name the columns of the target table.
    *
-   * @param nearest the most likely header; null if the file is empty
+   * @param nearest the most likely interpretation of the first row; null if the file is empty
    * @param columns the table's columns; empty if the table does not exist
    */
   static ImportException noNames(

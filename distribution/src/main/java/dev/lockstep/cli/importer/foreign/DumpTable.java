@@ -42,8 +42,9 @@ final class DumpTable extends DumpRelation {
   }
 
   /**
-   * Records that the dump inserts rows into this table. The first call saves the columns' sequence
-   * values, so that later DDL statements do not affect how those rows are numbered.
+   * Records that the dump inserts rows into this table. The first call also saves the current value
+   * of each column's sequence. Values generated for those rows continue from the saved value, even
+   * if a later statement in the dump changes the sequence.
    */
   void noteRows() {
     if (!hasRows) {

@@ -1,2 +1,5 @@
-/** An outbox that is consumed exactly once, and a live total, while leaders are killed. */
+/**
+ * An example that processes each message of a transactional outbox exactly once and keeps a running
+ * total up to date, even while the cluster's leaders are killed.
+ */
 package dev.lockstep.examples.outbox;

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Loads SQLite for commands that open a database file, even on a read-only system. */
+/**
+ * Loads SQLite's native library for command-line commands that open a database file. Falls back to
+ * another directory if the usual temporary directories are unusable, as on a read-only file system.
+ */
 public final class SqliteLibrary {
   private SqliteLibrary() {}
 

@@ -56,7 +56,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
    */
   private final Supplier<Long> stateBytes;
 
-  /** Set once SOFAJRaft has started: from then on a loaded snapshot came from the leader. */
+  /**
+   * Whether SOFAJRaft has finished starting. A snapshot loaded during startup is this member's own,
+   * whereas a snapshot loaded later was sent by the leader.
+   */
   private volatile boolean started;
 
   private volatile Throwable failure;
@@ -91,7 +94,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
         Suppliers.memoizeWithExpiration(machine::stateBytes, 100, TimeUnit.MILLISECONDS);
   }
 
-  /** Stops SOFAJRaft because a callback failed. */
+  /**
+   * Reports to SOFAJRaft that the state machine has thrown an exception, which makes SOFAJRaft stop
+   * this member.
+   */
   interface EngineFailure {
     void fail(RaftException reason);
   }
@@ -151,7 +157,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     }
   }
 
-  /** Skips entries that are already applied. Their size still counts towards the next snapshot. */
+  /**
+   * Advances the iterator past the entries that the state machine has already applied. Their bytes
+   * still count as log growth, which determines when the next snapshot is due.
+   */
   private void skipApplied(Iterator engine) {
     long first = engine.getIndex();
     AppliedEntries.skip(engine, machine.resumeIndex());
@@ -243,8 +252,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * Closes the reader of a received snapshot. SOFAJRaft leaks it, and would never delete the
-   * snapshot's files.
+   * Closes the reader of a snapshot that came from the leader. SOFAJRaft fails to close this reader
+   * itself, and never deletes a snapshot's files while a reader is open.
    */
   private static void closeReceived(SnapshotReader reader) {
     try {
@@ -305,7 +314,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     // Nothing to do: JRaftLog notifies the state machine itself when it shuts SOFAJRaft down.
   }
 
-  /** Stops the member if the callback throws. SOFAJRaft would only log the exception. */
+  /**
+   * Runs a callback of the state machine, and stops this Raft member if the callback throws. Left
+   * to itself, SOFAJRaft would log the exception and continue.
+   */
   private void guarded(String callback, Runnable call) {
     try {
       call.run();

@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A node's data directory, locked exclusively while open. Its owner is recorded in {@code
- * node.properties} on the first start, and checked before anything is modified.
+ * A node's data directory, locked exclusively while open. On the first start, the node and cluster
+ * to which the directory belongs are recorded in {@code node.properties}. Later starts check that
+ * file before they modify anything.
  */
 public final class DataDirectory implements AutoCloseable {
   /** The version of the directory layout. A node refuses a directory with a newer version. */
@@ -351,8 +352,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Throws if the directory holds only databases with other names. Otherwise the node would start
-   * with an empty database next to its real data.
+   * Throws if the data directory lacks the named database but contains a different one. Without
+   * this check, a wrong database name would make the node start with a new, empty database next to
+   * its real data.
    */
   private static void checkDatabase(Path path, String database)
       throws IOException, NodeStartException {

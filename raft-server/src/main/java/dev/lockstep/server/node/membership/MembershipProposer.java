@@ -75,9 +75,9 @@ public final class MembershipProposer {
   }
 
   /**
-   * Whether the change feeds must be restarted because the cluster has recovered from the loss of a
-   * majority. Such a recovery is recognized by the cluster id, which then differs from the stored
-   * id.
+   * Whether the database has change feeds that must be restarted because the cluster was recovered
+   * after losing a majority of its nodes. Such a recovery assigns a new cluster id, so {@code
+   * clusterId} then differs from the id stored in the database.
    */
   boolean mustRestartFeeds(String clusterId) {
     String formerId = replica.members().clusterId();
@@ -85,8 +85,9 @@ public final class MembershipProposer {
   }
 
   /**
-   * Raises the cluster's format version. Does nothing if the member list has changed since the
-   * members were polled; the caller will check again soon.
+   * Upgrades the cluster to a log format version that, according to the caller's poll, all members
+   * support. Does nothing if the member list has changed since that poll; the caller will poll
+   * again soon.
    *
    * @param listVersion the version of the member list that was polled
    * @throws MemberChangeException if this node is not the leader, or the change fails

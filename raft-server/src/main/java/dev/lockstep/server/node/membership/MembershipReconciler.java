@@ -199,7 +199,8 @@ public final class MembershipReconciler implements AutoCloseable {
     boolean goOn =
         pace.rest(
             log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
-    // There was a leader throughout the wait above, because losing the leader ends that wait.
+    // Do not count the pause as time without a leader. The loss of the leader would have ended
+    // pace.rest() at once.
     leaderSeenNanos = System.nanoTime();
     return goOn;
   }
@@ -211,8 +212,9 @@ public final class MembershipReconciler implements AutoCloseable {
     }
     if (replica.fault().isPresent()) {
       if (leads && members.removal().isPresent()) {
-        // This node was elected leader although it is being removed and only runs because its vote
-        // is needed. It serves no clients, so transfer the leadership.
+        // This node is being removed and no longer serves clients. It still runs only because the
+        // cluster needs its vote. Since it has been elected leader, hand the leadership to another
+        // node.
         carryOut(new MemberPlan.HandOver());
       }
       return;
@@ -254,8 +256,9 @@ public final class MembershipReconciler implements AutoCloseable {
       carryOut(plan.get());
     } else if (!members.isSettled(log.status().term())
         && MemberPlan.isSettled(agreed.members(), present.get())) {
-      // SOFAJRaft reports a new configuration before that configuration is committed. Request the
-      // same configuration again: success proves that it is committed.
+      // The Raft configuration matches the member list, but SOFAJRaft also reports configurations
+      // that are not committed yet. To make sure, request a change to that same configuration,
+      // which succeeds only once it is committed.
       long term = log.status().term();
       await(completion -> log.changeMembers(present.get(), completion));
       members.settle(term, agreed.version());
@@ -270,8 +273,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Fetches the data directory ids (incarnations) missing from the member list, and commits them.
-   * Members that bootstrap together do not know each other's ids at first.
+   * Completes the member list with each member's incarnation, the id of its data directory. Asks
+   * the members whose id is missing, and commits their answers. Ids are missing in a new cluster,
+   * whose members start without knowing each other's ids.
    *
    * @return a message if a member has another cluster's data
    */
@@ -307,8 +311,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Whether a member's data belongs to this cluster, according to {@link Lineage}; empty if the
-   * member does not respond.
+   * Returns whether a member's data belongs to this cluster, rather than to an earlier cluster of
+   * the same name. Fetches that member's copy of the member list and checks it with {@link
+   * Lineage}. Returns empty if the member does not respond.
    */
   private Optional<Boolean> isKin(ClusterMember member) {
     try {
@@ -327,8 +332,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Returns a corrected member list to commit. After bootstrap or quorum loss the whole list is
-   * replaced; otherwise only this node's address is updated.
+   * Returns the member list that this leader should commit if the committed list ({@code agreed})
+   * is out of date. In a new cluster, or one recovered from the loss of its majority, this node's
+   * own list replaces the committed list. Otherwise only this node's address is updated.
    *
    * @return null if the list needs no correction
    */
@@ -458,8 +464,9 @@ public final class MembershipReconciler implements AutoCloseable {
         throw e;
       }
       if (joins) {
-        // Fetch the member list now instead of waiting for replication. If this node were removed
-        // before it saw itself in the list, it would ask to join again.
+        // This node has just been added, so fetch the new member list at once. The node asks to
+        // join until it has seen itself in the list. If it waited for replication and were removed
+        // meanwhile, it would ask to join again.
         askOthers();
       }
       // Give the updated member list time to arrive through the log.
@@ -505,7 +512,8 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Fetches the member list from peers. A node removed while offline gets no log entry about it.
+   * Fetches the current member list from the other members. This is how a node learns that it was
+   * removed while offline, because a removed node no longer receives log entries.
    */
   private void askOthers() throws IOException {
     for (Member other : members.others()) {
@@ -531,10 +539,11 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Returns the error message for a node whose data does not belong to the running cluster: either
-   * the node was removed, or its data is from an earlier cluster. {@link Lineage} also reports a
-   * mismatch if the first leader was removed before it learned the other members' data directory
-   * ids.
+   * Returns the error message for a node whose data does not belong to the running cluster. If the
+   * cluster lists a member of this name, the message says that the data is from an earlier cluster.
+   * Otherwise it says that the node was removed. The latter also covers a cluster's first leader
+   * that was removed before it learned the other members' data directory ids, without which {@link
+   * Lineage} cannot recognize the cluster.
    */
   static String strangerText(Identity own, ServerMessage.Members said) {
     if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {

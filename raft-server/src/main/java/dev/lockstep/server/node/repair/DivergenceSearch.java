@@ -41,20 +41,21 @@ public final class DivergenceSearch {
   private long resultsAlikeIndex;
 
   /**
-   * The log index up to which this replica's rows are known to match the majority's rows; 0 if
-   * unknown. It is the index at which the last successful comparison of the whole database began.
+   * The latest log index at which all of this replica's rows are known to have matched those of the
+   * majority; 0 if unknown. Comparing the whole database takes many log entries, so this is the
+   * index at which the last successful comparison began.
    */
   private long contentAlikeIndex;
 
   /**
-   * The log index at which the current comparison of the whole database began. The replicas compare
-   * one range of rows at a time; the value is 0 if this node has missed a range.
+   * Replicas compare the whole database in passes, one range of rows at a time. This is the log
+   * index at which the current pass began, or 0 if this node has missed one of its ranges.
    */
   private long passIndex;
 
   /**
-   * The encoded position in the database at which the next checkpoint should continue comparing
-   * rows.
+   * Replicas compare the database one range of rows at a time. This is the encoded position at
+   * which the next range is expected to begin.
    */
   private byte[] passPlace = new byte[0];
 

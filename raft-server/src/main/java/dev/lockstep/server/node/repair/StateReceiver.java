@@ -108,8 +108,8 @@ public final class StateReceiver implements Rebuild.Source {
   private record Entry(String leader, long index) {}
 
   /**
-   * Advances the log by opening and closing a session on the leader. Returns the leader's id and
-   * the index reached.
+   * Makes the leader append to the Raft log, by opening and closing a client session there. Returns
+   * the leader's id and the new log index, which the downloaded database copy must have reached.
    */
   private Entry addEntry() throws IOException {
     IOException failure = null;

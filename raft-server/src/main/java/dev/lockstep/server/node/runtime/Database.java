@@ -235,8 +235,10 @@ public final class Database {
   }
 
   /**
-   * Throws if the cluster id in the database file does not match the data directory's cluster id.
-   * That happens if the file was copied from another cluster.
+   * Throws if the database file belongs to a different cluster than the data directory that
+   * contains it, as happens if the file was copied from another cluster.
+   *
+   * @param stored the member list from the database file, which includes the cluster id
    */
   private void checkCluster(MemberList stored) {
     if (!members.identity().accepts(stored.clusterId())) {

@@ -56,8 +56,11 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   }
 
   /**
-   * Whether the snapshot with this reader id may be sent to another member. Returns false only for
-   * an open snapshot of a database that is known to be wrong. Also records the time of the request.
+   * Checks another member's request to download a snapshot, and records the time of the request.
+   * Returns false if the snapshot's database is known to be incorrect. Otherwise returns true, even
+   * for an unknown snapshot.
+   *
+   * @param number the id that SOFAJRaft gave to the snapshot's reader
    */
   static boolean mayBeSent(long number) {
     ServedSnapshot given = OPEN.get(number);

@@ -39,7 +39,10 @@ public final class EngineStorage implements JRaftServiceFactory {
   private final Path directory;
   private final StateMachine machine;
 
-  /** Last entry in the state machine's stored state, 0 if it is empty. */
+  /**
+   * The index of the last log entry that the state machine had applied when this object was
+   * created, or 0 if it had applied none.
+   */
   private final long appliedIndex;
 
   private EntryStorage log;

@@ -49,7 +49,10 @@ public final class EntryStorage implements LogStorage {
 
   private volatile LogMaintenance maintenance;
 
-  /** SOFAJRaft's configuration history, guarded by SOFAJRaft's locks until it has stopped. */
+  /**
+   * SOFAJRaft's record of the cluster's membership changes, by log index. While SOFAJRaft is
+   * running, its own locks guard this object.
+   */
   private ConfigurationManager configurations;
 
   /** Last entry that this member has on its disk. */
@@ -280,7 +283,10 @@ public final class EntryStorage implements LogStorage {
     }
   }
 
-  /** Runs a change to the log. On failure, stops the member and returns false. */
+  /**
+   * Modifies the stored Raft log by running {@code change}, and returns whether that succeeded. A
+   * failure stops this member.
+   */
   private boolean changed(String what, Change change) {
     if (broken != null) {
       return false;
@@ -313,9 +319,9 @@ public final class EntryStorage implements LogStorage {
   }
 
   /**
-   * Waits until the entry is on this member's disk. Faster members may commit it earlier, but
-   * applying it then would put the state ahead of the log, which looks like data loss after a
-   * crash.
+   * Waits until the log entry is on this member's disk. Call before applying the entry, because a
+   * majority of other members can commit it before this member has stored it. A crash could
+   * otherwise leave the database ahead of the log, which would look like a loss of log entries.
    *
    * @throws IllegalStateException if the log has failed
    */

@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Copies a log between format 1 (RocksDB) and format 2 (segments), and compares the copy with the
- * original. The only user of RocksDB; {@link ConverterProcess} decides where it runs.
+ * Converts a Raft log between format 1 (RocksDB) and format 2 (segment files), and verifies the
+ * result against the original. Lockstep needs RocksDB only for this conversion. {@link
+ * ConverterProcess} decides in which process the conversion runs.
  */
 final class LogConverter {
   private static final int BATCH_BYTES = 1 << 20;

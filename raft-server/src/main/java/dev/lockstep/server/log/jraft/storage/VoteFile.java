@@ -110,8 +110,9 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Stores the term and vote, or returns false. After one failure all calls fail, because SOFAJRaft
-   * may request another vote before it notices that the member is stopping.
+   * Writes the term and vote to disk, and returns whether that succeeded. A failed write stops this
+   * member. All later calls then fail too, because SOFAJRaft may try to store another vote before
+   * it notices that the member is stopping.
    */
   private boolean store(long newTerm, PeerId newVote) {
     if (broken) {
@@ -160,9 +161,10 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Whether this member is voting for itself in an election that has already ended. That happens if
-   * the election times out while the vote is being written to disk. SOFAJRaft would still count the
-   * vote, and a one-node cluster would then fail to start.
+   * Whether {@code newVote} is this member's vote for itself although the member is no longer a
+   * candidate. That happens if the election times out while the vote is being written to disk.
+   * Without this check, SOFAJRaft would still count the vote, and a one-node cluster would then
+   * fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())

@@ -1,2 +1,5 @@
-/** Stores SOFAJRaft's entries, term and vote, and converts logs of format 1. */
+/**
+ * Stores the Raft log entries, the current term and the vote on disk for SOFAJRaft. Also converts
+ * logs from and to the older RocksDB format (format 1).
+ */
 package dev.lockstep.server.log.jraft.storage;

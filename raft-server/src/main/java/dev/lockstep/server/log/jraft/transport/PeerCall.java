@@ -24,7 +24,10 @@ final class PeerCall {
   /** The size of the request's frame. */
   private volatile int bytes;
 
-  /** The index of the first entry in the request, if it has entries. */
+  /**
+   * The index of the first Raft log entry that the request carries, or Long.MAX_VALUE if it carries
+   * no entries.
+   */
   private volatile long firstIndex = Long.MAX_VALUE;
 
   PeerCall(InvokeCallback callback, long timeoutMillis) {
@@ -92,14 +95,16 @@ final class PeerCall {
   private void elsewhere(Message answer, Throwable cause) {
     Executor executor = callback.executor();
     if (executor == null) {
-      // A synchronous call, whose callback only completes a future.
+      // A callback without an executor belongs to a synchronous call. It only completes a future,
+      // so it is safe to run on this thread.
       complete(answer, cause);
       return;
     }
     try {
       executor.execute(() -> complete(answer, cause));
     } catch (RejectedExecutionException e) {
-      // SOFAJRaft is closed or its queue is full, but the callback must still run.
+      // SOFAJRaft's executor has shut down or its queue is full. The callback must run regardless,
+      // so use the JVM's default executor.
       CompletableFuture.runAsync(() -> complete(answer, cause));
     }
   }
