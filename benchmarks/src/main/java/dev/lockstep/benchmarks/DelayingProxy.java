@@ -12,8 +12,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A TCP proxy that delays what clients send. Unlike {@link SimulatedLatency}, it slows only the
- * calls that really use the network.
+ * A TCP proxy that simulates network latency by delaying the data that clients send. It affects
+ * only real network traffic, whereas {@link SimulatedLatency} also delays JDBC calls that need no
+ * round trip.
  */
 final class DelayingProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

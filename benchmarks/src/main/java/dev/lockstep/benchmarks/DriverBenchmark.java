@@ -56,7 +56,7 @@ public final class DriverBenchmark implements Callable<Integer> {
       description = "Client port of the first node. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @SuppressWarnings("unused") // Read by picocli.
+  @SuppressWarnings("unused") // picocli handles this option through reflection.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

@@ -75,7 +75,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
   @Option(names = "--data", hidden = true, required = true)
   private Path data;
 
-  @SuppressWarnings("unused") // Read by picocli.
+  @SuppressWarnings("unused") // picocli handles this option through reflection.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

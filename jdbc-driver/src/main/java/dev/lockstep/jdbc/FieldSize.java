@@ -15,7 +15,7 @@ record FieldSize(int bytesMax) {
   static final FieldSize UNLIMITED = new FieldSize(0);
 
   /** Truncates the value if the limit applies to its column type. */
-  @SuppressWarnings("unchecked") // the result has the same class as the value
+  @SuppressWarnings("unchecked") // Safe: a String stays a String, and a byte[] a byte[].
   <T> T cut(T value, DeclaredType type) {
     if (bytesMax == 0 || !isLimited(type)) {
       return value;

@@ -44,8 +44,9 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
   }
 
   /**
-   * Splits a script before each {@code PRAGMA foreign_keys = OFF} that has other statements both
-   * before and after it.
+   * Splits a script into parts, starting a new part at each {@code PRAGMA foreign_keys = OFF} in
+   * the middle of the script. For example, "A; OFF; B" becomes "A;" and "OFF; B". A pragma at the
+   * very start or end causes no split.
    */
   static List<String> splitBeforeOff(String sql) {
     List<String> parts = new ArrayList<>();

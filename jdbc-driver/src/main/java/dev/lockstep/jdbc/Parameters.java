@@ -127,7 +127,7 @@ final class Parameters {
     throw DriverSqlState.INVALID_ARGUMENT.exception("not a JDBC type: " + type);
   }
 
-  @SuppressWarnings("unchecked") // the conversion is only called with an instance of its class
+  @SuppressWarnings("unchecked") // Safe: the conversion only receives instances of type.
   private static <T> void add(Class<T> type, Conversion<T> conversion) {
     BY_CLASS.put(type, (Conversion<Object>) conversion);
   }
@@ -333,7 +333,11 @@ final class Parameters {
     return moment == null ? own : moment.localIn(moments.zone());
   }
 
-  /** Converts a string or a date or time object to a moment. Returns null for other values. */
+  /**
+   * Converts a parameter value to a {@code Moment}, the driver's representation of a date and time.
+   * Strings are parsed, and date and time objects are converted. Returns null for a value of any
+   * other class.
+   */
   private static Moment moment(Object value, int jdbcType, MomentFormat moments)
       throws SQLException {
     if (value instanceof String text) {

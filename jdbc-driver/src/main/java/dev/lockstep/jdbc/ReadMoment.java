@@ -57,8 +57,9 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * Returns the value to bind for a date or time parameter: the {@code ReadMoment} recorded when
-   * this same object was read from a column, or else {@code written}.
+   * Checks whether a date parameter is an object that the application earlier read from a column.
+   * If so, returns the {@code ReadMoment} that records how the column stored it. Otherwise returns
+   * {@code written}.
    *
    * <p>The record is ignored if the object now converts to a different value than when it was read.
    * That happens if the object was modified or the connection has other settings.

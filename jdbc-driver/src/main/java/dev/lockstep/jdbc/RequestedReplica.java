@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class RequestedReplica {
   /**
-   * The properties that are copied from the application's connection to the separate connection
-   * over which the local replica fetches changes.
+   * A local replica opens its own connection to the cluster to fetch changes. That connection
+   * inherits these properties from the application's connection.
    */
   private static final List<ConnectionProperty<?>> INHERITED =
       List.of(

@@ -120,8 +120,11 @@ final class ServedCopy {
   }
 
   /**
-   * Makes the file available for queries. Called whenever the replica has caught up with the feed,
-   * as of the given log index.
+   * Starts answering queries from the local replica's file, if that has not happened yet. Called
+   * each time the replica has caught up with its change feed.
+   *
+   * @param logIndex the Raft log index up to which the file is current
+   * @throws DamagedCopyException if a query has found the file damaged
    */
   void serve(boolean standardMode, long logIndex) throws DamagedCopyException {
     if (readers == null) {

@@ -29,8 +29,9 @@ final class Pivots {
   }
 
   /**
-   * Translates PIVOT, grouping by all columns that it does not name. The source query must already
-   * be rewritten.
+   * Translates PIVOT to a SELECT with one filtered aggregate per new column. The SELECT groups by
+   * all input columns that the PIVOT clause does not mention. The caller must already have
+   * translated PIVOT's input query.
    */
   SqlNode rows(SqlPivot pivot) throws SQLException, UntranslatableException {
     rewriter.rewriteList(pivot.aggList);
@@ -82,7 +83,8 @@ final class Pivots {
   }
 
   /**
-   * Translates UNPIVOT to one SELECT per column group. The source query must already be rewritten.
+   * Translates UNPIVOT to a union of SELECTs, one for each column or group of columns that it turns
+   * into rows. The caller must already have translated UNPIVOT's input query.
    */
   SqlNode columns(SqlUnpivot unpivot) throws UntranslatableException, SQLException {
     List<SqlNode> kept = remaining(unpivot.query, unpivot.usedColumnNames());

@@ -63,7 +63,7 @@ final class ScriptReader implements Closeable {
       String ending = state.isQuoted() ? lineEnding : "\n";
       open.append(read).append(ending);
       if (ending.equals("\r")) {
-        // Undo the line count: a lone carriage return inside quotes is data, not a line break.
+        // A lone carriage return inside quotes is data, not a line break, so undo the line++ above.
         line--;
       }
       if (mayEnd) {

@@ -8,8 +8,9 @@ import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.hibernate.mapping.SimpleValue;
 
 /**
- * Installs {@link SequenceTableGenerator} in Hibernate 6, where an id refers to its generator by
- * name unless an annotation supplies one.
+ * Replaces Hibernate's sequence-based generator of entity ids with {@link SequenceTableGenerator}.
+ * This class is for Hibernate 6, where an id's mapping holds only the generator's name, unless an
+ * annotation supplies a custom generator.
  */
 final class GeneratorsOfHibernate6 {
   private static final Set<String> SEQUENCES =

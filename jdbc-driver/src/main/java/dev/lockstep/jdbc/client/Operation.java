@@ -29,9 +29,9 @@ abstract class Operation {
   abstract ClientMessage message(Link link, int timeoutMillis) throws SQLException;
 
   /**
-   * Returns whether the node must enforce foreign keys when it executes this operation's next
-   * message. The default implementation keeps whatever is currently configured on {@code link}, the
-   * socket connection to that node.
+   * Returns whether foreign keys must be enforced for this operation's next message. Enforcement is
+   * a setting of the connection to the node ({@code link}). By default, returns that connection's
+   * current setting, so that it need not be changed.
    */
   boolean foreignKeys(Link link) {
     return link.foreignKeys();
@@ -58,20 +58,23 @@ abstract class Operation {
   }
 
   /**
-   * Called when the operation is cancelled, times out, or cannot be sent.
-   *
-   * @throws SQLException {@code reason}, unless the outcome of a write must be determined first
+   * Called when the driver stops retrying this operation because it was cancelled, has timed out,
+   * or cannot be sent. Normally throws {@code reason}. A write that may already have been applied
+   * returns instead, so that the driver can first find out its outcome.
    */
   void giveUp(SQLException reason) throws SQLException {
     throw reason;
   }
 
-  /** Called when the last message had no effect and the operation moves to another node. */
+  /**
+   * Called when a node has definitely not executed this operation's last message, before the driver
+   * retries the operation on another node.
+   */
   void notDone() {}
 
   /**
-   * Called when the node at the other end of {@code link} has answered BUSY, whether or not the
-   * operation will be retried.
+   * Notifies this operation that its message reached the node, but that the node answered BUSY.
+   * Called even if the driver will not retry the message.
    */
   void reached(Link link) {}
 

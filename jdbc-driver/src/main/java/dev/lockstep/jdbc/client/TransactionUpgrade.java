@@ -82,9 +82,9 @@ final class TransactionUpgrade {
     }
     moves.forEach(Runnable::run);
     if (reads.cursors().stream().anyMatch(cursor -> cursor.isOpen() || cursor.isComplete())) {
-      // The write forced the streamed query to run twice, so remember not to stream it next time.
-      // (If the application closed all results early, this branch is not taken: streaming is then
-      // still cheaper.)
+      // The query had to run a second time because a write followed it. Remember that, so that next
+      // time the transaction is not made read-only to stream the query's rows. This does not apply
+      // if the application closed all results early, since streaming is then still cheaper.
       state.hadLargeResult(reads.text(), true);
     }
     return client
@@ -101,8 +101,8 @@ final class TransactionUpgrade {
 
   private void abandon(Exception reason) {
     if (writing.isEnded()) {
-      // Remember that a write follows this query, so that the transaction stays read-write if the
-      // application retries it.
+      // The upgrade has failed, and the application may retry the transaction. Remember that a
+      // write follows this query, so that the retry is not made read-only again.
       state.hadLargeResult(reading.streamed().text(), true);
       return;
     }
@@ -171,8 +171,9 @@ final class TransactionUpgrade {
               + " cannot write any more; commit or roll back first",
           now);
     }
-    // If the result is still open, the error may come from a row that the application has not
-    // fetched yet. Do not report that as a conflict, since every retry would fail the same way.
+    // A new error normally means that the data has changed since the query's first run. But if the
+    // first result is still open, the error may come from a row that was not fetched then. Throw
+    // the error itself in that case: reporting a conflict would cause retries that all fail alike.
     boolean open = read.results().stream().anyMatch(shown -> shown != null && shown.isOpen());
     if (open || !StreamedReads.isOfTheDatabase(now)) {
       throw now;

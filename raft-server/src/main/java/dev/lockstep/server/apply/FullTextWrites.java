@@ -6,10 +6,11 @@ import dev.lockstep.server.state.StateConnection;
 import java.sql.SQLException;
 
 /**
- * Detects commands that may write to full-text tables, and therefore need their own SQLite
- * transaction. Such a table buffers inserts and stores them as one segment at commit, so its stored
- * data would otherwise depend on how a node batches commands. Detection uses the schema at the
- * command's log position, so all nodes agree.
+ * Detects log commands that may write to a full-text search table. Such a command must get its own
+ * SQLite transaction instead of sharing one with other commands. A full-text table stores all
+ * inserts of a transaction as one index segment, so nodes that grouped commands differently would
+ * store different data. All nodes detect the same commands, because they use the schema as of the
+ * command's position in the log.
  */
 final class FullTextWrites {
   private final StateConnection connection;
@@ -33,7 +34,10 @@ final class FullTextWrites {
     return hasTables;
   }
 
-  /** Whether the command may write a full-text table. Call only without uncommitted changes. */
+  /**
+   * Whether any statement of the command may write to a full-text search table. The SQLite
+   * connection must have no uncommitted changes when this method is called.
+   */
   boolean mayContain(PendingCommand pending) throws SQLException {
     if (!hasTables) {
       return false;

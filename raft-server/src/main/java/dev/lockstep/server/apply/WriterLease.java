@@ -4,9 +4,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reserves the write connection between the requests of a long transaction, so that other writes do
- * not force the transaction to replay its statements. The lease lasts at most as long as the last
- * replay took. The aim is to spend at most half of the time on replays, however often others write.
+ * Briefly reserves the shared SQLite write connection for a long transaction between its requests.
+ * If another write used the connection, the transaction's uncommitted changes would be rolled back,
+ * and it would have to replay its statements. The reservation lasts at most as long as the last
+ * replay took. The aim is that replays take at most half of the time, however often others write.
  * Thread-safe.
  */
 public final class WriterLease {
@@ -32,7 +33,10 @@ public final class WriterLease {
     }
   }
 
-  /** Ends the lease early. Idempotent; never blocks. */
+  /**
+   * Gives up the reservation of the write connection before it expires, and wakes the threads that
+   * wait for it. Idempotent; never blocks.
+   */
   public void end() {
     ended.countDown();
   }

@@ -62,8 +62,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class Calls {
   /**
-   * The return value for a request whose answer is sent by other code, for example when the write's
-   * log entry is applied or a retry gets the stored result.
+   * Returned in place of a response to say that other code will answer the request. For example, a
+   * write is answered when its log entry is applied, and a retried write is answered with its
+   * stored result.
    */
   private static final ServerMessage ANSWERED_ELSEWHERE = null;
 
@@ -156,10 +157,14 @@ final class Calls {
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
 
-  /** When and where a request is carried out. */
+  /**
+   * How a client's request is scheduled: which thread runs it, and whether it waits for the
+   * connection's earlier writes.
+   */
   enum Way {
     /**
-     * Runs on the event loop. The next request starts as soon as this write is proposed to the log.
+     * The request is a write that the event loop proposes to the Raft log. The connection's next
+     * request can start right away, without waiting for the write to commit.
      */
     PROPOSED,
     /** Runs on the event loop, after all earlier writes have been answered. */
@@ -348,8 +353,8 @@ final class Calls {
       transactions.rollback(commit.transaction());
       outcomes.notCommitted(request, commit, why);
     } else if (request.message() instanceof Execute step && step.transaction() > 0) {
-      // The client expects its transaction to be open after a cancelled statement. Begin the
-      // transaction now, in case the cancelled statement was its first.
+      // A transaction begins with its first statement, which may be the one that was aborted. Begin
+      // the transaction anyway, because the client considers it open and may send more statements.
       transactions.begin(step, foreignKeys);
       request.outcome().decide(why);
     } else {
@@ -398,7 +403,8 @@ final class Calls {
 
   private void awaitAsAdministrator(Request request, long index) throws RefusedException {
     shared.freshness().awaitApplied(request, index);
-    // Check permissions again, because this node may have been lagging when the request arrived.
+    // Check the privilege again after the wait. The log entries that this node has applied
+    // meanwhile may have revoked it.
     if (!permissions.isAdministrator()) {
       throw new RefusedException(
           Failures.statement(SqlState.INSUFFICIENT_PRIVILEGE, "only an administrator may do this"));
@@ -406,9 +412,10 @@ final class Calls {
   }
 
   /**
-   * Returns the failure that replaces an oversized answer. An autocommit write stays applied. A
-   * read-write transaction is rolled back, since the client would not know that its statement has
-   * run.
+   * Returns the error to send when a request's response is too large to be sent. If the request was
+   * an autocommit write, the write stays committed. If it was part of a read-write transaction,
+   * rolls the transaction back, because the client would otherwise continue without knowing that
+   * the statement took effect.
    */
   ServerMessage tooLarge(Request request, String why) {
     ServerMessage answer = request.given();

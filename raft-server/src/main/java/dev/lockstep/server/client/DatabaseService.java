@@ -162,7 +162,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   }
 
   /**
-   * Describes a protocol mismatch. Omits the product version, as the client is not authenticated.
+   * Returns the error message for a client that has no protocol version in common with this node.
+   * The message does not reveal the node's Lockstep release, because the client has not logged in
+   * yet.
    */
   private static String versionsDiffer(ClientMessage.Hello hello) {
     return "this node speaks versions "

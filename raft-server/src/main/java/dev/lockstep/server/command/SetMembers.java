@@ -7,9 +7,9 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.List;
 
 /**
- * A log command that replaces the member list: ids, addresses and roles. The leader builds the new
- * list from the last applied one, and makes one change at a time within a single Raft term.
- * Otherwise one change could overwrite another.
+ * A log command that replaces the cluster's whole member list, with each member's id, address and
+ * role. To keep one change from overwriting another, the leader makes only one change at a time: it
+ * reads the last applied list and proposes the new list within the same Raft term.
  *
  * @param clusterId the cluster id, which changes when a single surviving node recovers from quorum
  *     loss

@@ -94,7 +94,8 @@ final class ContentReader implements AutoCloseable {
       Run run = new Run(Math.max(1, rowsMax - rows), Math.max(1, bytesMax - bytes), false);
       ContentPart part = run.read(place);
       rows += part.rows();
-      // Charge a fixed overhead per table, so that empty tables also count toward the limit.
+      // Count 100 extra bytes per table, so that a long series of empty tables also reaches
+      // bytesMax and ends the loop.
       bytes += run.bytes + 100;
       hasher.putLong(part.digest().high()).putLong(part.digest().low());
       if (part.next().length == 0 || rows >= rowsMax || bytes >= bytesMax) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Hands out the sequence values that were reserved for one client request within a transaction, and
- * counts how many more values its statements ask for.
+ * Supplies the values of SQL sequences while one request of a transaction runs. The values come
+ * from ranges that were reserved for the request in advance. If the ranges run out, this class
+ * counts how many values were missing.
  */
 final class StepNumbers implements ReservedNumbers {
   private final List<NumberRange> ranges;
@@ -34,7 +35,10 @@ final class StepNumbers implements ReservedNumbers {
     return null;
   }
 
-  /** Returns the number of values requested beyond the reservation, by sequence. */
+  /**
+   * Returns, for each sequence name, how many more values the statements asked for than had been
+   * reserved for the request.
+   */
   Map<String, Long> lacking() {
     return lacking;
   }

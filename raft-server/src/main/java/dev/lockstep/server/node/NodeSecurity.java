@@ -40,7 +40,10 @@ public record NodeSecurity(
     this(tls, clusterSecret, adminPassword, loginRequired, false);
   }
 
-  /** Returns settings that require the secret on both the client port and the Raft port. */
+  /**
+   * Returns the settings for a node that is private to one process. TLS is off, and connections to
+   * both the client port and the Raft port must prove that they know {@code secret}.
+   */
   public static NodeSecurity ofProcess(Secret secret) {
     return new NodeSecurity(null, secret, null, false, true);
   }

@@ -146,7 +146,11 @@ public final class QueryCursor implements OpenRows {
     }
   }
 
-  /** Returns the result columns. Those of a PRAGMA are known only after it has started. */
+  /**
+   * Returns the statement's result columns. Uses {@code known} if it has the right number of
+   * columns, and otherwise asks SQLite. The number can differ for a PRAGMA, whose columns SQLite
+   * determines only when it runs.
+   */
   private static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
       throws SQLException {
     List<ColumnInfo> infos = known;
@@ -257,14 +261,17 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Prefetches batches until enough are queued, sizing buffers from the previous batch. Meanwhile
+   * Reads batches of rows before the client asks for them, until enough are queued. Meanwhile
    * another thread may close the cursor or take the batches that are {@link #ready}.
+   *
+   * @param count the maximum number of rows per batch
+   * @param before the previous batch, whose size serves as an estimate for the new buffers
    */
   void readAhead(int count, RowBatch before) {
     try {
-      // Declare the prefetch as blocking, so that the thread pool lets another worker run. SQLite
-      // may search for the next row forever, and the task that closes the cursor would otherwise
-      // find no free worker.
+      // Mark this thread as blocked, so that the pool can run another thread in its place. SQLite
+      // may search for the next row until the cursor is closed, and closing the cursor needs a free
+      // thread too.
       Blocking.run(() -> readAhead(count, before.byteCount() + before.byteCount() / 8));
     } finally {
       lease.readsAhead().release();
@@ -288,7 +295,11 @@ public final class QueryCursor implements OpenRows {
     }
   }
 
-  /** Queues a batch that was read ahead, and returns whether to continue. */
+  /**
+   * Queues a prefetched batch of rows for the client's next fetch, and returns whether to prefetch
+   * another. Discards the batch and returns false if reading it failed or the cursor has been
+   * closed.
+   */
   private synchronized boolean handOver(RowBatch rows, RowsMemory memory, Throwable failure) {
     if (!closed && failure == null) {
       return ahead.add(rows, memory, isWorthReadingOn(rows));
@@ -296,9 +307,9 @@ public final class QueryCursor implements OpenRows {
     memory.close();
     try {
       if (closed) {
-        // Closing the cursor during a prefetch interrupts the SQLite connection. End the query now,
-        // before ahead.fail() frees the connection; otherwise the interrupt could abort another
-        // request's statement.
+        // close() has interrupted the SQLite connection, and the interrupt stays in effect until
+        // this query ends. End the query before ahead.fail() lets other requests use the
+        // connection, or the interrupt could abort their statements.
         release();
       }
     } finally {
@@ -307,7 +318,10 @@ public final class QueryCursor implements OpenRows {
     return false;
   }
 
-  /** Returns a future that completes when {@link #next} may be called. May pause briefly. */
+  /**
+   * Returns a future that completes once {@link #next} may be called. That is at once, unless
+   * another thread is prefetching rows. In that case this method may also block briefly.
+   */
   CompletableFuture<Void> ready() {
     if (ahead == null) {
       return CompletableFuture.completedFuture(null);
@@ -369,8 +383,9 @@ public final class QueryCursor implements OpenRows {
     } catch (RowsMemory.ShortException | OutOfMemoryError e) {
       return false;
     } catch (SQLException e) {
-      // Treat SQLite's out-of-memory error as retryable only if the caller accepts a partial batch.
-      // Otherwise rethrow it, because an enclosing read-only transaction must learn of the error.
+      // If SQLite ran out of memory and the caller accepts a shorter batch of rows, return false so
+      // that this row can be read again later. Otherwise rethrow, because an enclosing read-only
+      // transaction must learn of the error.
       if (!whole && SqlErrors.isNoMemory(e)) {
         return false;
       }

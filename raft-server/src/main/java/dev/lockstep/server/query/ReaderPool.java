@@ -42,7 +42,10 @@ public final class ReaderPool implements AutoCloseable {
   private final int readersMax;
   private final int waitersMax;
 
-  /** The budget for large values that SQLite holds in native memory for open results. */
+  /**
+   * The memory budget for queries whose rows the client has not finished fetching. It covers the
+   * large texts and blobs that SQLite keeps in native memory between fetches.
+   */
   private final MemoryBudget openRows;
 
   /**
@@ -196,7 +199,10 @@ public final class ReaderPool implements AutoCloseable {
     }
   }
 
-  /** Passes a released lease to the first waiter. */
+  /**
+   * Gives the pool slot of a lease that has just ended to the caller that has waited longest. Frees
+   * the slot if nobody is waiting.
+   */
   private void passOn() {
     while (!waiters.isEmpty()) {
       if (waiters.poll().complete(new Lease())) {
@@ -260,25 +266,30 @@ public final class ReaderPool implements AutoCloseable {
     }
 
     /**
-     * Allows this lease to reuse a snapshot that an earlier query left open, if the snapshot is at
-     * the given log index.
+     * Lets this lease's queries reuse the SQLite snapshot that an earlier query left open on the
+     * pooled connection, instead of starting a new one. The snapshot is reused only if {@code
+     * appliedIndex} is the last Raft log entry that it includes.
      */
     void accept(long appliedIndex) {
       acceptedIndex = appliedIndex;
     }
 
     /**
-     * Opens or reuses the database snapshot that this lease's queries see. Throws if it is older
-     * than the log index {@code indexMin}, or if {@code health} reports a failure. Call {@link
-     * #reader()} first.
+     * Fixes the SQLite snapshot that this lease's queries will read, reusing an open snapshot if
+     * possible. Call {@link #reader()} first.
+     *
+     * @param indexMin the Raft log index that the snapshot must include; this method throws if the
+     *     snapshot is older
+     * @param health supplies the reason why the node cannot serve reads, which is then thrown, or
+     *     null
      */
     PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
       return reader.pin(indexMin, health);
     }
 
     /**
-     * Marks the SQLite connection to be closed when this lease ends, instead of returning to the
-     * pool.
+     * Marks the leased SQLite connection as unfit for reuse. When the lease ends, the connection is
+     * closed and not returned to the pool.
      */
     public synchronized void spoil() {
       healthy = false;

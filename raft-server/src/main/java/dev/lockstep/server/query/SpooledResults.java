@@ -64,9 +64,10 @@ public final class SpooledResults {
   }
 
   /**
-   * Returns the first batch of a result that a transaction's statement has stored in a temporary
-   * file. Does not check the memory budget: the statement has already run, and the first row fit in
-   * the heap when it was written to the file.
+   * Returns the first batch of rows of a large result that is stored in a temporary file. Unlike
+   * later fetches, ignores the memory budget, because the transaction's statement has already run
+   * and can no longer be rejected. The first row is known to fit in the heap, since it was there
+   * when the file was written.
    */
   public RowSet first(long id, int fetchSize) throws RefusedException {
     return use(
@@ -93,7 +94,9 @@ public final class SpooledResults {
         });
   }
 
-  /** Fetches more rows. */
+  /**
+   * Answers a client's fetch request with the next batch of rows from the cursor's temporary file.
+   */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
     return use(
         fetch.cursor(),

@@ -39,14 +39,21 @@ public final class StatementStatistics {
   public static final int TEXT_CHARACTERS_MAX = 4_096;
 
   /**
-   * When the statistics are full, entries are evicted to free 1/{@code MAKES_ROOM} of the capacity.
+   * When too many statements are tracked, the least recently used ones are evicted. The capacity
+   * divided by this number is how much is freed at once, so 10 means a tenth.
    */
   private static final int MAKES_ROOM = 10;
 
-  /** The size limit of the cache from raw SQL to counters, which saves tokenizing. */
+  /**
+   * The maximum size of {@code byAlias}, in characters. That cache finds a statement's counters by
+   * its exact SQL, which avoids tokenizing the SQL to remove its literals on every execution.
+   */
   private static final int ALIAS_CHARACTERS_MAX = 1 << 20;
 
-  /** The estimated overhead per entry of the raw SQL cache {@link #byAlias}, in characters. */
+  /**
+   * The size of the cache {@link #byAlias} is measured in characters of SQL. Each entry counts as
+   * this many additional characters, to account for its memory overhead.
+   */
   private static final int ALIAS_CHARACTERS = 64;
 
   private static final Pattern PASSWORD = Pattern.compile("password", Pattern.CASE_INSENSITIVE);
@@ -76,7 +83,10 @@ public final class StatementStatistics {
     private final LongAccumulator nanosMax = new LongAccumulator(Math::max, 0);
     private volatile long lastUsedMillis;
 
-    /** Whether these counters were evicted and merged into {@code others}. */
+    /**
+     * Whether this statement has been evicted from the statistics. Its counts then belong to {@code
+     * others}, the totals of all evicted statements.
+     */
     private volatile boolean gone;
 
     Counters(String text) {
@@ -127,8 +137,8 @@ public final class StatementStatistics {
       if (failure != null) {
         counters.errors.increment();
       }
-      // An SQL string with several statements yields several results, so a request can have more
-      // results than SQL strings. Count the surplus for the last SQL string.
+      // Attribute result i to SQL string i, and any remaining results to the last string. There can
+      // be more results than strings, because a string may contain several statements.
       int until = i + 1 == calls.size() ? results.size() : Math.min(i + 1, results.size());
       for (int result = Math.min(i, results.size()); result < until; result++) {
         counters.rows.add(rows(results.get(result)));
@@ -156,8 +166,9 @@ public final class StatementStatistics {
   }
 
   /**
-   * If another thread has evicted these counters during an update, moves their values to the totals
-   * of evicted statements. The update would otherwise be lost.
+   * Call after updating a statement's counters. Another thread may have evicted the statement
+   * meanwhile, which would lose the update. If so, this method adds the counters to the totals of
+   * all evicted statements.
    */
   private void settle(Counters counters) {
     if (counters.gone) {
@@ -201,7 +212,8 @@ public final class StatementStatistics {
     }
     try {
       List<Counters> all = new ArrayList<>(byText.values());
-      // Copy the times, which could change during the sort.
+      // Sort by a copy of the last-use times, because other threads may update them during the
+      // sort.
       Map<Counters, Long> times = new IdentityHashMap<>();
       all.forEach(each -> times.put(each, each.lastUsedMillis));
       all.sort(Comparator.comparing(times::get));

@@ -51,8 +51,8 @@ public final class QueryMemoryGuard {
   private static final long MODEST_BYTES = 16L << 20;
 
   /**
-   * The minimum number of permits for queries with medium-sized values, so that a few long queries
-   * cannot block all others.
+   * At least this many queries may handle medium-sized texts or blobs at the same time; each needs
+   * a permit to do so. With fewer permits, a few long queries could block all others.
    */
   private static final int MEDIUM_PERMITS_MIN = 4;
 
@@ -87,8 +87,9 @@ public final class QueryMemoryGuard {
   private final MemoryGauge gauge;
 
   /**
-   * The last time that the periodic check found a memory-intensive query. A query counts as such if
-   * the process has grown significantly since the query began.
+   * When the periodic memory check last saw a running query that seemed to use much memory. Memory
+   * cannot be measured per query, so the check goes by how much the process has grown since the
+   * query began.
    */
   private long hungryNanos;
 
@@ -149,8 +150,9 @@ public final class QueryMemoryGuard {
     }
 
     /**
-     * Registers the action that interrupts this query if its request is aborted. Also saves the
-     * action, because waiting for memory unregisters it and it must be registered again.
+     * Registers the action that interrupts this query if its request is aborted. The action is
+     * unregistered while the query waits for memory, so this object keeps it in order to register
+     * it again afterwards.
      */
     public void enter(Runnable newInterrupt) throws RefusedException {
       interrupt = newInterrupt;
@@ -173,14 +175,15 @@ public final class QueryMemoryGuard {
     @Override
     public boolean widen() {
       Permits wanted = permits == null ? medium : large;
-      // Release this query's permit and memory before waiting, so that it neither blocks other
-      // queries nor is cancelled to free memory for them.
+      // The query needs a permit for larger values, and may have to wait for it. Release its
+      // current permit and memory first. Otherwise the waiting query could block other queries, or
+      // be cancelled to free memory for them.
       end();
       try {
         if (!awaitPermit(wanted)) {
-          // The wait for permission to handle large values timed out, so abort the request. Call
-          // check() first, so that the abort does not interrupt SQLite. This query is not running,
-          // and an interrupt would only break the transaction's other open results.
+          // The query waited too long for a permit to handle larger values, so abort the request.
+          // Aborting normally interrupts the SQLite connection, which here would only break the
+          // transaction's other open results. Calling check() first unregisters that interrupt.
           request.check();
           request.outcome().end(GIVES_WAY);
           return false;
@@ -189,7 +192,8 @@ public final class QueryMemoryGuard {
         request.enter(interrupt);
         return true;
       } catch (RefusedException e) {
-        // The exception can be dropped, because the request has stored the reason for the abort.
+        // The request was aborted while it waited. No need to rethrow, because the request has
+        // already recorded the error for the client.
         return false;
       }
     }
@@ -265,8 +269,9 @@ public final class QueryMemoryGuard {
   /**
    * Creates a guard.
    *
-   * @param memory the process's memory, or null if it cannot be measured
-   * @param later runs the next periodic check after a delay
+   * @param memory measures the process's memory use; null if the platform cannot measure it
+   * @param later an executor that delays each task, used to schedule the next check of the memory
+   *     use
    */
   QueryMemoryGuard(ProcessMemory memory, LongSupplier nanoTime, Executor later) {
     this.memory = memory;
@@ -325,8 +330,11 @@ public final class QueryMemoryGuard {
   }
 
   /**
-   * Divides the memory available to queries: 1/8 for medium-sized texts and blobs, 3/8 for large
-   * ones, and half for sorting.
+   * Recomputes the limits for queries from the memory that is currently available. One eighth is
+   * for queries with medium-sized texts and blobs, three eighths for queries with large ones, and
+   * half for sorting.
+   *
+   * @param oneByOne whether only one query at a time may handle large values
    */
   private void shareOut(boolean oneByOne) {
     roomBytes = gauge.roomBytes();
@@ -414,8 +422,9 @@ public final class QueryMemoryGuard {
     } else if (level == MemoryGauge.Level.EXHAUSTED) {
       endAll(oldestFirst);
     }
-    // Return the memory of finished queries to the operating system. Otherwise it would count as
-    // the node's own memory use, and leave less for new queries.
+    // Make the native allocator return the memory that finished queries have freed to the operating
+    // system. Otherwise that memory would still be measured as in use, and less would be granted to
+    // new queries.
     if (freed.getAndSet(false) && gauge.isSwollen() && !memory.trim().getAsBoolean()) {
       freed.set(true);
     }
@@ -434,7 +443,10 @@ public final class QueryMemoryGuard {
     }
   }
 
-  /** Cancels the youngest retryable query. The oldest is spared, to guarantee progress. */
+  /**
+   * Frees memory by cancelling the most recently started query that the driver can retry. Never
+   * cancels the oldest query, so that at least one query can finish.
+   */
   private static void endYoungest(List<Query> oldestFirst) {
     for (int i = oldestFirst.size() - 1; i > 0; i--) {
       Query query = oldestFirst.get(i);

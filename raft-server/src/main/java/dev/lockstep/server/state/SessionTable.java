@@ -14,11 +14,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The in-memory table of sessions and their named locks. The apply thread sees uncommitted changes;
- * other threads see committed sessions through {@link #committed(SessionId)}.
+ * Holds the client sessions and their named locks in memory. The thread that applies log entries
+ * also sees uncommitted changes; other threads see only committed sessions, through {@link
+ * #committed(SessionId)}.
  *
- * <p>Eviction and the retention of results depend only on the stored sessions and the log, not on
- * batch boundaries.
+ * <p>All replicas must evict the same sessions and keep the same write results for retries. These
+ * decisions therefore depend only on the stored sessions and the log, and not on how a replica
+ * groups entries into SQLite transactions.
  */
 public final class SessionTable {
   private final SessionLimits limits;
@@ -99,8 +101,9 @@ public final class SessionTable {
   }
 
   /**
-   * Returns whether the size limits allow a new write result to be stored in place of the session's
-   * previous result.
+   * Returns whether the result of a session's latest write is small enough to be kept for answering
+   * a retry of that write. Checks the limits on one result and on all sessions' results together,
+   * given that the new result replaces the session's previous one.
    */
   public boolean keeps(Session session, int newResultBytes) {
     long total = resultBytes - session.resultBytes() + newResultBytes;
@@ -115,9 +118,11 @@ public final class SessionTable {
   }
 
   /**
-   * Resets the idle time of all sessions that hold named locks, so that their locks do not expire.
+   * Keeps named locks from expiring, by marking the sessions that hold them as used at {@code
+   * clockMillis}. A lock expires when its session has been idle for too long.
    *
-   * @param before the clock at the previous log entry; locks that had expired by then stay expired
+   * @param before the timestamp of the previous log entry; locks that had expired by then stay
+   *     expired
    */
   public void renewLockHolders(long before, long clockMillis) {
     if (locks.count() == 0) {
@@ -150,7 +155,10 @@ public final class SessionTable {
     locks.removeHeldBy(opened);
   }
 
-  /** Removes all sessions that were last used before the given time of the replica's clock. */
+  /**
+   * Removes the sessions that have been idle since before {@code clockMillis}. Times are those of
+   * the database's replicated clock, not of this node's system clock.
+   */
   public void removeUnusedSince(long clockMillis) {
     removeAll(all().stream().filter(session -> session.lastUsedMillis() < clockMillis).toList());
   }

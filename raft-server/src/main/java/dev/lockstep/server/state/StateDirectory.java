@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Manages the generations of a replica's database file. A generation is a numbered directory with
- * one {@code data.db} and its WAL. It is written under a name ending in {@code .new}, fsynced, and
- * then renamed. A directory with a purely numeric name is therefore complete. The highest number is
+ * Stores a replica's SQLite file so that the file can be replaced atomically, as when a snapshot is
+ * installed. Each replacement is called a generation, and has a numbered directory with one {@code
+ * data.db} and its WAL. That directory is written under a name ending in {@code .new}, fsynced, and
+ * then renamed, so a directory with a purely numeric name is always complete. The highest number is
  * the current generation, and everything else is garbage.
  */
 public final class StateDirectory {
@@ -40,9 +41,10 @@ public final class StateDirectory {
   }
 
   /**
-   * Opens the directory, finds the newest generation of the database, and deletes all else.
+   * Opens the directory that holds a replica's database file. Uses the file in the highest-numbered
+   * subdirectory, and deletes older and unfinished ones.
    *
-   * @param first writes the first generation if none exists
+   * @param first writes the initial database file if there is none yet
    */
   public static StateDirectory open(Path directory, FileOperations disk, Content first)
       throws IOException {

@@ -24,9 +24,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Runs a {@link dev.lockstep.sql.statement.LockingWrite} in two steps: the FOR UPDATE subquery
- * locks rows, and then the write changes them. If the write must wait for a lock, both steps are
- * retried, and the first run of the subquery remains in the transaction as a harmless read.
+ * Runs a write that picks its rows with a FOR UPDATE subquery (a {@link
+ * dev.lockstep.sql.statement.LockingWrite}). The subquery runs first and locks the rows, and then
+ * the write changes them. If the write has to wait for a lock, both are run again. The subquery's
+ * first run then stays recorded in the transaction, which is harmless because it only read.
  */
 final class LockingWriteSteps {
   private LockingWriteSteps() {}

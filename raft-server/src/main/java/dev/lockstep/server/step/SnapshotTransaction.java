@@ -56,21 +56,27 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Returns an action that sets the SQLite connection's clock and random seed for the next
-   * statement.
+   * Counts one more statement of this transaction, and returns an action to run before that
+   * statement. The action gives the SQLite connection the transaction's timestamp and random seed,
+   * so that a replay gets the same times and random values.
    */
   Runnable nextClock(SqliteReader reader) {
     int statement = statements++;
     return () -> reader.fixClock(clockMillis, seed, statement);
   }
 
-  /** Returns the number of statements run, on which the next statement's random values depend. */
+  /**
+   * Returns how many statements this transaction has run. The count is combined with the
+   * transaction's seed to generate the next statement's random values.
+   */
   int statementsRun() {
     return statements;
   }
 
   /**
-   * Sets the statement count, so that it matches the count that a replay after a failover reaches.
+   * Corrects the count of statements that this transaction has run. Random values depend on the
+   * count, so it must equal the count that another node would reach by replaying the transaction
+   * after a failover.
    */
   void setStatementsRun(int count) {
     statements = count;
@@ -214,9 +220,11 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Checks that a query ran on the same snapshot as the transaction's first query. A snapshot is
-   * identified by its last applied log index, which the first call records. False means that the
-   * snapshot was lost and the transaction must be aborted.
+   * Returns whether a query saw the same database snapshot as the transaction's first query. If
+   * not, the snapshot was lost and the transaction must be aborted.
+   *
+   * @param appliedIndex the last Raft log entry that the query's snapshot includes; the first call
+   *     saves this index for comparison
    */
   boolean isAt(long appliedIndex) {
     if (pinnedIndex < 0) {

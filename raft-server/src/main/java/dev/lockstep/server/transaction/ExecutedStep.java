@@ -25,8 +25,8 @@ final class ExecutedStep {
   final int firstStatement;
 
   /**
-   * The analysis of which key ranges the request's SQL accesses. Null if {@link #reads} was not
-   * derived from the SQL and therefore cannot be recomputed.
+   * The analysis of the request's SQL, from which the key ranges in {@link #reads} can be computed
+   * again. Null if those ranges did not come from analysing the SQL.
    */
   final StepRanges ranges;
 
@@ -40,8 +40,9 @@ final class ExecutedStep {
   List<KeyRange> changes = List.of();
 
   /**
-   * The ranges of rowids that SQLite assigned to this request's new rows. Each range starts at the
-   * new rows and has no upper bound. Only tables that declare the rowid as a column are included.
+   * For each table in which SQLite generated an INTEGER PRIMARY KEY for this request's new rows,
+   * the range from the first such key upwards. For example, if the new rows got the keys 8 and 9,
+   * the range covers all keys from 8 on.
    */
   List<KeyRange> tableEnds = List.of();
 
@@ -95,10 +96,11 @@ final class ExecutedStep {
   }
 
   /**
-   * Whether a later statement that reads the given ranges may see this request's changes.
+   * Whether a later statement that reads the given key ranges may see this request's changes.
    *
-   * <p>A rowid that SQLite assigned to a new row is not final. It decreases if the table's last
-   * rows are deleted before the commit. Such a row is therefore assumed to match every rowid.
+   * <p>A new row whose rowid SQLite generated is assumed to match any rowid in those ranges. The
+   * reason is that the INSERT may run again before the commit, and then generates a lower rowid if
+   * the table's last rows have been deleted meanwhile.
    */
   boolean isSeenBy(List<KeyRange> laterReads) {
     for (KeyRange change : changes) {

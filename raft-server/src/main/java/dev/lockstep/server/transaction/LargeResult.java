@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Handles a transaction request whose result does not fit in one response. The request first runs
- * with a size limit, and is retried with {@link Rows#ANY_SIZE} only if needed, so small results
- * have no overhead. Each request has its own instance.
+ * Lets a statement in a transaction return more rows than fit in one response. The statement first
+ * runs with a limit on its result's size, so that small results have no overhead. If it exceeds the
+ * limit, it runs again without one ({@link Rows#ANY_SIZE}). Each request has its own instance.
  */
 final class LargeResult {
   /**
-   * Supplies the destination for the rows of an oversized result, or supplies null if the request
-   * should fail instead. This field is null if oversized results are disabled.
+   * Provides a place to write the rows of a result that is too large for one response. Such a
+   * result fails the request if this field is null (large results are disabled) or if the supplier
+   * returns null.
    */
   private final Supplier<RowSink> sinks;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-/** Hands the entry of a commit to the log. */
+/** A callback through which a committing transaction submits its log entry to the Raft log. */
 public interface Proposer {
   /**
    * Submits the entry to the log. Called at most once, by the committing thread; must not block.

@@ -6,7 +6,8 @@ import dev.lockstep.sql.program.StatementCost.Loops;
 /**
  * The estimated cost of the statements in one request of a transaction.
  *
- * @param mayHang whether SQLite may ignore an interrupt for hours
+ * @param mayHang whether a statement may keep running for hours even after SQLite has been told to
+ *     interrupt it
  */
 public record StepCost(Loops loops, ValueLimit valueLimit, boolean mayHang) {
   /** The cost of trivial statements. */

@@ -52,8 +52,8 @@ final class WriteScreening {
   }
 
   /**
-   * Whether the write is fast enough to be proposed directly, rather than through {@link
-   * LongWrites}.
+   * Returns whether the write is known to finish quickly, so that it can be proposed to the Raft
+   * log directly. May do a dry run to find out. Slower writes must go through {@link LongWrites}.
    *
    * @param schema the committed schema, read before this call
    * @param mayBlock false on an event loop
@@ -61,8 +61,9 @@ final class WriteScreening {
   boolean isShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
-    // Fail now if this node is not the leader. The checks below rely on leadership, so a follower
-    // that is elected just before proposing could otherwise put an unchecked write in the log.
+    // The checks below are reliable only on the leader, so reject the write on any other node. It
+    // is not enough that a follower cannot propose: it might become leader after the checks, and
+    // then append a write that was never properly checked.
     database.requireLeader();
     if (plan.isVacuum()) {
       return true;
@@ -70,9 +71,9 @@ final class WriteScreening {
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
       return true;
     }
-    // Treat a recursive statement that uses named locks as long, without testing it. The leader's
-    // test run only pretends to take the locks, so the statement could behave differently when it
-    // is applied.
+    // A dry run only pretends to take named locks, so a statement that uses them may behave
+    // differently when it is applied. If such a statement is also recursive, skip the dry run and
+    // assume that it is long-running.
     boolean isLong =
         plan.usesNamedLocks()
             ? plan.loops() == Loops.RECURSIVE

@@ -26,10 +26,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Determines the privileges that a statement needs on the tables and views it names directly. The
- * statement is compiled on an empty schema copy in which views are tables and there are no triggers
- * or foreign keys: those act with their definer's privileges, like views in PostgreSQL. Valid for
- * one schema version; not thread-safe.
+ * Determines the privileges that a statement needs on the tables and views that it names directly.
+ * Tables reached through views, triggers or foreign keys need none, because those act with their
+ * creator's privileges, like views in PostgreSQL. To leave such tables out, the statement is
+ * compiled on an empty copy of the schema that has plain tables in place of views, and no triggers
+ * or foreign keys. Valid for one schema version; not thread-safe.
  */
 final class AccessSchema implements AutoCloseable {
   /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
@@ -152,8 +153,9 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Returns the privileges needed by a query on system tables. The query is compiled in a separate
-   * schema copy, so that other statements never resolve names to system tables.
+   * Returns the privileges needed by a query on Lockstep's system tables. Compiling the query
+   * requires attaching those tables. They are attached to a separate, temporary copy of the schema,
+   * so that table names in later statements cannot accidentally resolve to them.
    */
   private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
     SystemRead read = statement.systemRead();
@@ -230,8 +232,9 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Returns the privileges needed on the target table. UPDATE and DELETE reveal data, so they need
-   * SELECT too.
+   * Returns, as a bit set, the privileges that a write statement needs on the table that it
+   * changes. UPDATE and DELETE also need the SELECT privilege, because their outcome reveals
+   * information about the table's rows.
    */
   private static int changes(StatementShape shape) {
     String verb = shape.word(shape.verb());

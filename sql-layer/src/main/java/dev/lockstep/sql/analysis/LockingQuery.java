@@ -79,8 +79,8 @@ record LockingQuery(
       do {
         boolean qualified = shape.isSymbol(at + 2, '.');
         tables.add(shape.text(at + 1));
-        // Skip "table" or "table.column": in Oracle and H2, FOR UPDATE OF lists columns instead of
-        // tables.
+        // Advance past this item of the FOR UPDATE OF list. The item is a table name or, in
+        // Oracle's and H2's syntax, may be "table.column".
         at += qualified ? 4 : 2;
       } while (shape.isSymbol(at, ','));
     }
@@ -167,8 +167,9 @@ record LockingQuery(
   }
 
   /**
-   * Whether the query compiles. The caller has added a table's key columns to the query.
-   * Compilation therefore fails if the supposed table is really a common table expression.
+   * Returns whether SQLite can compile the query. The caller uses this to tell a real table from a
+   * common table expression of the same name: it adds the table's key columns to the query, which
+   * then fails to compile if the name does not refer to that table.
    */
   private static boolean compiles(String sql, Connection connection) throws SQLException {
     try {
@@ -220,8 +221,11 @@ record LockingQuery(
   }
 
   /**
-   * Returns the key of the table named at the given token index, or null if that table's rows are
-   * not to be locked.
+   * Describes the key that identifies the rows of one table in the query's FROM clause, so that
+   * those rows can be locked. Returns null if they are not to be locked, for example because FOR
+   * UPDATE OF names only other tables.
+   *
+   * @param index the token index of the table's name
    */
   private RowLock.Key key(StatementShape shape, int index, Connection connection)
       throws SQLException {

@@ -24,9 +24,10 @@ import org.sqlite.SQLiteConnection;
  */
 final class SchemaCopy implements AutoCloseable {
   /**
-   * After this many CREATE statements, the rows of {@code sqlite_schema} are temporarily moved to a
-   * list. SQLite scans that table for every CREATE, which is slow with thousands of objects, but
-   * needs earlier rows only for ALTER and DROP.
+   * The number of CREATE statements after which this class empties the copy's {@code sqlite_schema}
+   * table and keeps its rows in memory. This speeds up copying thousands of objects, because SQLite
+   * scans that table for every CREATE. The rows are put back when they are needed, as for ALTER and
+   * DROP.
    */
   private static final int LISTED_MAX = 64;
 

@@ -1,6 +1,7 @@
 /**
- * The SQL functions that statements of the standard mode call: exact numbers, dates and letter
- * case. Replicas run them while they apply the log, so their results and messages must never change
- * and must not depend on the JDK.
+ * Implements the SQL functions on which the standard SQL mode relies for exact arithmetic, date
+ * calculations and case conversion. Every replica runs these functions when it applies the log. To
+ * keep replicas identical, their results and error messages must not vary between Lockstep versions
+ * or JDKs.
  */
 package dev.lockstep.sql.compute;

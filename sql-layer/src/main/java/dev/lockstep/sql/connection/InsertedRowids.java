@@ -35,8 +35,8 @@ public final class InsertedRowids {
 
   private enum Known {
     /**
-     * The statement has run only once and has not been analysed. For a single execution, the
-     * analysis would cost more than it saves.
+     * The statement has been seen once, and its bytecode has not been analysed yet. The analysis
+     * pays off only for statements that run repeatedly.
      */
     SEEN_ONCE,
     FOLLOWS_CHANGES,

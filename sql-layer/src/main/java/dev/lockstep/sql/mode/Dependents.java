@@ -13,9 +13,10 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Rejects schema changes that would invalidate stored expressions. Views, triggers, checks and
- * indexes are stored in a form that was rewritten for the types of their columns. Those types must
- * therefore not change, whether by ALTER TABLE or because another table takes over the name.
+ * Rejects schema changes that would break views, triggers, CHECK constraints or indexes. In the
+ * standard SQL mode, their SQL is rewritten for the types of the columns that it uses, and is
+ * stored in that form. Those types must therefore not change, either through ALTER TABLE or by
+ * replacing the table with another of the same name.
  */
 final class Dependents {
 
@@ -35,9 +36,10 @@ final class Dependents {
   }
 
   /**
-   * Refuses to create a table or view under a name that an existing view or trigger refers to. The
-   * check is made on CREATE, not on DROP, so that tools can empty a schema by dropping all views
-   * and then all tables, each in any order.
+   * Refuses to create a table or view under a name that an existing view or trigger still refers
+   * to. That view or trigger was rewritten for the column types of the dropped object, which may
+   * differ from the new ones. Refusing the DROP instead would break tools that empty a schema by
+   * dropping all views and then all tables, each in any order.
    */
   void checkNewName(String name) throws StatementException, SQLException {
     for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger")) {
@@ -83,8 +85,9 @@ final class Dependents {
   }
 
   /**
-   * Returns whether the SQL has an arithmetic operator. Integer arithmetic is stored as written,
-   * and would be wrong if a column became a decimal.
+   * Returns whether the SQL contains an arithmetic operator. Such SQL depends on its columns' types
+   * even if it was never rewritten: arithmetic on integers needs no rewriting, but would need it if
+   * a column became a decimal.
    */
   private static boolean hasArithmetic(Words words) {
     return IntStream.range(0, words.size())
@@ -124,7 +127,10 @@ final class Dependents {
     return names(words, "CAST") || SqlNames.lower(words.sql()).contains("lockstep_");
   }
 
-  /** Whether a view or trigger reads or writes a table of this name, which need not exist. */
+  /**
+   * Whether the SQL of a view or trigger ({@code user}) reads or writes a table with the given
+   * name. Only the SQL text is examined, so the table need not exist.
+   */
   private static boolean uses(StoredDefinition user, String table) {
     Words words = Words.of(user.sql());
     BitSet inFromAtDepth = new BitSet();

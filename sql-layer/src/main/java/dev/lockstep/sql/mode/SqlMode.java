@@ -31,8 +31,9 @@ public final class SqlMode {
   public static final String TABLE = "sqlite_lockstep_mode";
 
   /**
-   * The statements that create the internal table. The table has rows only during the mode switch,
-   * which uses it to collect messages about invalid values.
+   * The statements that create the internal table whose existence marks a database as being in the
+   * standard SQL mode. The table is normally empty. While a database is being switched to that
+   * mode, the table collects messages about invalid values.
    */
   static final List<String> CREATION =
       List.of(
@@ -74,10 +75,13 @@ public final class SqlMode {
   }
 
   /**
-   * Returns a checksum, never 0, of the CREATE statements in the schema. A statement that was
-   * rewritten for a {@code DECIMAL(10,2)} column must not run after a migration to {@code
-   * DECIMAL(10,4)}, so its log entry carries this checksum. Indexes and triggers are included only
-   * before the switch to the standard mode, because the switch rewrites them.
+   * Returns a checksum of the schema's CREATE statements; it is never 0. A rewritten statement
+   * carries this checksum in its log entry, so that it does not run if the schema has changed. For
+   * example, SQL generated for a {@code DECIMAL(10,2)} column would be wrong for {@code
+   * DECIMAL(10,4)}.
+   *
+   * <p>In the standard SQL mode, only tables and views count. Otherwise indexes and triggers count
+   * too, because the switch to that mode rewrites them.
    */
   public static int schemaDigest(Connection connection) throws SQLException {
     CRC32C checksum = new CRC32C();

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes how a compiled statement, including triggers and foreign key actions, assigns rowids.
- * Based on EXPLAIN; see {@link Program} for the caveats.
+ * Analyses a statement's SQLite bytecode to find out how the rows that it writes get their rowids.
+ * Triggers and foreign key actions are included. Like {@link Program}, this class reads the output
+ * of EXPLAIN, which may change between SQLite versions.
  */
 public final class RowidProgram {
   /**
@@ -68,7 +69,10 @@ public final class RowidProgram {
     }
   }
 
-  /** The statement's effects on one table or index. The name is null for an index. */
+  /**
+   * Records how the statement writes to one table or index, in particular how new rows get their
+   * rowids. For an index, the field {@code name} is null.
+   */
   public static final class Target {
     private String name;
     private int puts;
@@ -84,7 +88,9 @@ public final class RowidProgram {
     }
 
     /**
-     * Whether SQLite may generate a rowid after the same statement has stored the maximum rowid.
+     * Whether SQLite may have to generate a rowid for this table after the same statement has
+     * already stored a row in it. That matters because the earlier row may have taken the largest
+     * possible rowid.
      */
     public boolean picksAfterPut() {
       return picks > 0 && !oncePicked;
@@ -95,7 +101,10 @@ public final class RowidProgram {
       return removes;
     }
 
-    /** Whether a rowid may be given explicitly instead of being the highest rowid plus one. */
+    /**
+     * Whether the statement may specify a rowid for this table itself, instead of letting SQLite
+     * generate the next one.
+     */
     public boolean chosen() {
       return chosen;
     }
@@ -228,8 +237,8 @@ public final class RowidProgram {
   }
 
   /**
-   * Whether SQLite can roll back this statement alone. If not, running out of AUTOINCREMENT values
-   * rolls back the whole transaction.
+   * Whether SQLite has compiled the statement so that a failure can undo just this statement. If
+   * not, a failure such as running out of AUTOINCREMENT values rolls back the whole transaction.
    */
   public boolean aborts() {
     return aborts;

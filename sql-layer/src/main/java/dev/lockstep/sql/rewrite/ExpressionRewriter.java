@@ -161,9 +161,9 @@ final class ExpressionRewriter {
   }
 
   /**
-   * Validates an expression that was rewritten earlier, and is therefore wrapped in a {@link
-   * TypeMarker}. Its columns must still exist, and must still have the decimal scales for which the
-   * SQL was generated.
+   * Checks that an expression that was already rewritten for the standard SQL mode, as its {@link
+   * TypeMarker} shows, still fits the schema. The columns that it uses must still exist, and
+   * decimal columns must still have the same number of decimal places.
    */
   private void checkRewritten(Expression node, NameScope scope)
       throws StatementException, SQLException {
@@ -215,8 +215,8 @@ final class ExpressionRewriter {
           "SQLite computes || before " + node.name() + ", and PostgreSQL after; add parentheses");
     }
     if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
-      // Check integer operands for overflow now. An overflow is detected by the value turning into
-      // a REAL, which would go unnoticed in a result that is a REAL anyway.
+      // SQLite turns an integer that overflows into a REAL, and the overflow check tests for that.
+      // Here the result is a REAL in any case, so check the operands instead of the result.
       left = context.put(casts.withoutOverflow(left));
       right = context.put(casts.withoutOverflow(right));
     }

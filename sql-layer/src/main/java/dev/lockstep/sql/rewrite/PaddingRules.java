@@ -9,23 +9,33 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.List;
 
 /**
- * Applies PostgreSQL's rules for trailing blanks where a {@code CHAR(n)} meets another text. A CHAR
- * is stored without trailing blanks, except that a blank {@code CHAR(1)} is one space.
+ * Applies PostgreSQL's rules for trailing spaces when a {@code CHAR(n)} value is compared or
+ * combined with another string. Lockstep stores CHAR values without trailing spaces, except that a
+ * blank {@code CHAR(1)} is stored as one space.
  */
 final class PaddingRules {
-  /** A CHAR whose length is not known. The size is PostgreSQL's limit. */
+  /**
+   * The type used for a {@code CHAR(n)} value when n is unknown. It has the greatest length that
+   * PostgreSQL allows.
+   */
   private static final OperandType ANY_CHAR = OperandType.fixedLength(10_485_760);
 
   private PaddingRules() {}
 
-  /** Turns a blank {@code CHAR(1)} into the empty text, and leaves other operands unchanged. */
+  /**
+   * Rewrites a {@code CHAR(1)} operand so that a single space becomes the empty string. Returns
+   * other operands unchanged, because longer CHAR values are already stored without trailing
+   * spaces.
+   */
   static Operand withoutPadding(Operand operand) {
     return isSingleChar(operand) ? trimmed(operand) : operand;
   }
 
   /**
-   * Prepares the operands of a comparison. Beside a CHAR, the trailing blanks of a VARCHAR do not
-   * count, but those of a TEXT do. Literals and parameters are left for the caller to convert.
+   * Rewrites the operands of a string comparison to treat trailing spaces as PostgreSQL does. When
+   * a CHAR is compared with a VARCHAR, the VARCHAR's trailing spaces are ignored. When it is
+   * compared with a TEXT, the TEXT's trailing spaces are significant. The caller must convert
+   * literals and parameters itself.
    */
   static List<Operand> forComparison(List<Operand> operands) {
     List<Operand> typed =
@@ -44,7 +54,11 @@ final class PaddingRules {
         .toList();
   }
 
-  /** Refuses a USING or NATURAL join whose comparison would have to be rewritten. */
+  /**
+   * Refuses a USING or NATURAL join on two columns that treat trailing spaces differently, such as
+   * a CHAR and a VARCHAR. Their comparison would have to be rewritten, but such a join has no ON
+   * expression to rewrite.
+   */
   static void checkJoinColumns(Operand left, Operand right) throws StatementException {
     List<Operand> columns = List.of(left, right);
     if (!forComparison(columns).equals(columns)) {
@@ -58,8 +72,9 @@ final class PaddingRules {
   }
 
   /**
-   * Converts textual alternatives, such as the arguments of {@code coalesce}, to the type of the
-   * first that is not a literal. Updates the SQL and returns that type.
+   * Gives a common string type to the possible results of an expression, such as the arguments of
+   * {@code coalesce}. The first result that is not a literal determines the type. Rewrites the SQL
+   * to trim trailing spaces where that type requires it, and returns the type.
    *
    * @param common a type that is wide enough for all alternatives
    */
@@ -110,7 +125,10 @@ final class PaddingRules {
         || (operand.literal() instanceof String text && text.length() == 1);
   }
 
-  /** An unknown type counts as VARCHAR, which is the type of a bound string in PostgreSQL. */
+  /**
+   * Returns whether the operand is treated as a VARCHAR. That includes an operand of unknown type,
+   * because in PostgreSQL a string parameter has the type VARCHAR.
+   */
   private static boolean isVarchar(Operand operand) {
     return operand.type().isVarying() || operand.is(Kind.ANY);
   }

@@ -34,7 +34,12 @@ final class ChangedTable {
     Interval[] after;
   }
 
-  /** A write and the ranges predicted for it before execution. */
+  /**
+   * One of the statement's writes to the table, with a coarse estimate of the rows that it changes.
+   *
+   * @param ranges the key ranges that may change, as predicted before the statement runs
+   * @param choosesRowid whether SQLite may generate the rowid
+   */
   private record Coarse(RowWrite write, List<KeyRange> ranges, boolean choosesRowid) {}
 
   private final Table table;
@@ -45,8 +50,9 @@ final class ChangedTable {
   private final long updated;
 
   /**
-   * Whether the key ranges predicted before execution already give the exact value of every indexed
-   * column of each changed row. If so, the rows need not be read.
+   * Whether the prediction of the changed rows, made before the statement runs, already gives the
+   * exact value of every indexed column. If so, the changed rows need not be read to find out which
+   * keys they have.
    */
   private final boolean coarseIsExact;
 
@@ -74,8 +80,9 @@ final class ChangedTable {
   }
 
   /**
-   * Whether the range gives a single value for every indexed column. The rowid needs no value in
-   * two cases:
+   * Whether a predicted key range is precise enough that the changed row need not be read. That
+   * requires the range to fix every indexed column, including the rowid, to a single value. The
+   * rowid may be left open in two cases:
    *
    * <ul>
    *   <li>SQLite generates the rowid.
@@ -165,8 +172,9 @@ final class ChangedTable {
   }
 
   /**
-   * Narrows the key ranges that a scan read. If the scan only checked a unique key and found no
-   * conflict, returns just the keys of the rows actually written.
+   * Returns a more precise version of {@code reads}, the key ranges that a scan was predicted to
+   * read. If the scan was a uniqueness check that found no conflict, it has read only the keys of
+   * the rows written, so those keys are returned. Otherwise returns {@code reads} unchanged.
    */
   List<KeyRange> narrow(Scan scan, List<KeyRange> reads) {
     boolean allKnown =
@@ -219,8 +227,9 @@ final class ChangedTable {
       } else {
         changes.add(range);
       }
-      // Count the inserted key as read, because REPLACE may overwrite a row without reading it.
-      // Other kinds of write have already read their rows.
+      // Record that an INSERT also reads the key that it inserts. UPDATE and DELETE have scanned
+      // their rows, so those reads are already recorded, but REPLACE can overwrite a row without
+      // looking it up.
       if (coarse.write().kind() == Kind.INSERT && !coarse.choosesRowid() && range.isOneRow()) {
         reads.add(range);
       }
@@ -246,8 +255,9 @@ final class ChangedTable {
   }
 
   /**
-   * Estimates the values that a changed row's indexed columns had before the statement, for when
-   * the old row was not read. The returned intervals enclose the real values.
+   * Returns, for each indexed column of a changed row, a range that contains the column's value
+   * before the statement ran. Used when the exact values are unknown because the old row was not
+   * read.
    */
   private Interval[] presumedBefore(Long rowid, Row row) {
     if (row.after != null && !row.inserted) {

@@ -57,7 +57,12 @@ public final class DateRules {
   }
 
   private interface Test {
-    /** Tests a date function call whose arguments begin at token index {@code start}. */
+    /**
+     * Returns whether a call of a date function in the statement meets this test's condition.
+     *
+     * @param start the token index at which the call's arguments begin
+     * @param ends for each opening parenthesis, the token index of the matching closing one
+     */
     boolean test(StatementShape shape, DateFunction function, int start, int[] ends);
   }
 

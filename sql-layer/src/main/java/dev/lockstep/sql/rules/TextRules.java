@@ -72,8 +72,9 @@ public final class TextRules {
         if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
           throw internal();
         }
-        // Views and triggers are compiled only when used, so check their SQL here. For queries, the
-        // bytecode is checked instead.
+        // Reject these forbidden tables by name in DDL. In a query they are detected in the
+        // compiled bytecode, but SQLite does not compile the body of a view or trigger until it is
+        // used.
         if (definition && name.equals("pragma_optimize")) {
           throw optimize();
         }
@@ -152,8 +153,9 @@ public final class TextRules {
   }
 
   /**
-   * Refuses DDL on the shadow tables of virtual tables, like SQLite's defensive mode. Unexpected
-   * content makes the module report corruption or crash the process.
+   * Refuses DDL on shadow tables, the ordinary tables in which a virtual table such as FTS5 stores
+   * its data. SQLite's defensive mode protects them too. If their content is not as expected, the
+   * virtual table reports corruption or crashes the process.
    *
    * @param names the shadow tables' names in lower case
    */

@@ -13,8 +13,9 @@ final class Definitions {
   private Definitions() {}
 
   /**
-   * Returns the equivalent SQLite statements, or null if the DDL is not recognized. Only the first
-   * statement is sure to compile against the current schema.
+   * Translates a DDL statement to one or more SQLite statements, or returns null if its syntax is
+   * not recognized. Each statement may depend on those before it, so only the first is certain to
+   * compile against the current schema.
    */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
@@ -139,7 +140,8 @@ final class Definitions {
         on > index + 1
             ? words.text(index + 1, on)
             : Words.name(unusedName(words, afterTable - 1, open, "idx", schema));
-    // SQLite expects the schema name on the index, not on the table.
+    // Move the schema name from the table to the generated index name. SQLite accepts "CREATE INDEX
+    // main.i ON t", but not "CREATE INDEX i ON main.t".
     String inSchema = on == index + 1 && afterTable == on + 4 ? words.text(on + 1, on + 3) : "";
     return List.of(
         words.text(0, index + 1)

@@ -62,9 +62,10 @@ public record TableDefinition(String name, String sql) {
   }
 
   /**
-   * Returns statements that fail if the table, its indexes or its triggers have been altered since
-   * this method read them. The statements also increment the schema version, so that other
-   * connections notice the change made by {@link #replacedBy}.
+   * Returns SQL statements that guard against a concurrent schema change. When executed, they fail
+   * if the table, its indexes or its triggers have been altered since this call. They also create
+   * and drop a helper table, which increments the schema version and so makes other connections
+   * notice the change made by {@link #replacedBy}.
    */
   List<String> requireUnchanged(SchemaReader schema) throws SQLException {
     String known =

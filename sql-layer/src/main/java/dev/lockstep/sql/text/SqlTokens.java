@@ -154,8 +154,9 @@ public final class SqlTokens {
   }
 
   /**
-   * Consumes the Tcl-style suffix of {@code $name(anything)}. Without a closing parenthesis, the
-   * token ends at the next whitespace and SQLite rejects it.
+   * Consumes the parenthesized part of a parameter name such as {@code $name(anything)}, a syntax
+   * that SQLite supports for Tcl arrays. If whitespace comes before the closing parenthesis, the
+   * token ends there, and SQLite will reject it.
    */
   private void scanTclIndex() {
     while (position < text.length()

@@ -11,27 +11,32 @@ import java.util.List;
  * @param numbers the numbers of the parameters, from 1
  */
 public record ParameterCheck(Rule rule, List<Integer> numbers) {
-  /** What the values must satisfy. */
+  /** A restriction on the types of the values that may be bound to the checked parameters. */
   public enum Rule {
     /**
-     * The parameters must not mix dates and timestamps, because {@code ? = ?} would compare them as
-     * strings.
+     * The bound values must not include both a date and a timestamp. {@code ? = ?} compares them as
+     * strings, so a date would not equal midnight of the same day.
      */
     ONE_DATE_TYPE,
-    /** The parameters must not be timestamps, because their expression has been typed as a date. */
+    /**
+     * The bound values must not be timestamps, because the statement was rewritten on the
+     * assumption that they are plain dates.
+     */
     NO_TIMESTAMP,
     /**
      * The parameters must not be numbers, because they are compared as texts: '10' precedes '5'.
      */
     NO_NUMBER,
     /**
-     * Like {@link #NO_NUMBER}, but admits booleans, which arrive as 0 and 1. Libraries such as
-     * Quartz keep booleans in text columns.
+     * The parameters are compared as text, so they must not be numbers other than 0 and 1. Those
+     * two are allowed because the driver sends booleans that way, and libraries such as Quartz
+     * store booleans in text columns.
      */
     TEXT_OR_BOOLEAN,
     /**
-     * The parameters must not be decimals, because {@code coalesce(qty, ?) / 2} would still use
-     * integer division for {@code qty}.
+     * The bound values must not be decimals. In {@code coalesce(qty, ?) / 2}, a decimal parameter
+     * should make the division a decimal one, but SQLite would still truncate the quotient whenever
+     * it uses the integer {@code qty}.
      */
     NO_DECIMAL
   }

@@ -111,10 +111,10 @@ final class HranaStream {
   }
 
   /**
-   * Releases this client session's memory and returns its connection to the pool.
+   * Releases this client session's memory and returns its database connection to the pool.
    *
-   * @param baton the token that the client will send to continue a stateless session; otherwise
-   *     null
+   * @param baton the session token that the client will send with its next request, if the session
+   *     continues but has no state that needs the connection; otherwise null
    */
   void release(String baton) {
     memory.close();

@@ -5,8 +5,9 @@ import java.sql.SQLException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the database connections that event streams and queries with WAIT hold. These connections
- * are counted apart from the pool, so that they cannot starve other requests. Thread-safe.
+ * Limits how many database connections may be tied up by long-waiting HTTP requests, namely event
+ * streams and queries with a WAIT clause. These connections do not count towards the connection
+ * pool's limit, so that they cannot starve other requests. Thread-safe.
  */
 public final class WaitingConnections {
 

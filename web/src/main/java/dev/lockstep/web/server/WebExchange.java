@@ -130,8 +130,9 @@ public final class WebExchange {
   }
 
   /**
-   * Responds with status 200 and a body of any length, which ends when the handler returns. Writes
-   * wait for a slow client.
+   * Starts a response with status 200, and returns the stream for its body. The body can have any
+   * length, and ends when the request handler returns. Writing to the stream blocks while the
+   * client is not reading fast enough.
    */
   public OutputStream stream(String contentType) {
     response.begin(HttpResponseStatus.OK.code(), contentType);

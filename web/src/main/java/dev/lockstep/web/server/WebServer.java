@@ -73,8 +73,8 @@ public final class WebServer implements AutoCloseable {
     Routes routes = new Routes();
     services.forEach(service -> service.addRoutes(routes));
     this.dispatcher = new Dispatcher(new SiteGuard(options), routes, authenticator);
-    // Allow more threads than sockets: a request can outlive its socket, and cancelling it needs a
-    // second thread.
+    // One thread per socket is not enough. A request may keep its thread after the client has
+    // disconnected, and cancelling that request takes another thread.
     this.workers =
         new ThreadPoolExecutor(
             0,

@@ -48,8 +48,9 @@ public final class ExactNumber {
   }
 
   /**
-   * Returns the JDBC parameter value for a number. A fraction with many digits becomes a double,
-   * because the driver may reject it as a string.
+   * Converts the text of a number to the value to bind as a JDBC parameter. Short numbers and
+   * 64-bit integers stay strings. Any other number becomes a double, because the driver may reject
+   * a string with that many digits.
    *
    * @param text a number that SQLite stores exactly, or that may be rounded
    */

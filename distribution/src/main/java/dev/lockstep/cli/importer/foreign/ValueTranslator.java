@@ -228,8 +228,8 @@ final class ValueTranslator {
     return switch (literal.type()) {
       case BITS -> new BigInteger(text, 2);
       case BYTES -> new BigInteger(text, 16);
-      // A data-only dump has no column types, so a leading control character is the only hint that
-      // a string is a BIT value.
+      // MySQL dumps a BIT value as a string of raw bytes. A dump without table definitions does not
+      // say which columns are BIT, so assume BIT if the string starts with a control character.
       case STRING ->
           type.notation() == Notation.BITS || context.isMySql() && text.charAt(0) < ' '
               ? new BigInteger(1, text.getBytes(byteCharset))

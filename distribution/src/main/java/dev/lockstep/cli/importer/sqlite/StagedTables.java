@@ -193,14 +193,21 @@ final class StagedTables implements AutoCloseable {
     return again;
   }
 
-  /** Checks whether a commit with an unknown outcome has taken effect. */
+  /**
+   * Returns whether the imported tables have been renamed from their temporary to their final
+   * names. Used when it is unknown whether the transaction that renames them has committed.
+   */
   private boolean isRenamed() throws SQLException {
     return FirstColumn.of(
             connection, "SELECT 1 FROM sqlite_schema WHERE name = ?1", name(made.get(0)))
         .isEmpty();
   }
 
-  /** Drops the staged tables, and returns an error that says what state the database is in. */
+  /**
+   * Cleans up after a failed import by dropping the tables that it created under temporary names.
+   * Returns the error to report. The error says that nothing was imported or, if the cleanup fails
+   * too, that either all tables or none were imported.
+   */
   ImportException takenBack(Exception failure) {
     // Clear the interrupt flag temporarily, so that the cleanup also works after Ctrl-C.
     boolean interrupted = Thread.interrupted();

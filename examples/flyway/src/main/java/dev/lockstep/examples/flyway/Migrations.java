@@ -17,7 +17,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.flywaydb.core.Flyway;
 
-/** Two instances of an application migrate when they start; each migration is applied once. */
+/**
+ * An example in which two instances of an application run their Flyway migrations at the same time.
+ * It shows that each migration is applied only once.
+ */
 public final class Migrations {
   private static final int PATIENCE_MINUTES = 2;
   private static final Logger FLYWAY_LOG = Logger.getLogger("org.flywaydb");

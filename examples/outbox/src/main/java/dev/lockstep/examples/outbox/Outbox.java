@@ -16,7 +16,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Takes orders and kills leaders, while {@link Shipping} and {@link LiveTotal} follow along. */
+/**
+ * An example of the transactional outbox pattern. It inserts orders and repeatedly kills the
+ * cluster's leader, while {@link Shipping} ships the orders and {@link LiveTotal} follows the total
+ * of the shipments.
+ */
 public final class Outbox {
   private static final int KILLS = 2;
   private static final int ORDERS_PER_KILL = 30;

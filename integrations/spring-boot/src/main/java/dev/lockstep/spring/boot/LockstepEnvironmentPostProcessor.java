@@ -46,16 +46,18 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
           "h2");
 
   /**
-   * The class whose presence indicates Spring Modulith. Modulith chooses its SQL by the database
-   * product name alone, so the driver is then told to report H2.
+   * If this class is on the class path, the application uses Spring Modulith. The driver is then
+   * configured to report "H2" as the database's product name, because Modulith chooses its SQL
+   * dialect by that name alone.
    */
   private static final String MODULITH =
       "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration";
 
   /**
-   * The property that selects Quartz's job store. The JDBC store needs the driver's {@code
-   * requireRollback} option, or it would continue after a serialization failure (40001) and mark a
-   * trigger as broken.
+   * The Spring property that says where the Quartz scheduler stores its jobs. If Quartz stores them
+   * through JDBC, it needs the driver option {@code requireRollback}. Without that option, Quartz
+   * would continue after a serialization failure (SQLSTATE 40001) and mark a job's trigger as
+   * broken.
    */
   private static final String QUARTZ_STORE = "spring.quartz.job-store-type";
 

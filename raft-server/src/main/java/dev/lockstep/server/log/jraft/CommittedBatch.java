@@ -12,9 +12,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Splits SOFAJRaft's committed log entries into batches of limited size. SOFAJRaft's iterator is
- * advanced as late as possible: it must still point to a batch's last entry when that entry is
- * marked as applied.
+ * Wraps SOFAJRaft's iterator over committed log entries, and delivers the entries in batches of
+ * limited size. The wrapped iterator is advanced only when the next entry is needed, because
+ * marking a batch as applied requires that it still points to the batch's last entry.
  */
 final class CommittedBatch implements Iterator<CommittedEntry> {
   static final int ENTRIES_MAX = 1_024;
@@ -63,7 +63,8 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
       engine.next();
       standsOnGiven = false;
     }
-    // Entries that become durable later belong to the next batch.
+    // End the batch at the first entry that is not yet on this member's disk. The next batch waits
+    // for that entry.
     ended = !engine.hasNext() || !log.isDurable(engine.getIndex());
     return !ended;
   }

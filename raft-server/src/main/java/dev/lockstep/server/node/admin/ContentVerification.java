@@ -35,9 +35,10 @@ public final class ContentVerification {
   public record Outcome(boolean same, String text) {}
 
   /**
-   * Compares the whole content.
+   * Compares the schema and all rows of the nodes' databases, and stops at the first difference.
    *
-   * @throws IOException if a node does not answer, or has not pinned its content
+   * @throws IOException if a node does not answer, or holds no snapshot of its database at the log
+   *     index being compared
    */
   public Outcome run() throws IOException {
     byte[] place = BEGINNING;

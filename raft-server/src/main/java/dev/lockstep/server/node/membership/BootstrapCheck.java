@@ -15,8 +15,9 @@ import java.util.Optional;
  */
 final class BootstrapCheck {
   /**
-   * The index of a new cluster's first entry, which holds no client data. Even a member with an
-   * empty log may vote for a candidate whose log ends here.
+   * The index of a new cluster's first log entry, which holds no client data. A member with an
+   * empty log normally refuses to vote for a candidate that has entries, but may vote for one that
+   * has only this entry.
    */
   private static final long BEGINNING = 1;
 

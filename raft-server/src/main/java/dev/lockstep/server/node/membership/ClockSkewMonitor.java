@@ -14,10 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's clock with the clocks of the other members, on the thread {@code
- * lockstep-clock-<database>}. A busy leader compares often, since it timestamps writes; other nodes
- * compare occasionally. Any node compares at once if its clock seems wrong, because it may soon
- * become leader, and because read-only transactions also use its clock.
+ * Detects a wrong system clock by comparing this node's clock with those of the other members, on
+ * the thread {@code lockstep-clock-<database>}. A leader that is handling writes compares every 5
+ * seconds, because it timestamps them. Other nodes compare once a minute.
+ *
+ * <p>If its clock seems wrong, even a follower compares at once, because read-only transactions use
+ * its clock and it may soon become leader.
  */
 public final class ClockSkewMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
@@ -39,7 +41,10 @@ public final class ClockSkewMonitor implements AutoCloseable {
   private long comparedNanos = System.nanoTime() - FOLLOWER_NANOS;
   private long comparedIndex = -1;
 
-  /** 1 if the clock was ahead when it was compared last, -1 if it was behind, 0 if it was right. */
+  /**
+   * The result of the last comparison of this node's clock with those of the other members: 1 if
+   * this clock was too far ahead, -1 if it was too far behind, and otherwise 0.
+   */
   private int wrong;
 
   public ClockSkewMonitor(
@@ -86,8 +91,9 @@ public final class ClockSkewMonitor implements AutoCloseable {
     // If this node's clock seems wrong, compare it with the other nodes' clocks at once. A single
     // node has nobody to ask, and waits to see whether its clock jumps back.
     boolean doubtful = !members.isAlone() && clock.isDoubtful();
-    // Comparing clocks causes work on every node. A leader therefore compares often only if it has
-    // applied new entries, if its clock was wrong last time, or if it is the only node.
+    // Each comparison of clocks sends a request to every other node, so an idle leader compares as
+    // rarely as a follower. A leader compares often if it has applied new entries, if its clock was
+    // wrong last time, or if it is the only node.
     boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
     return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
   }
@@ -103,7 +109,8 @@ public final class ClockSkewMonitor implements AutoCloseable {
     int count = members.others().size() + 1;
     for (PeerStatus status : statuses.ask().values()) {
       if (status.belongsTo(members.identity().clusterId()) && status.clockMillis().isPresent()) {
-        // Ignore the network delay: the peer read its clock at most a second ago.
+        // Compute how far the peer's clock is ahead of ours. There is no correction for network
+        // delay, because the peer's answer is at most a second old.
         ahead.add(status.clockMillis().getAsLong() - System.currentTimeMillis());
       }
     }

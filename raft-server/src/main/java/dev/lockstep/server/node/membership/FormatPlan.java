@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest format version that every member can read. Learners and leaving members count too,
- * because they also receive the log.
+ * The log format version to which the cluster can upgrade, and the members that prevent a newer
+ * one. All members that receive the log must be able to read the format, including learners and
+ * members that are leaving.
  *
- * @param format that version, but never older than the cluster's current version
+ * @param format the newest version that every member can read, but at least the cluster's current
+ *     version
  * @param holding a message for each member that prevents a newer version
  */
 public record FormatPlan(int format, List<String> holding) {

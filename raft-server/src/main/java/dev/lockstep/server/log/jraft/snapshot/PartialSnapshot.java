@@ -20,8 +20,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A partly downloaded snapshot. It has its own directory, so that the download can resume, even
- * after a restart. Only the byte counts are thread-safe.
+ * A Raft snapshot that is being downloaded from another member. Its files are kept in a separate
+ * directory, so that an interrupted download can resume, even after a restart. Not thread-safe,
+ * except for the methods that report how many bytes were downloaded and are expected.
  */
 public final class PartialSnapshot {
   /** The number of bytes between fsyncs. */
@@ -85,7 +86,10 @@ public final class PartialSnapshot {
   }
 
   /**
-   * Returns the snapshot's unique identity, or "" if an older version wrote it without file ids.
+   * Returns a string that identifies a snapshot, so that a download is resumed only for the same
+   * snapshot. The string consists of the last log index and term, and each file's name and id.
+   * Returns an empty string if the snapshot is from an older Lockstep version, which gave files no
+   * ids.
    */
   private static String identityOf(LocalSnapshotMetaTable table) {
     StringBuilder identity =

@@ -11,9 +11,9 @@ import java.io.IOException;
  */
 public final class SnapshotRateLimiter implements SnapshotThrottle {
   /**
-   * The most bytes that one request counts toward the rate limit, which equals SOFAJRaft's chunk
-   * size. The cap is needed because the request for a snapshot's file list asks for an unlimited
-   * size.
+   * The size of the chunks in which SOFAJRaft transfers a snapshot. No request is charged more than
+   * this against the rate limit. Without the cap, the request for a snapshot's file list would
+   * stall the transfer, because it asks for an unlimited number of bytes.
    */
   private static final long PIECE_BYTES_MAX = 128 << 10;
 

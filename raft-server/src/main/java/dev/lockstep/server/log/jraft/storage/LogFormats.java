@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a closed member's log between format 1 (RocksDB) and format 2 (segment files). As long
- * as a format 1 log exists, it is the authoritative copy. This rule makes a crash at any step safe,
- * whichever Lockstep version starts next.
+ * Converts a member's Raft log between format 1 (RocksDB) and format 2 (segment files). The log
+ * must be closed. If a crash during the conversion leaves both formats on disk, the format 1 log is
+ * the valid one. Old and new Lockstep versions thus both start from the right log.
  */
 public final class LogFormats {
   private static final Logger LOG = LoggerFactory.getLogger(LogFormats.class);
@@ -37,8 +37,8 @@ public final class LogFormats {
   private final Path current;
 
   /**
-   * A marker file which shows that a RocksDB log was being replaced by a snapshot. Such a log
-   * counts as empty.
+   * A marker file that exists if the node stopped while it was discarding its RocksDB log in favor
+   * of a Raft snapshot. If the file exists, the RocksDB log is treated as empty.
    */
   private final Path resetting;
 

@@ -47,8 +47,9 @@ public final class MemberOptions extends NodeOptions {
   }
 
   /**
-   * Allows the Raft timeouts to be extended for large entries from now on. Call after SOFAJRaft has
-   * set the periods of its timers.
+   * Records that SOFAJRaft has started. From now on, the getters return longer Raft timeouts while
+   * a large log entry is in flight. Call only after SOFAJRaft has set up its timers, so that their
+   * fixed periods use the normal timeouts.
    */
   public void started() {
     started = true;

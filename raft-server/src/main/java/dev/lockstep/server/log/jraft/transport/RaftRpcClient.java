@@ -125,8 +125,9 @@ public final class RaftRpcClient implements RpcClient {
       InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    // While a large entry is in flight, extend the request timeout as well as the election timeout:
-    // a response that times out does not count towards the leader's quorum.
+    // While a large log entry is in flight, responses are slow and the election timeout is
+    // extended. Extend this request's timeout too. Otherwise late responses would be discarded, and
+    // the leader could conclude that it has lost its majority.
     int extraMillis = options.server().patience().extraMillis();
     PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
     if (request instanceof RequestVoteRequest && !options.mayStand()) {
@@ -148,8 +149,9 @@ public final class RaftRpcClient implements RpcClient {
   }
 
   private void sendEntries(PeerConnection connection, AppendEntriesRequest request, PeerCall call) {
-    // If the request is large, ask the members again to extend their timeouts. They were asked when
-    // the entry was proposed, but a lagging follower may receive it much later.
+    // Sending a large entry takes time, so ask the members to extend their Raft timeouts. They were
+    // already asked when the entry was proposed, but that extension may have expired by the time a
+    // lagging follower gets the entry.
     announce(request.getData().size());
     call.firstIndex(request.getPrevLogIndex() + 1);
     connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));
