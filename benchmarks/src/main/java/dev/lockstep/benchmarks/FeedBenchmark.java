@@ -283,7 +283,10 @@ public final class FeedBenchmark implements Callable<Integer> {
     print("catching up, parsed changes/s", rates);
   }
 
-  /** Prints a row of the table. The first half of the values is the warm-up. */
+  /**
+   * Prints the median, minimum and maximum of the values as a table row. The first half of the
+   * values is discarded as warm-up.
+   */
   private static void print(String label, List<Double> values) {
     List<Double> sorted = values.stream().skip(values.size() / 2).sorted().toList();
     System.out.printf(

@@ -143,8 +143,9 @@ final class PooledHandle implements InvocationHandler {
           checkOpen();
           Object result = call(metaData, method, arguments);
           if (result instanceof LockstepResultSet rows) {
-            // Wrap the result's statement in a proxy. Unlike other statements, it need not be
-            // closed with this handle, because a metadata result holds no server resources.
+            // Make the result set's getStatement() return a proxy too. This handle need not track
+            // that statement in order to close it, because a metadata result holds no server
+            // resources.
             lent(rows.ownStatement());
           }
           return result;

@@ -31,8 +31,9 @@ final class FeedSubscription implements AutoCloseable {
   private FeedSchema schema;
 
   /**
-   * The log index of the node's last DDL statement, recorded just before {@link #schema} was read.
-   * If the node reports another index, the schema is read again.
+   * The Raft log index of the latest schema change, as the node reported it just before {@link
+   * #schema} was read. If the node later reports a different index, that schema is out of date and
+   * is read again.
    */
   private long definitionIndex;
 
@@ -52,12 +53,12 @@ final class FeedSubscription implements AutoCloseable {
   }
 
   /**
-   * Prepares for polling. Reuses the existing file if it matches the cluster, feed and schema, and
-   * otherwise copies the tables.
+   * Prepares for polling the feed. Reuses the replica's existing file if it belongs to the same
+   * cluster, feed and schema, and otherwise copies the tables from the cluster.
    *
-   * @param audit whether to verify the file even if it already serves queries. If the file lacks a
-   *     table, all tables are copied again. A table is removed from the file when one of its
-   *     changes cannot be applied
+   * @param audit whether to verify the file even though it is already serving queries. The
+   *     verification copies all tables again if one is missing, which happens after a change to
+   *     that table could not be applied
    */
   void start(boolean audit) throws SQLException, IOException {
     boolean unverified = audit || copy.readers() == null;

@@ -8,11 +8,16 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Micrometer's meters for the open replicas of this process, taken together. */
+/**
+ * Publishes metrics about local replicas to Micrometer. Each metric aggregates all open replicas of
+ * this process.
+ */
 public final class ReplicaMetrics implements MeterBinder {
   private static final String PREFIX = "lockstep.replica.";
 
-  /** Creates the meters, which also cover replicas that are opened later. */
+  /**
+   * Creates the binder. The metrics that it registers also include replicas that are opened later.
+   */
   public ReplicaMetrics() {}
 
   @Override

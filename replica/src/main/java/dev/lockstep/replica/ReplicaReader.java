@@ -72,8 +72,10 @@ final class ReplicaReader {
   }
 
   /**
-   * Takes a snapshot of the file by starting a read transaction. Reuses the open snapshot if it
-   * already has the given version.
+   * Starts a read transaction, so that later queries see one snapshot of the replica's file. An
+   * open read transaction is kept if the file has not changed since it began.
+   *
+   * @param version the file's current version, or {@code CHANGING} during a commit
    */
   synchronized void pin(long version) throws SQLException {
     if (!closed) {
@@ -83,7 +85,12 @@ final class ReplicaReader {
     }
   }
 
-  /** Ends the read transaction, unless its snapshot is of the given version of the file. */
+  /**
+   * Ends the read transaction if its snapshot is out of date.
+   *
+   * @param version the current version of the replica's file; {@code CHANGING} always ends the
+   *     transaction
+   */
   synchronized void unpinUnless(long version) throws SQLException {
     if (!closed && (version == CHANGING || version != pinnedVersion)) {
       pinnedVersion = CHANGING;

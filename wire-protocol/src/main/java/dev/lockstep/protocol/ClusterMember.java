@@ -31,7 +31,10 @@ public record ClusterMember(
     return new ClusterMember(id, host, raftPort, clientPort, newRole, incarnation);
   }
 
-  /** Returns a copy with the given incarnation (the id of the member's data directory). */
+  /**
+   * Returns a copy with a new incarnation. An incarnation is the random id of the member's data
+   * directory.
+   */
   public ClusterMember born(String newIncarnation) {
     return new ClusterMember(id, host, raftPort, clientPort, role, newIncarnation);
   }

@@ -86,9 +86,10 @@ final class TypedTree {
   }
 
   /**
-   * Converts a query's syntax tree to use SQLite's type rules.
+   * Prepares a query's syntax tree for type inference, by replacing its operators with ones that
+   * follow SQLite's type rules.
    *
-   * @param targets the columns in which the query's result is stored
+   * @param targets the table columns that receive the query's result, as in {@code INSERT … SELECT}
    */
   SqlNode convert(SqlNode query, List<ParserText.Slot> itsSlots, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {

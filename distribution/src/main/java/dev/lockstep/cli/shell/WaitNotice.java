@@ -27,7 +27,7 @@ final class WaitNotice implements AutoCloseable {
                       + " ('lockstep status HOST:PORT' shows the state of the nodes)");
             }
           } catch (InterruptedException e) {
-            // This thread is interrupted only at JVM shutdown.
+            // Only a JVM shutdown interrupts this thread, and then no notice is needed.
           }
         };
     DaemonThreads.create("lockstep-wait-notice", notice).start();

@@ -106,9 +106,9 @@ final class DateSql {
   }
 
   /**
-   * Returns SQL that adds nanoseconds to a time or timestamp, carrying any overflow into the
-   * seconds. The SQL adds and later subtracts 4 billion seconds, so that its integer division also
-   * works for negative amounts.
+   * Returns SQL that adds nanoseconds to a time or timestamp. The SQL splits the sum into seconds
+   * and a fraction by integer division, which rounds the wrong way for negative numbers. It
+   * therefore adds 4 billion seconds first, and subtracts them afterwards.
    */
   private static String addNanos(String amount, TemporalType type) {
     String function = type == TemporalType.TIME ? "time" : "datetime";

@@ -302,10 +302,12 @@ final class Transaction {
   }
 
   /**
-   * Returns whether this response still allows a later switch of the transaction to read-only. The
-   * switch replays each request and compares the results. Errors cannot be compared, and neither
-   * can results that the node spooled to a file. The error "result too large" is no obstacle,
-   * because that request is left out of the replay.
+   * Returns whether this response could be verified by replaying its request in a read-only
+   * transaction. The driver does such a replay when it makes a transaction read-only to stream a
+   * large result.
+   *
+   * <p>Errors cannot be verified, and neither can results that the node spooled to a file. The
+   * error "result too large" still yields true, because its request is not replayed.
    */
   private static boolean isComparable(Stepped step) {
     if (step.failure() != null) {

@@ -49,9 +49,9 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Classifies an error that arrived after the driver asked the leader for the outcome of a write.
-   * Returns true if the question itself failed, for example through a rejected login or a
-   * cancellation. Returns false if the error is the answer: the write failed with this error.
+   * Returns whether this error means that the driver's inquiry about a write's outcome has failed,
+   * for example because the login was rejected or the inquiry was cancelled. If false, the inquiry
+   * succeeded, and this is the error of the write itself.
    */
   public boolean isOfTheQuestion() {
     String state = failure.sqlState();

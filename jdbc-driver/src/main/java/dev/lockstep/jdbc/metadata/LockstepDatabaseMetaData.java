@@ -364,8 +364,9 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
       List<Catalog.TableColumn> key = catalog.rowIdentifier(table);
       if (key.isEmpty()
           || (!nullable && key.stream().anyMatch(LockstepDatabaseMetaData::mayBeNull))) {
-        // There is no usable primary key, so offer the hidden rowid. Do not offer it if the
-        // identifier must stay valid for the whole session, because VACUUM may renumber rowids.
+        // There is no usable primary key, so report the rowid as the row identifier. The exception
+        // is a caller that needs an identifier to stay valid for the whole session, because VACUUM
+        // may renumber rowids.
         if (scope != bestRowSession && catalog.hasRowid(table)) {
           DeclaredType type = DeclaredType.of("INTEGER").asRowid();
           rows.add(identifierRow(bestRowTransaction, "rowid", type, bestRowPseudo));

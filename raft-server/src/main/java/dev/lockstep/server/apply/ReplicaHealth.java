@@ -85,9 +85,9 @@ final class ReplicaHealth {
   }
 
   private boolean withdraw(String reason, boolean suspend) {
-    // Abort open transactions before marking the replica's data as wrong. After the marking, the
-    // replica discards new log entries, but the log counts them as applied. A transaction waiting
-    // for those entries would then continue on stale data.
+    // Abort open transactions first. Once the data is marked as wrong below, the replica skips new
+    // log entries, although the log reports them as applied. A transaction waiting for such an
+    // entry would wake up and read data that lacks it.
     endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {

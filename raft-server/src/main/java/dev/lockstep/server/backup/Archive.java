@@ -131,7 +131,10 @@ public final class Archive implements AutoCloseable {
 
   /** Wraps the replica to archive the entries that it applies. */
   private final class Watched extends ForwardingStateMachine {
-    /** Entries that the replica has taken, and whose results are not known yet. */
+    /**
+     * The log entries that have been passed to the replica but not yet to the archive, because
+     * their results are not known yet.
+     */
     private final Deque<CommittedEntry> applying = new ArrayDeque<>();
 
     Watched() {
@@ -150,9 +153,9 @@ public final class Archive implements AutoCloseable {
 
               @Override
               public CommittedEntry next() {
-                // Archive the entries that have been applied so far. A replica whose database is
-                // known to be incorrect applies nothing, so in that case archive all queued entries
-                // to keep the queue from growing.
+                // Archive the entries whose results are known by now. A replica whose database is
+                // known to be wrong no longer applies entries. In that case, archive them all
+                // without waiting, or the queue would keep growing.
                 archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
                 CommittedEntry entry = batch.next();
                 applying.add(entry);
@@ -165,8 +168,9 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Archives the pending log entries up to this index, each with the hash (digest) of the results
-     * so far. The digest is zero if the replica has not applied the entry since the node started.
+     * Passes the pending log entries up to this index to the archive. Each is stored with a
+     * cumulative hash of the results of all entries up to it. The hash is zero if it is unknown
+     * because the replica has not applied the entry since the node started.
      */
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {
@@ -176,8 +180,9 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Returns the index from which the log must replay entries after a restart. The index is no
-     * later than the last archived entry, because archiving may have lagged behind before a crash.
+     * Returns the index from which the Raft log must redeliver entries after a restart. This is the
+     * replica's resume index or the last archived index, whichever is lower. Entries that were
+     * applied but not yet archived before a crash thus still reach the archive.
      */
     @Override
     public long resumeIndex() {

@@ -46,7 +46,11 @@ public final class ArchiveSurvey {
     return lines.toString();
   }
 
-  /** Describes the range that can be restored from a base backup, up to the next base backup. */
+  /**
+   * Describes, for the user, how far the database can be restored by replaying archived log entries
+   * on top of one base backup. Looks no further than {@code next}, the log index of the next base
+   * backup.
+   */
   private static String reach(Path directory, FileFetcher fetcher, AppliedState base, long next)
       throws IOException {
     long clock = base.clockMillis();

@@ -68,7 +68,10 @@ final class EntryArchive implements AutoCloseable {
   /** Index of the last entry on the disk; -1 until that is known. */
   private long archived = -1;
 
-  /** Entries up to this index are flushed without a batching delay. */
+  /**
+   * The highest log index that a caller has asked to have on disk. Entries up to it are written at
+   * once, instead of waiting to share an fsync with later entries.
+   */
   private long wanted;
 
   private String failure = "";
@@ -78,7 +81,10 @@ final class EntryArchive implements AutoCloseable {
 
   private boolean closed;
 
-  /** The role of the directory that segment files are written to. */
+  /**
+   * Whether the local directory is the archive itself, or only holds its files until they are
+   * uploaded.
+   */
   enum Kind {
     /** The directory is the archive's final location. */
     ARCHIVE(16L << 20, Long.MAX_VALUE),
@@ -120,12 +126,15 @@ final class EntryArchive implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS_MAX);
     synchronized (this) {
       while (archived < 0 && failure.isEmpty() && await(end)) {
-        // Recheck the condition.
+        // The call of await() in the loop condition does the waiting.
       }
     }
   }
 
-  /** Waits for a change; false if the time is over or the thread was interrupted. */
+  /**
+   * Waits on this object's monitor until notified or until the deadline {@code endNanos}. Returns
+   * false if the deadline had already passed, or if the thread was interrupted.
+   */
   private boolean await(long endNanos) {
     long left = endNanos - System.nanoTime();
     if (left <= 0) {
@@ -207,17 +216,17 @@ final class EntryArchive implements AutoCloseable {
       wanted = Math.max(wanted, index);
       notifyAll();
       while (archived < index && !queue.isEmpty() && !logCloses && await(end)) {
-        // Recheck the condition.
+        // The call of await() in the loop condition does the waiting.
       }
       return archived >= index || queue.isEmpty();
     }
   }
 
   /**
-   * Returns how far the archive lags in time, or 0 if it is up to date.
+   * Returns how many milliseconds the archive is behind the Raft log, or 0 if it is up to date.
    *
-   * @param copied the log index of the newest base backup, which covers any earlier entries missing
-   *     from the archive
+   * @param copied the log index of the newest base backup. Entries up to this index count as
+   *     archived, because the backup contains their effects
    */
   synchronized long lagMillis(long copied) {
     if (!queue.isEmpty()) {
@@ -266,7 +275,8 @@ final class EntryArchive implements AutoCloseable {
           last = entries.get(entries.size() - 1).index();
           done(last, entries.size());
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-          // Rescan the directory, which may have been replaced.
+          // Close the file and forget the last archived index. The retry then rescans the
+          // directory, which may have been replaced.
           close(writer);
           writer = null;
           last = -1;
@@ -288,7 +298,8 @@ final class EntryArchive implements AutoCloseable {
   private ArchiveSegmentWriter nextFile(ArchiveSegmentWriter former, long previous)
       throws IOException {
     if (former != null) {
-      // Finish the old file first: only the last file may lack an end marker.
+      // Write the old file's end marker before creating the next file, because only the newest file
+      // of an archive may lack that marker.
       former.finish();
       close(former);
     }

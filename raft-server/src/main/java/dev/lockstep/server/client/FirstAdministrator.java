@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the user {@code admin} through an in-process client, if this node leads and the cluster
- * has no administrator. Several nodes may try; one succeeds. Runs on the node's timer.
+ * Creates the user {@code admin} if the cluster has no administrator. Polls on the node's timer
+ * thread and, when this node is the leader, sends the SQL like a client, but without a network
+ * connection. If several nodes try, only one succeeds.
  */
 final class FirstAdministrator implements ClientConnection {
   static final String NAME = "admin";
@@ -102,7 +103,8 @@ final class FirstAdministrator implements ClientConnection {
                           if (made instanceof ServerMessage.Executed) {
                             LOG.info("the user {} was made, who may do everything", NAME);
                           }
-                          // Check again that an administrator now exists.
+                          // Creating the user may have failed, so keep polling until an
+                          // administrator exists.
                           lookLater(LOOK_MILLIS);
                         })));
   }

@@ -19,7 +19,10 @@ public record RaiseFormat(String database, int agreed, RandomKey randomKey) impl
 
   private static final int FORMAT_WITH_KEY = 2;
 
-  /** Creates the command without a random key. */
+  /**
+   * Creates a command that only raises the log format, and does not set the key from which SQL
+   * functions generate random numbers.
+   */
   public RaiseFormat(String database, int agreed) {
     this(database, agreed, null);
   }

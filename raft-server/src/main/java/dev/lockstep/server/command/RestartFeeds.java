@@ -5,9 +5,10 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.feed.Feed;
 
 /**
- * A log command that empties all change feeds, and advances their positions to a value derived from
- * the current time. A node proposes this command when it continues alone after a majority of the
- * nodes was lost. The feeds' readers may have seen commits that only the lost nodes had.
+ * A log command that empties all change feeds and restarts them at a higher position, derived from
+ * the current time. A node proposes it when it continues alone after a majority of the nodes was
+ * lost. Consumers may have seen commits that only the lost nodes had, so they must not continue
+ * from their saved positions.
  */
 public record RestartFeeds(String database, long clockMillis) implements Command {
   @Override

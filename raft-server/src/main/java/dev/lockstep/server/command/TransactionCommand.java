@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log command that commits a transaction. It lists the transaction's client requests, called
- * steps. Replicas rerun the steps, and keep their effects only if each reproduces the result that
- * the client saw.
+ * A log command that commits a transaction. It contains all requests (steps) that the client sent
+ * in the transaction, each with a hash of the result that the client received. Every replica reruns
+ * the requests, and commits only if all results match.
  *
  * @param sequence the positive sequence number of this write within its session
  * @param clockMillis the clock of all steps, fixed when the transaction began
@@ -80,9 +80,10 @@ public record TransactionCommand(
   }
 
   /**
-   * One request of the client within the transaction: all of its statements take effect or none.
+   * One client request within the transaction. Its statements take effect atomically.
    *
-   * @param seen digest of the encoded {@link CommandResult} that the client saw, errors included
+   * @param seen the hash of the encoded {@link CommandResult} that the client received, whether
+   *     that was a success or an error
    */
   public record Step(List<StatementCommand> statements, Digest seen) {
     public Step {

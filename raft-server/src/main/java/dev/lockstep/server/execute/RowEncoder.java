@@ -43,7 +43,10 @@ public final class RowEncoder {
     }
   }
 
-  /** Returns the total size of the current row's texts and blobs, which requires copying them. */
+  /**
+   * Returns the total size of the text and blob values in the statement's current result row.
+   * Measuring a value copies it out of SQLite.
+   */
   public static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
     return ((CoreStatement) statement)
         .pointer.safeRunLong(

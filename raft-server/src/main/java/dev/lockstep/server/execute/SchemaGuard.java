@@ -18,8 +18,9 @@ final class SchemaGuard {
   static void check(StateConnection connection, List<StatementCommand> statements)
       throws SQLException, StatementRefused {
     int digest = statements.get(0).schemaDigest();
-    // A CREATE or ALTER without a schema digest was analyzed before the switch to the standard
-    // mode, so it lacks that mode's type checks.
+    // In the standard SQL mode, a CREATE or ALTER carries a hash of the schema. One without a hash
+    // (digest 0) was analyzed before the database switched to that mode. Reject it, because it
+    // lacks the mode's type checks.
     boolean outdated =
         digest == 0
             ? createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection())

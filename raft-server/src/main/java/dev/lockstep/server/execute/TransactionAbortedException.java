@@ -3,9 +3,10 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.CommandResult;
 
 /**
- * Signals that a failed statement left the enclosing SQLite transaction unusable, by rolling all of
- * it back (OR ROLLBACK) or by keeping partial changes (OR FAIL). The earlier work must be redone
- * without this statement, whose result the exception carries.
+ * Signals that a failed statement cannot be undone on its own. Either it rolled back the whole
+ * SQLite transaction (OR ROLLBACK), or it left partial changes (OR FAIL). The caller must redo the
+ * transaction's earlier work without this statement. The exception carries the statement's error
+ * result.
  */
 public final class TransactionAbortedException extends Exception {
   private static final long serialVersionUID = 1L;

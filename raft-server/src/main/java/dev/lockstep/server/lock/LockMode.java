@@ -1,12 +1,16 @@
 package dev.lockstep.server.lock;
 
-/** What a lock is for. {@link #waitsFor} is the compatibility matrix, which is not symmetric. */
+/**
+ * The kinds of lock that a transaction can take. {@link #waitsFor} defines which kinds conflict.
+ * Conflicts can be one-sided: mode A may wait for mode B although B does not wait for A.
+ */
 public enum LockMode {
   /** Taken on a range that a query has read. */
   SHARED("read"),
   /**
-   * Taken on a range that a write statement has read. Unlike {@link #SHARED}, it waits for other
-   * transactions' uncommitted changes.
+   * A read lock on a key range that a write statement has read, for example for its WHERE clause.
+   * Unlike a {@link #SHARED} lock, it is not granted while another transaction has uncommitted
+   * changes in the range.
    */
   STABLE("write"),
   /** Taken on a range that a query has read and that its transaction is expected to change. */
@@ -21,7 +25,8 @@ public enum LockMode {
   /** Taken on a row that a FOR UPDATE query has returned. */
   ROW("row"),
   /**
-   * Taken on a changed row, so that other transactions' FOR UPDATE queries treat the row as locked.
+   * A transaction takes this lock on each row that it has changed. Other transactions' FOR UPDATE
+   * queries then treat the row as locked.
    */
   CHANGED_ROW("row"),
   /** Taken by a long transaction to keep its uncommitted work on the shared write connection. */
@@ -32,8 +37,8 @@ public enum LockMode {
    */
   WRITER_USE("writer"),
   /**
-   * Taken on one of the slots that {@linkplain ContentionPolicy limit how many} deadlock-prone
-   * transactions run at once.
+   * Locks a slot rather than data. Transactions that tend to deadlock must each hold one of a
+   * limited number of slots, so that only that many run at once. See {@link ContentionPolicy}.
    */
   ADMISSION("admission");
 

@@ -15,13 +15,21 @@ public record LogFailure(Kind kind, String message) {
     NOT_LEADER(false),
     /** Too many requests are pending: nothing entered the log. */
     BUSY(false),
-    /** Not all members can read the entry yet: nothing entered the log. */
+    /**
+     * The entry uses a log format that not all members support yet. Nothing was appended to the
+     * log.
+     */
     NOT_READABLE(false),
-    /** The member is closed or broken: nothing entered the log. */
+    /** This member's log is closed or has failed. Nothing was appended to the log. */
     STOPPED(false),
-    /** A snapshot, a change of leaders or the like was tried and went wrong. */
+    /**
+     * An operation such as taking a snapshot or transferring leadership was attempted and failed.
+     */
     FAILED(false),
-    /** The entry was appended here, but it is not known whether a majority will have it. */
+    /**
+     * The entry was appended to this member's log, but may or may not reach a majority and be
+     * committed.
+     */
     UNKNOWN(true);
 
     private final boolean outcomeUnknown;

@@ -254,7 +254,8 @@ public record NodeConfig(
       boolean waits,
       List<InetSocketAddress> nodes) {
     /**
-     * The node bootstraps the cluster with the other members, which all have the same member list.
+     * The origin of a node that founds a cluster together with other nodes, all of which are
+     * configured with the same member list.
      */
     public static final Origin LISTED = new Origin("", false, false, false, List.of());
 

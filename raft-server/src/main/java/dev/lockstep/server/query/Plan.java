@@ -54,8 +54,8 @@ public record Plan(
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
   /**
-   * The maximum number of potentially large text or blob values that a plan may handle and still be
-   * assumed to run quickly.
+   * A plan is not assumed to run quickly if it handles more than this many text or blob values that
+   * could be large.
    */
   private static final int SHORT_VALUES_MAX = 100;
 
@@ -127,8 +127,9 @@ public record Plan(
   }
 
   /**
-   * Returns the hash of the schema for which the statements were rewritten, or 0 if no analysis has
-   * such a hash. If the schema changed between analyses, returns the hash of the oldest schema.
+   * Returns the hash of the schema for which the standard SQL mode rewrote the statements, or 0 if
+   * no analysis has such a hash. The hashes differ if the schema changed between analyses; the
+   * first, and thus oldest, is returned.
    */
   private static int schemaDigest(List<Analysis> analyses) throws RefusedException {
     int digest = 0;
@@ -242,8 +243,8 @@ public record Plan(
   }
 
   /**
-   * Returns whether SQLite's bytecode shows that the statements run quickly, whatever the tables
-   * contain. The run time may still grow with the size of the request.
+   * Returns whether the statements are certain to run quickly, however large the tables are. This
+   * is judged from their SQLite bytecode. A larger request may still take longer.
    */
   public boolean isPlainlyShort() {
     long values = 0;
@@ -259,8 +260,9 @@ public record Plan(
   }
 
   /**
-   * Returns the estimated cost of running the plan within a transaction, or in the leader's trial
-   * run of a write.
+   * Returns the plan's estimated cost: what kind of loops it has, how large its values may be, and
+   * whether it may ignore interrupts. Used when the plan runs in a transaction, or when the leader
+   * tries out a write before proposing it.
    */
   public StepCost cost(QueryMemoryGuard memory) {
     return new StepCost(loops(), new ValueLimit(memory.valueBytesMax(largeValues())), mayHang());
@@ -272,9 +274,9 @@ public record Plan(
   }
 
   /**
-   * Returns how the plan's statement depends on values that differ between nodes, such as system
-   * tables. Returns {@code NONE} unless the plan has exactly one statement; in a transaction, a
-   * query of such values must be sent alone.
+   * Returns which kind of node-specific values, such as system tables, the plan's statement reads.
+   * Returns {@code NONE} unless the plan has exactly one statement. That suffices in a transaction,
+   * where a request may not combine such a query with other statements.
    */
   public NodeValues nodeValues() {
     return statements.size() == 1 ? statements.get(0).analyzed().nodeValues() : NodeValues.NONE;
@@ -380,7 +382,8 @@ public record Plan(
           statement.sql(), List.<Object[]>of(new Object[] {verifier(statement.access())}));
     }
     if (statement.explanation() != null) {
-      // EXPLAIN LOCKSTEP does not use parameter values.
+      // Drop the client's parameter values: the query that produces the output of EXPLAIN LOCKSTEP
+      // has no parameters.
       return new StatementCall(statement.sql());
     }
     if (statement.waitClause() != null) {

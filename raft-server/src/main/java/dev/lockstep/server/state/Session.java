@@ -44,8 +44,8 @@ public record Session(
   }
 
   /**
-   * Returns the log index of the session's last write, or else of its opening. No two sessions have
-   * the same value.
+   * Returns the log index of the session's last write or, if it has never written, of the entry
+   * that opened it. No two sessions have the same value.
    */
   long usedAt() {
     return Math.max(opened, lastIndex);

@@ -285,8 +285,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private void forgetSchema() throws SQLException {
     if (schemaTouched) {
       writer.forgetSchema();
-      // Reload the stored key from which SQL functions generate random numbers. The finished
-      // transaction may have written that key, and then committed or rolled back.
+      // SQL functions generate random numbers from a key that is stored in the database. Reread
+      // that key too, because the transaction that just committed or rolled back may have written
+      // it.
       writer.readRandomKey();
       schemaTouched = false;
     }
@@ -320,9 +321,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Undoes what was done since the innermost {@link #savepoint}, and ends it.
+   * Rolls back to the innermost {@link #savepoint} and releases it.
    *
-   * @return false if SQLite has rolled back the whole transaction before
+   * @return false if the savepoint no longer exists, because SQLite has already rolled back the
+   *     whole transaction
    */
   public boolean rollbackToSavepoint() throws SQLException {
     undoing();
@@ -384,10 +386,11 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Raises the format that the cluster has agreed on. The format is never lowered.
+   * Stores the log format version that the cluster has agreed on, unless the stored version is
+   * higher.
    *
-   * @param key the key for generating random numbers from now on; ignored if null or if a key is
-   *     already stored
+   * @param key the key from which SQL functions generate random numbers from now on; ignored if
+   *     null or if a key is already stored
    */
   public void raiseFormat(int agreed, RandomKey key) throws SQLException {
     try (PreparedStatement state =

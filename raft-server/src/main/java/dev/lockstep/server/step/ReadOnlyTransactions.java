@@ -151,7 +151,10 @@ public final class ReadOnlyTransactions {
         (lease, results, indexMin) -> replay(request, resume, snapshot, lease, results, indexMin));
   }
 
-  /** An action that reads from the transaction's snapshot. */
+  /**
+   * The work of one client request, which runs on the transaction's snapshot and produces the
+   * response.
+   */
   private interface Work {
     /**
      * Runs the action.
@@ -224,8 +227,9 @@ public final class ReadOnlyTransactions {
       return answer;
     } finally {
       if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
-        // Do not count a statement that the client will not replay after a failover. random()
-        // depends on the statement count, which must be the same in the replay.
+        // The client will not replay this statement after a failover, so take it out of the
+        // statement count. The values of random() depend on that count, which must therefore be the
+        // same in a replay.
         snapshot.setStatementsRun(before);
       }
     }
@@ -244,7 +248,8 @@ public final class ReadOnlyTransactions {
           runner.run(execute, plan, lease, results, snapshot::nextClock, indexMin);
       check(snapshot, executed.appliedIndex());
       if (results.plan().isOfTheNode()) {
-        // The result is specific to this node, so it is not recorded for a replay after a failover.
+        // Another node could not reproduce this result. Answer without a receipt, so that the
+        // client does not replay the query after a failover.
         return executed;
       }
       return new ServerMessage.Stepped(snapshot.receipt(fingerprint(executed)), executed, null);
@@ -291,9 +296,9 @@ public final class ReadOnlyTransactions {
     try (results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Cancellation.ENDLESS);
       if (plan.joinsSystemTables()) {
-        // Skip the replay of a query that joins system tables, and only advance the statement
-        // count. The query's rows change constantly, and running it may terminate other
-        // connections.
+        // Do not rerun a query that joins system tables with user tables. Its result changes
+        // constantly, and it may have side effects, such as terminating other connections. Just
+        // count it, so that later statements keep their numbers.
         snapshot.setStatementsRun(snapshot.statementsRun() + 1);
         return true;
       }
@@ -313,19 +318,19 @@ public final class ReadOnlyTransactions {
       if (e.failure().kind() == FailureKind.UNAVAILABLE) {
         throw e;
       }
-      // The replay was rejected although the original statement was accepted, so a table must have
-      // been dropped or replaced.
+      // The statement was accepted before the failover but is rejected now, so a table must have
+      // been dropped or replaced. The transaction cannot be resumed.
       return false;
     }
   }
 
   /**
-   * Whether the hash of all rows of a replayed query equals the hash that the client received
-   * originally.
+   * Whether a replayed query's complete result has the hash that the client received when the query
+   * first ran.
    *
-   * <p>A read-only transaction normally hashes only the first batch of rows. But a transaction may
-   * have begun as read-write, where all rows are hashed, and then become read-only in order to
-   * stream large results.
+   * <p>This is a fallback, since a read-only transaction normally hashes only the first batch of
+   * rows. It is needed for a transaction that began as read-write, where all rows are hashed, and
+   * became read-only later in order to stream a large result.
    */
   private static boolean hasShownWhole(
       ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {

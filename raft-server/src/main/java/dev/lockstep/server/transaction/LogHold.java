@@ -38,9 +38,10 @@ public interface LogHold extends AutoCloseable {
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /**
-   * Call before the transaction runs more statements. If they may access a sequence from which
-   * {@link #setNumbersAside} reserved values for other clients, gives the unused values back to
-   * their sequences. Blocks; the caller must not hold the write connection's lock.
+   * Announces the statements that the transaction is about to run; call before running them. They
+   * may use a sequence from which {@link #setNumbersAside} has reserved values for other clients.
+   * In that case, the unused reserved values are first returned to their sequences. Blocks; the
+   * caller must not hold the write connection's lock.
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 

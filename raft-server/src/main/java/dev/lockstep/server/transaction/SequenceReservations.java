@@ -29,16 +29,16 @@ public final class SequenceReservations {
     NumberRange left;
 
     /**
-     * The total number of sequence values handed out. {@link #times} counts the calls that handed
-     * them out.
+     * How many values of this sequence the transaction has been given in total. {@link #times} is
+     * the number of calls in which it received them.
      */
     long given;
 
     long times;
 
     /**
-     * How many of the transaction's requests, counted from the first, are known not to use the
-     * sequence's table.
+     * How many of the transaction's requests have already been checked and found not to use the
+     * sequence's table. The next check starts after them.
      */
     int stepsSeen;
   }
@@ -85,8 +85,10 @@ public final class SequenceReservations {
   }
 
   /**
-   * Whether the transaction must update the sequence's table directly, because reserving values in
-   * a separate log entry could change results that the transaction has seen.
+   * Whether the transaction must get this sequence's values by updating the sequence's table
+   * itself. Normally values are reserved by a separate log entry. But if the transaction has run
+   * DDL or may have used that table, such an entry could change results that the client has already
+   * seen.
    */
   public boolean takesAsRow(String sequence, Tables tables) throws SQLException {
     if (steps.definesSchema() || asRows.contains(sequence)) {
@@ -126,15 +128,14 @@ public final class SequenceReservations {
   }
 
   /**
-   * Call before reserving {@code count} sequence values. The reservation is a separate log entry,
-   * so this method releases the {@link LogHold} with which the transaction keeps other entries out
-   * of the log.
+   * Prepares the transaction for reserving {@code count} sequence values, and returns how many
+   * extra values to reserve. A reservation is a separate log entry, so this method releases any
+   * {@link LogHold} with which the transaction keeps other entries out of the log.
    *
-   * <p>Each reservation forces the transaction to rerun its statements. If that is expensive, the
-   * caller should reserve extra values now.
+   * <p>After each reservation, the transaction must rerun its statements. If that is expensive,
+   * extra values make further reservations less frequent.
    *
-   * @return how many values to reserve in addition to {@code count}; at most as many as the
-   *     transaction has used so far
+   * @return the number of extra values; at most as many as the transaction has used so far
    */
   public long beforeDraw(String sequence, long count) {
     longWork.release();

@@ -69,8 +69,9 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   /**
-   * Whether transactions should release their snapshots, because too many are open or the WAL has
-   * grown long. Open snapshots prevent a WAL reset.
+   * Whether transactions should release their snapshots. True if too many snapshots are open. Also
+   * true if SQLite's write-ahead log has grown long, because it cannot be reset while snapshots are
+   * open.
    */
   boolean areScarce() {
     return lent > PINS_MAX || replica.isWalLong();

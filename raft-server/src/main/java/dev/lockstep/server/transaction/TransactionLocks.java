@@ -58,9 +58,9 @@ final class TransactionLocks {
   private boolean resuming;
 
   /**
-   * Whether the current request has already queued for the write connection. A request restarts
-   * after such a wait, and the lock manager keeps no record of the wait. Without this flag, the
-   * request would queue again and wait for the next long transaction too.
+   * Whether the current request has already waited for its turn on the write connection. After the
+   * wait, the request starts over but holds no lock to show for it. This flag keeps it from queuing
+   * again, behind the next long transaction.
    */
   private boolean awaitsWriter;
 
@@ -146,27 +146,33 @@ final class TransactionLocks {
    */
   private LockMode modeOfRead(Site site, KeyRange range) {
     if (range.table() == null) {
-      // A lock on the whole database blocks every writer. Take it only if recent transactions
-      // changed what this query read.
+      // This query counts as reading the whole database, so its lock would block every writer. Take
+      // the lock only if recent transactions ran the query and then changed what it had read.
       return profile.hasRewritten(site) ? LockMode.UPDATE : null;
     }
     if (profile.takesUpdateLock(site) && profile.takesLocks()) {
       return LockMode.UPDATE;
     }
-    // An unbounded range may cover a whole table, so lock it only if this transaction or a similar
-    // earlier one has written.
+    // Lock a bounded range in any case. An unbounded ("open") range may cover a whole table, so
+    // lock it only if the transaction is likely to be a writer: it has written, or a similar
+    // earlier transaction has.
     return !range.isOpen() || wrote || profile.hasWritten() ? LockMode.SHARED : null;
   }
 
   /**
-   * Whether a write or FOR UPDATE query should lock the whole range that it read. False for an
-   * unbounded range, in which only the rows found are locked.
+   * Whether a write or FOR UPDATE query should lock this entire key range, which it has read. False
+   * if the range is unbounded or covers the whole database; only the rows actually found are locked
+   * then.
    */
   private static boolean isLockable(KeyRange read) {
     return !read.isOpen() && read.table() != null;
   }
 
-  /** Records that the transaction attempts these changes, whether or not they succeed. */
+  /**
+   * Records which of the transaction's earlier reads it now tries to change, so that similar
+   * transactions can take update locks for those reads. It does not matter whether the changes
+   * succeed.
+   */
   void noteIntent(List<KeyRange> changes) {
     noteIntent(changes, false);
   }
@@ -186,12 +192,13 @@ final class TransactionLocks {
   }
 
   /**
-   * Whether {@code changes} include rows that the transaction read earlier in {@code read}. If so,
-   * future transactions should take an update lock for that read.
+   * Whether the transaction is changing rows that it read earlier in {@code read}. If so, future
+   * transactions should take an update lock for that read.
    *
-   * <p>Some reads, such as full-text searches, count as reading the whole database, so an update
-   * lock would block all writers. For those reads, returns true only if the write locks the whole
-   * database anyway and this or a similar transaction was aborted.
+   * <p>The rule is stricter for a read that counts as covering the whole database, such as a
+   * full-text search, because its update lock would block all writers. Two conditions must then
+   * hold. First, the write locks the whole database anyway. Second, this transaction ({@code lost})
+   * or a similar one was aborted.
    */
   private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {
@@ -212,15 +219,17 @@ final class TransactionLocks {
   /**
    * Locks the key ranges that a write reads and changes.
    *
-   * @param observed the ranges of SQLite-assigned rowids that the client is about to see
+   * @param observed the rowids that SQLite generated for the write and that will be returned to the
+   *     client; they get update locks
    */
   void lockWrite(List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
       throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     for (KeyRange range : read) {
       if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
-        // If the write targeted one row and changed nothing, take an update lock: another write to
-        // the same key often follows.
+        // A write that targets one row but changes nothing is often followed by another write to
+        // the same key, such as an INSERT after an UPDATE found no row. Take an update lock for it
+        // now.
         boolean missed = changes.isEmpty() && range.isOneRow();
         locks.add(
             missed ? lock(LockMode.UPDATE, range.withAllColumns()) : lock(LockMode.STABLE, range));
@@ -232,10 +241,12 @@ final class TransactionLocks {
   }
 
   /**
-   * Marks the changed rows as locked for other transactions' FOR UPDATE queries.
+   * Locks the rows that this transaction has changed, so that other transactions' FOR UPDATE
+   * queries cannot take them. Never waits.
    *
-   * @param appendedTables tables in which a change without a key is a new row, which other
-   *     transactions cannot see
+   * @param appendedTables the tables in which SQLite may generate rowids. There, a change that
+   *     names no single row is an insert, which needs no lock because other transactions cannot see
+   *     the row
    */
   void pinChanges(List<KeyRange> changes, Set<String> appendedTables) {
     List<Lock> locks = new ArrayList<>(changes.size());
@@ -308,8 +319,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Releases the read locks. Once the commit has its position in the log, later writes cannot
-   * affect it.
+   * Releases the locks that protect what the transaction has read. They are unnecessary once its
+   * commit has a position in the Raft log, because later writes are applied after it.
    */
   void releaseReads() {
     manager.release(
@@ -353,7 +364,10 @@ final class TransactionLocks {
     manager.setIdle(owner, this::isRecurring);
   }
 
-  /** Makes the locks revocable during a query that may run for long. */
+  /**
+   * Called before a query that may run for a long time. Marks the transaction as idle, so that
+   * others can revoke its locks instead of waiting for the query to end.
+   */
   void setScanning() {
     owner.setIdle(context.nanoTime.getAsLong(), () -> wrote && isRecurring());
   }

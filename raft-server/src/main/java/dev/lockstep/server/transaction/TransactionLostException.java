@@ -13,7 +13,8 @@ public final class TransactionLostException extends Exception {
   private final String sqlState;
 
   TransactionLostException(String sqlState, String message) {
-    // Skip the stack trace: every transaction creates this exception, and it is never logged.
+    // Do not capture a stack trace. It is never logged, and would be a cost for every transaction,
+    // since each one creates an instance of this exception.
     super(message, null, true, false);
     this.sqlState = sqlState;
   }

@@ -49,8 +49,8 @@ public final class TransactionSchema {
     if (!transaction.definesSchema()) {
       return analyzer.describe(sql, number);
     }
-    // Only inside() locks the write connection. The type inference in describe() runs after that
-    // lock is released.
+    // Copy the uncommitted schema while inside() holds the write connection's lock. Infer the types
+    // afterwards, so that the inference does not block other writes.
     try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
       return describer.describe(number);
     }

@@ -93,9 +93,9 @@ final class LongWrites {
   }
 
   /**
-   * Returns the completion callbacks for a write that is proposed at once because it is expected to
-   * be fast. The write may still exceed its limit of SQLite operations when it is applied. The
-   * callbacks then queue it for a trial run on the leader.
+   * Returns the callbacks that handle the outcome of a write that is expected to be fast, and is
+   * therefore proposed without a trial run. If the write turns out to exceed its limit of SQLite
+   * operations, the callbacks queue it for a trial run on the leader after all.
    *
    * @param refusals answers the request if the write is not applied
    */
@@ -105,8 +105,9 @@ final class LongWrites {
   }
 
   /**
-   * Whether a write is classified as long right away, without a timed test run. True if the write
-   * may never finish, may ignore interrupts, or builds an index in a large database.
+   * Whether a write is treated as long from the start, without first measuring how long it runs.
+   * That is the case if it is recursive and so may never finish, if it may ignore interrupts, or if
+   * it builds an index in a large database.
    */
   boolean comesFirst(Plan plan, ExecuteCommand command) {
     return plan.loops() == Loops.RECURSIVE
@@ -150,8 +151,8 @@ final class LongWrites {
   }
 
   /**
-   * One attempt to apply an autocommit write. Counts the trial runs that the write has already had
-   * on the leader.
+   * One attempt to get an autocommit write applied. A write may need several attempts, so each
+   * records how often the leader has already tried the write out.
    */
   private final class LongWrite implements PendingWrite.Proposer {
     private final ExecuteCommand command;
@@ -281,8 +282,8 @@ final class LongWrites {
 
     private Failure failed(Request request, Failure why, Throwable cause) {
       LOG.error("a long write failed", cause);
-      // This thread may have claimed the exclusive right to answer before the exception occurred.
-      // If so, answer now, or the client would wait forever.
+      // Only the thread that has claimed a request may answer it. If this thread did so before the
+      // exception, it must answer now, or the client would wait forever.
       request.outcome().decide(Failures.outcomeUnknown(cause.toString(), database.topology()));
       return why;
     }
@@ -358,8 +359,9 @@ final class LongWrites {
   }
 
   /**
-   * Waits until a majority has applied the last long write. Back-to-back long writes would let
-   * followers lag without bound, and delay a failover by as much.
+   * Waits until a majority of the nodes has applied the previous long write. Without this wait, a
+   * series of long writes would leave the followers further and further behind, and a failover
+   * would have to wait for one of them to catch up.
    */
   private void awaitFollowers(Request request) {
     long begun = System.nanoTime();

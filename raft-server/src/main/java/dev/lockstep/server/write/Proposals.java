@@ -58,8 +58,9 @@ public final class Proposals {
   }
 
   /**
-   * Proposes a command that settles the outcome of an earlier write. Bypasses the check for a full
-   * disk, because the entry is tiny and the client could not otherwise learn the outcome.
+   * Proposes a command that decides for good whether an earlier write was applied, for a client
+   * that got no response to it. This is allowed even when the disk is full, because the entry is
+   * tiny and the client has no other way to learn the outcome.
    */
   boolean proposeDecision(Request request, Command command, PendingWrite.Proposer proposer) {
     return propose(request, command.encode(), proposer, null);

@@ -43,8 +43,9 @@ final class WriteBarrier implements LogHold.Source {
   static final long OTHERS_WAIT_MILLIS = 5_000;
 
   /**
-   * If writes were blocked for this long, the leader renews the leases of named locks itself,
-   * because the clients' own renewals may arrive too late.
+   * Clients keep their named locks alive with renewals, which are blocked like any other write. If
+   * writes were blocked for this long, the leader renews the locks itself, so that they do not
+   * expire.
    */
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
@@ -63,8 +64,10 @@ final class WriteBarrier implements LogHold.Source {
   private final Semaphore free = new Semaphore(1);
 
   /**
-   * @param lockHolders the sessions that currently hold named locks
-   * @param renewal the entry that renews a session
+   * Creates a barrier that does not block any writes yet.
+   *
+   * @param lockHolders supplies the sessions that currently hold named locks
+   * @param renewal builds the log entry that renews a given session
    */
   WriteBarrier(
       ReplicatedLog log,
@@ -112,9 +115,9 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   /**
-   * Proposes a no-op log entry, so that the caller can wait for all earlier writes. If a long
-   * transaction is blocking writes, the entry queues like any other write, and its wait counts
-   * toward that transaction's time limit for blocking others.
+   * Proposes a log entry that has no effect. Once it is applied, all earlier writes have been
+   * applied too. If a long transaction is blocking writes, this entry waits like any other write,
+   * and so uses up some of the time for which that transaction may block others.
    *
    * @return a future that completes with null when the entry is applied, or with the failure
    */
@@ -149,8 +152,8 @@ final class WriteBarrier implements LogHold.Source {
      */
     private volatile boolean proposed;
 
-    // The action that proposes a final log entry before the queued writes are released. Guarded by
-    // {@code this}.
+    // An action, set by endWith(), that proposes one more log entry just before the blocked writes
+    // are let into the log. Guarded by this object's lock.
     private Runnable lastEntry = () -> {};
     private boolean ending;
 
@@ -303,9 +306,10 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Lets the caller wait until a slow write has been applied, by proposing a no-op entry after
-     * it. The caller keeps other writes queued until then. Releasing them sooner would not get them
-     * applied sooner, and would make reads of their tables wait too.
+     * If a slow write was just proposed, proposes a no-op entry after it, whose completion shows
+     * that the write has been applied. The caller keeps other writes out of the log until then.
+     * They could not be applied any sooner, and once in the log they would also delay reads of
+     * their tables.
      *
      * @return the no-op entry's future, or null if other writes may proceed at once
      */
@@ -347,8 +351,8 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   /**
-   * A harmless log entry, a session renewal, that is proposed in order to wait for earlier
-   * proposals. Once it has been applied, so have they.
+   * A log entry that is proposed only to find out when all earlier proposals have been applied,
+   * since entries are applied in order. Its command renews a session, which is harmless.
    */
   private record Barrier(byte[] command, CompletableFuture<LogFailure> failure)
       implements CommandProposal {

@@ -18,16 +18,16 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class AnalysisCache {
   /**
-   * The size limits for each of the cache's two generations (young and old): the number of entries
-   * and, below, the total length of their SQL.
+   * The maximum number of entries in each of the cache's two generations (young and old). {@code
+   * CHARACTERS_MAX} likewise limits the total length of their SQL.
    */
   static final int ANSWERS_MAX = 8_192;
 
   static final long CHARACTERS_MAX = 16L << 20;
 
   /**
-   * The length above which a statement counts as long. The cache of required privileges is cleared
-   * before a long statement is added.
+   * The cache of required privileges holds at most one statement that is longer than this. It is
+   * cleared before such a statement is added.
    */
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
@@ -35,8 +35,8 @@ final class AnalysisCache {
   private static final int TABLE_USES_MAX = 512;
 
   /**
-   * The cache space charged for each unit of {@code StatementRanges.size()}. The cache measures
-   * space in characters of SQL.
+   * The cache measures its size in characters of SQL. Cached key ranges count as {@code
+   * StatementRanges.size()} times this many characters.
    */
   private static final int TERM_CHARACTERS = 64;
 
@@ -74,8 +74,9 @@ final class AnalysisCache {
   }
 
   void putRequired(String statement, RequiredRights rights) {
-    // Clear the map instead of evicting single entries: privileges are cheap to recompute, and most
-    // of the SQL strings used as keys are held by the cached analyses anyway.
+    // To bound memory use, simply clear the whole map, since privileges are cheap to recompute. The
+    // keys take little extra memory, because the cached analyses hold most of these SQL strings
+    // anyway.
     if (required.size() >= ANSWERS_MAX || statement.length() > REQUIRED_CHARACTERS_MAX) {
       required.clear();
     }

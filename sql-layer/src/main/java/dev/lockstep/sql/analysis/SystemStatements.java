@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Analyses statements that use the {@code lockstep} schema, on a schema copy with the system tables
+ * Analyses statements that use system tables, which are in the schema {@code lockstep}. Such a
+ * statement is compiled against a copy of the database's schema to which the system tables are
  * attached.
  */
 final class SystemStatements {

@@ -111,10 +111,10 @@ public final class FeedStorage {
   }
 
   /**
-   * Deletes all changes and inserts a new {@code start} marker, whose position is at least the
-   * current time in microseconds. A feed grows by less than one change per microsecond, so this
-   * position exceeds any that a consumer saved earlier, for example before the database was
-   * restored. Such a consumer thus notices that it has missed changes.
+   * Empties the feed and restarts it at a higher position, so that consumers notice that they have
+   * missed changes, for example after a restore. The new {@code start} marker's position is at
+   * least the current time in microseconds. A feed grows by less than one change per microsecond,
+   * so that exceeds any position that a consumer has saved.
    */
   void restart(long clockMillis) throws SQLException {
     long position = Math.max(number("max(position)") + 1, clockMillis * 1_000);
@@ -191,9 +191,9 @@ public final class FeedStorage {
   }
 
   /**
-   * Returns the position of the last expired change that the next trim should delete, or 0 if no
-   * change has outlived the feed's retention period. Changes that a wrong clock has dated in the
-   * future expire with the next correctly dated change.
+   * Returns the position up to which expired changes should be deleted next, or 0 if there are
+   * none. A change expires when it is older than the feed's retention period. If a wrong clock gave
+   * it a future timestamp, it expires together with the next change that has a correct one.
    */
   public long expiredPosition(long clockMillis) throws SQLException {
     String limit = TIME.format(Instant.ofEpochMilli(clockMillis).minus(feed.retention()));
@@ -216,10 +216,11 @@ public final class FeedStorage {
   }
 
   /**
-   * Skips the changes at the start of the feed whose timestamps lie in the future. Uses binary
-   * search to find a later change whose timestamp is not after {@code now}.
+   * Finds a correctly dated change in a feed whose first changes have future timestamps. Uses
+   * binary search for a change whose timestamp is not after {@code now}.
    *
-   * @return that change's position; 0 if none is found, or if there is nothing to skip
+   * @return that change's position; 0 if none is found, or if the first change is not dated in the
+   *     future
    */
   private long skipFutureChanges(String now) throws SQLException {
     long future = number("min(position)") + 1;
@@ -274,8 +275,8 @@ public final class FeedStorage {
         IntStream.range(0, SIZE_SAMPLES)
             .mapToObj(i -> Long.toString(start + 1 + (end - start) * i / SIZE_SAMPLES))
             .collect(Collectors.joining(", "));
-    // The query selects min(position) only so that SQLite takes the non-aggregated column "time"
-    // from that row, which is the oldest change.
+    // In a query with min(), SQLite takes plain columns from the row that has the minimum.
+    // Selecting min(position) thus makes "time" the time of the oldest change.
     String sql =
         "SELECT avg(%s), time, min(position) FROM %s WHERE position IN (%s)"
             .formatted(JSON_BYTES, table, sample);

@@ -23,7 +23,10 @@ public final class FileIntegrity {
    * replacements for them.
    */
   public enum Functions {
-    /** Lockstep's deterministic replacements. */
+    /**
+     * The indexes were built with the deterministic functions that Lockstep uses in place of some
+     * of SQLite's own.
+     */
     OF_A_NODE,
     /** SQLite's built-in functions. */
     OF_SQLITE

@@ -44,8 +44,9 @@ public final class ForeignFile {
   }
 
   /**
-   * Rebuilds the indexes whose functions Lockstep computes differently from SQLite. Call on a
-   * private copy that has passed an integrity check with SQLite's built-in functions.
+   * Rebuilds the expression indexes that call an SQL function for which Lockstep has its own
+   * implementation, whose results may differ from SQLite's. The file must be a private copy that
+   * has passed an integrity check with SQLite's built-in functions.
    */
   public static void computeAsNodesDo(Path file) throws SQLException {
     ReplacedFunctions functions = null;

@@ -27,7 +27,10 @@ public final class SqliteBackup implements AutoCloseable {
   /** Where a database file keeps its schema cookie (sqlite.org/fileformat2.html, section 1.3). */
   private static final int SCHEMA_COOKIE_OFFSET = 40;
 
-  /** Bytes that are copied between two calls of {@link Progress}. */
+  /**
+   * The number of bytes that one step of the backup copies. {@link Progress} is called between
+   * steps.
+   */
   public static final int STEP_BYTES = 1 << 20;
 
   private static final int RETRY_MILLIS = 10;
@@ -156,8 +159,8 @@ public final class SqliteBackup implements AutoCloseable {
   }
 
   /**
-   * Restores the schema cookie, which the backup API changes but replicas must agree on, and
-   * fsyncs.
+   * Writes the source's schema version (the schema cookie) into the copy's header, and fsyncs the
+   * copy. SQLite's backup API gives the copy a different version, but replicas must agree on it.
    */
   private void finish(Path target) throws IOException {
     try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {

@@ -8,8 +8,9 @@ import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.SQLException;
 
 /**
- * Implements {@code lockstep_math(name, x[, y])}. It computes a function such as {@code ln}, and
- * fails where SQLite's function returns NULL or infinity.
+ * Implements the SQL function {@code lockstep_math(name, x[, y])}, which evaluates the named math
+ * function. It raises an error if SQLite's own function would return NULL or infinity, as for
+ * {@code lockstep_math('ln', 0)}.
  */
 final class CheckedMath {
   private CheckedMath() {}

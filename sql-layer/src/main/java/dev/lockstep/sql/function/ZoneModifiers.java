@@ -7,10 +7,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the {@code localtime} and {@code utc} modifiers of a date function with fixed offsets
- * for the client's time zone. Their side effects are reproduced too: {@code utc} cancels an earlier
- * {@code subsec} and resets the month-overflow days that a later {@code floor} uses. Each is a
- * no-op if the time is already local or UTC, respectively.
+ * Rewrites the modifiers of an SQLite date function so that it uses the client's time zone instead
+ * of the node's. {@code localtime} and {@code utc} become fixed offsets. As in SQLite, neither
+ * shifts a time that is already in its target zone. Two side effects of {@code utc} are reproduced
+ * too: it cancels an earlier {@code subsec}, and it keeps a later {@code floor} from undoing an
+ * overflow into the next month.
  *
  * <p>Three edge cases differ from SQLite running in UTC, identically on all nodes. Outside the
  * years -4713 to 9999 the result is NULL. An out-of-range day followed by a time zone is
@@ -21,15 +22,19 @@ import java.util.regex.Pattern;
  */
 final class ZoneModifiers {
   /**
-   * A date modifier that adds nothing, but normalizes the time. It also makes SQLite forget by how
-   * many days the date overflowed its month, which a later {@code floor} modifier would subtract.
+   * A date modifier that normalizes the time and disables a later {@code floor} modifier. If adding
+   * a month to January 31 overflows into March, {@code floor} normally goes back to the end of
+   * February. Adding zero days in between makes SQLite forget the overflow.
    */
   private static final String FORGET_FLOOR = "+0 days";
 
-  /** An invalid modifier, which makes the result NULL. */
+  /** A deliberately invalid date modifier, used to make a date function return NULL. */
   private static final String NO_TIME = "";
 
-  /** A modifier that normalizes the time without other side effects. */
+  /**
+   * A date modifier that shifts the time by zero. Its only effect is that SQLite normalizes the
+   * time value.
+   */
   private static final String NO_CHANGE = "+00:00";
 
   private static final Pattern UTC_TEXT =
@@ -51,10 +56,11 @@ final class ZoneModifiers {
   private boolean subsecond;
 
   /**
-   * Starts an empty list of modifiers.
+   * Starts rewriting the modifiers of one call of a date function.
    *
-   * @param time the time value, or null for the current time
-   * @param subsecond whether the time value itself is {@code subsec}
+   * @param time the call's time argument, or null for the current time
+   * @param subsecond whether the time argument is the word {@code subsec}, as in {@code
+   *     datetime('subsec')}
    * @param place the client's time zone, or null for UTC
    */
   ZoneModifiers(Object time, boolean subsecond, ClientOffset place) {
@@ -104,8 +110,9 @@ final class ZoneModifiers {
   }
 
   /**
-   * Returns an {@code N seconds} date modifier. Besides shifting the time, it makes SQLite forget
-   * any month overflow that a later {@code floor} modifier would undo.
+   * Returns the date modifier {@code N seconds}, which shifts a time. As a side effect, a later
+   * {@code floor} modifier no longer moves an overflowed date, such as February 31, back to the end
+   * of its month.
    */
   private static String seconds(Long seconds) {
     return seconds == null ? NO_TIME : seconds + " seconds";
@@ -140,8 +147,9 @@ final class ZoneModifiers {
   }
 
   /**
-   * Whether a date modifier, such as {@code 'start of day'}, discards the zone offset of the time
-   * value and uses the date and time as written.
+   * Whether this date modifier makes SQLite ignore a zone offset such as {@code +02:00} in the time
+   * value, and use the date and time as written. The {@code start of} and {@code weekday} modifiers
+   * do so.
    */
   private static boolean forgetsZone(Object modifier) {
     return DateFunction.startsText(modifier, "start of ")

@@ -22,8 +22,9 @@ public final class ColumnDeclarations {
   private ColumnDeclarations() {}
 
   /**
-   * Replaces declarations whose meaning SQLite would lose: {@code SERIAL}, {@code AUTO_INCREMENT}
-   * and {@code IDENTITY} become identity columns, and a timestamp with a zone keeps its precision.
+   * Rewrites column declarations that SQLite would misinterpret. {@code SERIAL}, {@code
+   * AUTO_INCREMENT} and {@code IDENTITY} become standard identity columns. A timestamp type with a
+   * time zone is rewritten so that its precision is not lost.
    */
   public static String normalized(String sql) throws StatementException {
     Words words = Words.of(sql);

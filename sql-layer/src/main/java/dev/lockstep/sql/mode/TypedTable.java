@@ -100,8 +100,9 @@ final class TypedTable {
   }
 
   /**
-   * Adds a column's type check and, for a key column, NOT NULL. Both go directly after the type, so
-   * that they cannot inherit the name of an earlier constraint.
+   * Adds a CHECK constraint that enforces the column's type, and NOT NULL if it is a key column.
+   * Both are inserted directly after the type. If they followed a named constraint, SQLite would
+   * give them its name too.
    */
   private void constrain(TableElements.Column column) {
     CatalogTable.Column facts = catalogTable.column(column.name());
@@ -188,8 +189,9 @@ final class TypedTable {
       if (unconverted.callsNodeFunctions()) {
         throw notPortable("the generated column " + name + "." + column, "declare it STORED");
       }
-      // Converting the value would need Lockstep's functions, which a virtual column must not call.
-      // Leave it unconverted; the column's CHECK rejects values that do not fit.
+      // Converting the value to the column's type would need Lockstep's own SQL functions. A
+      // VIRTUAL column must not call them, because other programs that read the file lack them.
+      // Skip the conversion; the column's CHECK still rejects values that do not fit.
       value = unconverted;
     }
     if (!isSameExpression(unconverted.sql(), original)) {

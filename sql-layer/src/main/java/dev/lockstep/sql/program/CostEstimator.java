@@ -18,8 +18,8 @@ import java.util.Set;
  */
 final class CostEstimator {
   /**
-   * The highest worst-case operation count at which a statement without table scans counts as
-   * short.
+   * A statement that scans no tables counts as fast if it executes at most this many bytecode
+   * instructions in the worst case.
    */
   private static final double SHORT_OPERATIONS_MAX = 1_000_000;
 
@@ -41,14 +41,18 @@ final class CostEstimator {
    */
   private final Map<Integer, Integer> cursorRoots = new HashMap<>();
 
-  /** The columns read and the registers copied so far by the current bytecode program. */
+  /**
+   * The columns that the current bytecode program has read, and the registers that it has copied.
+   * Reading or copying one of them again counts as a further value held in memory.
+   */
   private final Set<List<Integer>> loaded = new HashSet<>();
 
   private final Set<Integer> scannedRoots = new HashSet<>();
 
   /**
-   * One entry for each row that the statement holds in memory. The entry identifies the row's table
-   * by its root page number. Reading the same column again adds another entry.
+   * Counts the table rows that the statement holds in memory. Each element stands for one row, and
+   * is the root page number of that row's table. A column that is read twice counts as a second
+   * row.
    */
   private final List<Integer> heldRoots = new ArrayList<>();
 
@@ -68,8 +72,8 @@ final class CostEstimator {
   private String previous = "";
 
   /**
-   * The end address of a bytecode section that runs only while a foreign key is violated. The
-   * estimate skips that section.
+   * Instructions before this bytecode address are left out of the estimate. They belong to a
+   * section that SQLite runs only while a foreign key is violated.
    */
   private int violationCheckEnd;
 
@@ -93,8 +97,8 @@ final class CostEstimator {
       case "InitCoroutine", "SorterNext", "RowSetRead" -> transientLoops++;
       case "Program" -> subprogramCalls++;
       case "VNext", "Count", "Clear", "Destroy", "SqlExec", "ParseSchema" -> walksRows = true;
-      // Writing a virtual table may scan rows: a full-text table receives commands such as
-      // 'rebuild' as inserts, and may read a view to execute them.
+      // Assume that any write to a virtual table scans rows. For example, inserting the command
+      // 'rebuild' into a full-text table makes it reread its content, which may come from a view.
       case "VUpdate" -> walksRows = true;
       // Detect WITH RECURSIVE: only a recursive query has a Rewind instruction directly followed by
       // NullRow.
@@ -129,7 +133,12 @@ final class CostEstimator {
     }
   }
 
-  /** Counts a call, given as {@code name(arguments)}, if its result may be large. */
+  /**
+   * Counts a function call's result as a potentially large value, unless the function is known to
+   * return small results.
+   *
+   * @param function the function as EXPLAIN lists it, with its argument count in parentheses
+   */
   private void call(String function) {
     if (!SMALL_RESULTS.contains(SqlNames.lower(function.substring(0, function.indexOf('('))))) {
       computedValues++;
@@ -151,11 +160,12 @@ final class CostEstimator {
     if (recursive) {
       return StatementCost.Loops.RECURSIVE;
     }
-    // Estimate the worst-case number of operations, assuming that all loops over temporary tables
-    // are nested and that each trigger fires other triggers. The statement fills those tables
-    // itself, so their row counts are bounded by its number of instructions.
+    // Estimate the worst-case number of operations. Assume that all loops over temporary tables are
+    // nested, and that each trigger fires further triggers, doubling the work. The statement fills
+    // its temporary tables itself, so assume that each has at most one row per instruction.
     double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
-    // Several scans may be nested, and then even small tables take long.
+    // Scanning is cheap only if all scanned tables are small and there is at most one full scan.
+    // Several scans could be nested, which multiplies their row counts.
     boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;
     return walksRows || !scansLittle || worst > SHORT_OPERATIONS_MAX
         ? StatementCost.Loops.OVER_ROWS

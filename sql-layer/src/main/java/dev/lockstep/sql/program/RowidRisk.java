@@ -3,8 +3,9 @@ package dev.lockstep.sql.program;
 import java.util.List;
 
 /**
- * Describes where a statement could store the maximum rowid, after which SQLite picks rowids at
- * random or, with AUTOINCREMENT, fails. Valid for one schema version.
+ * Describes whether and where a statement could store a row with the maximum possible rowid. Such a
+ * row is dangerous: SQLite then generates further rowids at random, so replicas would diverge, or
+ * it fails if the table uses AUTOINCREMENT. Valid for one schema version.
  *
  * @param analyzed false if judged from the text alone; a single-row INSERT then has no places yet
  * @param places the tables that could receive the maximum rowid
@@ -33,7 +34,7 @@ public record RowidRisk(
   }
 
   /**
-   * A table that could receive the maximum rowid.
+   * A table in which the statement could store a row with the maximum possible rowid.
    *
    * @param name the table's real name
    * @param shown the name to use in messages
@@ -41,8 +42,9 @@ public record RowidRisk(
    */
   public record Place(String name, String shown, String rowid) {
     /**
-     * The table of AUTOINCREMENT counters, {@code sqlite_sequence}. Its {@code seq} column, cast to
-     * an integer, takes the place of the rowid.
+     * SQLite's table of AUTOINCREMENT counters, {@code sqlite_sequence}. In this table, the counter
+     * column {@code seq}, cast to an integer, is checked for the maximum value instead of the
+     * rowid.
      */
     public static final Place SEQUENCE =
         new Place(RowidProgram.SEQUENCES, RowidProgram.SEQUENCES, "CAST(seq AS INTEGER)");
@@ -57,8 +59,8 @@ public record RowidRisk(
   }
 
   /**
-   * Whether the statement could store the maximum rowid and then make SQLite generate another
-   * rowid.
+   * Whether the statement could first store a row with the maximum possible rowid, and then insert
+   * a row for which SQLite must generate a rowid. SQLite would then pick one at random, or fail.
    */
   public boolean isDoubtful() {
     return !watched.isEmpty();

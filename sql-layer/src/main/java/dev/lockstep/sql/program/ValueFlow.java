@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Traces the arguments of {@link PairwiseCalls} through SQLite bytecode back to parameters or rows.
- * A value of unknown origin is assumed to come from a row.
+ * Finds out from a statement's SQLite bytecode where the arguments of potentially slow functions,
+ * such as {@code instr} and {@code like}, come from (see {@link PairwiseCalls}). Each argument is
+ * traced back to parameters or table rows. A value of unknown origin is assumed to come from a row.
  *
  * <p>Source: sqlite.org/opcode.html.
  */
@@ -37,7 +38,10 @@ final class ValueFlow {
           "charindex",
           "strfilter");
 
-  /** Functions whose result may be long although no argument is. */
+  /**
+   * The SQL functions that can produce a large value from small arguments, as {@code
+   * zeroblob(1000000)} does.
+   */
   private static final Set<String> LENGTHENING = Set.of("zeroblob", "randomblob");
 
   private record Operation(String name, int p1, int p2, int p3, String p4) {
@@ -67,8 +71,8 @@ final class ValueFlow {
   private boolean callsPairwise;
 
   /**
-   * Whether the main statement reads rows. If not, the values passed to its triggers can only come
-   * from its parameters.
+   * Whether the statement itself, not counting its triggers, reads table rows. If not, the values
+   * that it passes to its triggers are attributed to its parameters.
    */
   private boolean readsRows;
 
@@ -133,7 +137,10 @@ final class ValueFlow {
     return operation;
   }
 
-  /** Returns the calls that could have two long arguments, or null if there are none. */
+  /**
+   * Returns the statement's calls of functions such as {@code instr} that could be slow because
+   * their first two arguments could both be long. Returns null if there are none.
+   */
   PairwiseCalls pairwiseCalls() {
     if (!callsPairwise) {
       return null;
@@ -143,8 +150,8 @@ final class ValueFlow {
       sources.clear();
       branching.clear();
       follow(program, new HashSet<>());
-      // Scan the bytecode a second time, because it may list a constant after the instruction that
-      // uses it.
+      // Collect the calls only in this second pass. The bytecode may list a constant after the
+      // instruction that uses it, so the first pass is needed to find the constants.
       follow(program, calls);
     }
     calls.removeIf(call -> call.first() == 0 || call.second() == 0);

@@ -33,9 +33,10 @@ final class LateralRows {
   }
 
   /**
-   * Returns the columns of {@code json_each}, plus one hidden column for each column of the
-   * emulated LATERAL subquery. Each hidden column records a value's type under the value's JSON
-   * path, such as {@code $[1]}.
+   * Describes the result of a {@code json_each} call that emulates a LATERAL subquery, without
+   * losing the subquery's column types. Returns the columns of {@code jsonEach}, plus a hidden
+   * column for each column of the subquery {@code rows}. A hidden column has the original column's
+   * type, and is named after its JSON path, such as {@code $[1]}.
    */
   static Relation withElements(Relation jsonEach, Relation rows) {
     List<Relation.Column> columns = new ArrayList<>(jsonEach.columns());
@@ -46,9 +47,9 @@ final class LateralRows {
   }
 
   /**
-   * Returns the column of a LATERAL subquery that this CASE expression reads, or null for an
-   * ordinary CASE. The emulation of LATERAL replaces each column reference with {@code CASE … ELSE
-   * json_extract(row, path) END}.
+   * Recognizes a CASE expression that stands for a column of a LATERAL subquery, and returns that
+   * column. Returns null for an ordinary CASE. Such expressions arise because the emulation of
+   * LATERAL replaces each column reference with {@code CASE … ELSE json_extract(row, path) END}.
    */
   static Relation.Column elementReadBy(Expression choice, NameScope scope) {
     Expression last = choice.operand(choice.operands().size() - 1).ungrouped();

@@ -57,8 +57,8 @@ final class RewriteContext {
   private final NavigableMap<Integer, Integer> untypedParameters = new TreeMap<>();
 
   /**
-   * The numbers of the parameters whose value may take the place of an integer, as in {@code
-   * coalesce(qty, ?)}.
+   * The numbers of the parameters that an expression may return instead of an integer. An example
+   * is the parameter in {@code coalesce(qty, ?)}, where {@code qty} is an integer column.
    */
   private final Set<Integer> integerAlternatives = new TreeSet<>();
 
@@ -117,8 +117,8 @@ final class RewriteContext {
   }
 
   /**
-   * If none of the compared operands has a known type, as in {@code ? < ?}, adds a check that runs
-   * when the parameters are bound. The check rejects a mix of dates and timestamps.
+   * Guards against comparing a date with a timestamp when no operand's type is known yet, as in
+   * {@code ? = ?}. Adds a check that rejects such a mix when the parameter values are bound.
    */
   void requireOneDateType(List<Operand> compared) {
     if (compared.stream().allMatch(operand -> operand.is(Kind.ANY) && operand.column() == null)) {
@@ -130,7 +130,10 @@ final class RewriteContext {
     }
   }
 
-  /** Adds a bind-time check of the parameters that determine the operand's type. */
+  /**
+   * Registers a rule to be checked when parameter values are bound. The rule applies to the
+   * parameters on which the operand's type depends.
+   */
   void checkParameters(Operand operand, Rule rule) {
     checks.add(new ParameterCheck(rule, List.copyOf(parametersOf(operand))));
   }
@@ -144,9 +147,11 @@ final class RewriteContext {
   }
 
   /**
-   * Adds a bind-time check that rejects decimals for parameters that take the place of an integer,
-   * as in {@code coalesce(qty, ?) / 2}. If the division uses an untyped column or a subquery,
-   * parameters from elsewhere in the statement could reach it, so the check covers them too.
+   * Ensures that an integer division does not receive a decimal through a parameter, as it could in
+   * {@code coalesce(qty, ?) / 2}. Adds a check that rejects decimals when such parameters are
+   * bound. Normally only parameters inside the division are checked. If it contains an untyped
+   * column or a subquery, values from elsewhere in the statement could reach it, so those
+   * parameters are checked too.
    */
   void requireIntegerAlternatives(Expression division) {
     Span span = division.span();
@@ -166,16 +171,16 @@ final class RewriteContext {
   }
 
   /**
-   * Returns the numbers of the parameters whose bound values may determine the operand's type at
-   * run time.
+   * Returns the numbers of the parameters on which the operand's type may depend. For example, the
+   * type of {@code coalesce(?1, ?2)} is known only when both parameters are bound.
    */
   private Collection<Integer> parametersOf(Operand operand) {
     Expression node = operand.node();
     if (operand.is(Expression.Form.PARAMETER)) {
       return List.of(Integer.valueOf(node.ungrouped().name()));
     }
-    // An operand without a syntax node is a column of a subquery. Its position in the SQL is
-    // unknown, so assume that it depends on all untyped parameters.
+    // Return the untyped parameters that appear within the operand's SQL. A column of a subquery
+    // has no syntax node and thus no known position, so it may depend on any of them.
     return node == null
         ? untypedParameters.values()
         : untypedParameters.subMap(node.span().start(), node.span().end()).values();

@@ -14,7 +14,10 @@ import java.util.Set;
  * = ?} becomes the range {@code id = 7} once the parameter's value is known.
  */
 final class Binding {
-  /** For batches larger than this, each scan's ranges are merged into one enclosing range. */
+  /**
+   * If a batch has more sets of parameter values than this, each scan yields one key range that
+   * encloses them all, instead of separate ranges for each set.
+   */
   static final int ROWS_MAX = 128;
 
   /**
@@ -58,7 +61,12 @@ final class Binding {
     }
   }
 
-  /** Returns the ranges that a scan reads for one parameter row, using the known column values. */
+  /**
+   * Returns the key ranges that a scan reads for one set of parameter values.
+   *
+   * @param cells the values already looked up for columns that the scan's key refers to, such as
+   *     join keys
+   */
   static List<KeyRange> bind(Scan scan, Object[] parameters, Map<Term.Cell, List<Object>> cells) {
     List<KeyRange> ranges = new ArrayList<>();
     new Binding(scan, parameters, cells).addTo(ranges, true);
@@ -164,8 +172,9 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
-    // Mark the key range as open (wider than the rows really read) if the key's value is unknown.
-    // Parameters and literals are exempt, so that their ranges are still locked.
+    // If the key's value is unknown, the range covers more rows than the statement really reads.
+    // Mark it as "open", which may exempt it from locking. Do not mark it if the key comes from a
+    // parameter or literal, because such ranges should still be locked.
     open |=
         value == SqliteValues.UNKNOWN
             && cell == SqliteValues.UNKNOWN

@@ -138,8 +138,8 @@ record Instruction(
   }
 
   /**
-   * Whether this instruction may use the register as input. Use only for registers that hold the
-   * column values of a row about to be written.
+   * Whether this instruction may read the register. The answer is reliable only for registers that
+   * hold the column values of a row about to be written.
    */
   boolean reads(int register) {
     return switch (opcode) {

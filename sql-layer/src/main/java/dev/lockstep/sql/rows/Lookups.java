@@ -20,8 +20,9 @@ import java.util.Map;
  */
 final class Lookups {
   /**
-   * The maximum number of rows that are read to find the keys that a join or cascade will look up.
-   * With more rows, the looked-up table's ranges are not narrowed.
+   * The maximum number of rows to read in advance in order to learn which keys a join or foreign
+   * key cascade will look up in another table. If there are more rows, that table keeps its wider
+   * key ranges.
    */
   private static final int ROWS_MAX = 64;
 
@@ -45,8 +46,8 @@ final class Lookups {
 
   List<KeyRange> ranges(Scan scan) throws SQLException {
     if (!resolved.containsKey(scan)) {
-      // Cache the ranges before narrowing them. This stops the recursion if the scan depends on
-      // itself, as in a recursive query.
+      // Cache provisional, wide ranges first. The lookups below may ask for this same scan's
+      // ranges, as in a recursive query, and would otherwise recurse forever.
       resolved.put(scan, Binding.bind(scan, parameters, Map.of()));
       for (Term.Cell cell : scan.cells()) {
         List<Object> values = cells.containsKey(cell) ? null : lookUp(cell);

@@ -9,17 +9,21 @@ public enum NodeValues {
   /** Every node gives the same answer. */
   NONE,
 
-  /** The query reads node state, such as pages, plans or settings, and no user table. */
+  /**
+   * The query reads only information about this node, such as its file's pages, query plans or
+   * settings. It reads no user table.
+   */
   ALONE,
 
   /**
-   * The query reads no table, but calls a function whose result may differ between nodes. The
-   * writer connection refuses such functions.
+   * The query reads no table, but calls a function whose result may differ between nodes. It cannot
+   * run on the write connection, which rejects such functions.
    */
   FUNCTION,
 
   /**
-   * The query's only node-local value is a full-text search rank. The leader can repeat the query.
+   * The query reads a full-text search rank, which may differ between nodes, but no other such
+   * value. The leader itself can reproduce the result.
    */
   RANK,
 

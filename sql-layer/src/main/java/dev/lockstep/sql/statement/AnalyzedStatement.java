@@ -62,7 +62,8 @@ public record AnalyzedStatement(
   }
 
   /**
-   * Creates an ordinary statement, without system tables, explanation, access change or row lock.
+   * Creates the analysis of an ordinary statement: one that reads no system tables, is not EXPLAIN
+   * LOCKSTEP, changes no users or privileges, and has no FOR UPDATE clause.
    */
   public AnalyzedStatement(
       String sql,
@@ -100,8 +101,10 @@ public record AnalyzedStatement(
   }
 
   /**
-   * Returns a copy with the SQL mode's effects and with result columns that include the types of
-   * computed values.
+   * Returns a copy with the information that the database's SQL mode adds.
+   *
+   * @param effects the mode's conversions and warnings
+   * @param typedColumns the result columns, including the types inferred for expressions
    */
   public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
     return new AnalyzedStatement(
@@ -228,9 +231,10 @@ public record AnalyzedStatement(
   }
 
   /**
-   * Creates the parameterless query for EXPLAIN LOCKSTEP.
+   * Creates the analysis of an EXPLAIN LOCKSTEP statement, which is executed as a query without
+   * parameters.
    *
-   * @param sql a query that returns the explanation's rows
+   * @param sql the query, which returns the explanation as rows of item and value
    */
   public static AnalyzedStatement explaining(String sql, Explanation explanation) {
     return new AnalyzedStatement(
@@ -317,10 +321,16 @@ public record AnalyzedStatement(
   }
 
   /**
-   * Returns a copy that also returns the inserted rows' keys. Returns this statement if it is not
-   * an INSERT, already has RETURNING, or targets a view or virtual table and no columns are named.
+   * Returns a copy with a RETURNING clause for the keys of the inserted rows. Returns this
+   * statement unchanged in any of these cases:
    *
-   * @param names the columns wanted, letter case ignored; empty for the key
+   * <ul>
+   *   <li>It is not an INSERT.
+   *   <li>It already has a RETURNING clause.
+   *   <li>It inserts into a view or virtual table, while {@code names} is empty.
+   * </ul>
+   *
+   * @param names the columns to return, matched case-insensitively; empty for the table's key
    * @throws StatementException 42703 if the table has no such column
    */
   public AnalyzedStatement withGeneratedKeys(List<String> names) throws StatementException {

@@ -43,7 +43,11 @@ public sealed interface StatementTree {
   /** CREATE TABLE … AS. */
   record CreateTableAs(String name, QueryTree query) implements StatementTree {}
 
-  /** CREATE INDEX, with the expressions of its key and of WHERE. */
+  /**
+   * A CREATE INDEX statement.
+   *
+   * @param expressions the indexed expressions and, for a partial index, the WHERE condition
+   */
   record CreateIndex(String table, List<Expression> expressions) implements StatementTree {}
 
   /** CREATE TRIGGER. The condition may be null. */
@@ -62,10 +66,10 @@ public sealed interface StatementTree {
   record Assignment(List<String> columns, Expression value) {}
 
   /**
-   * ON CONFLICT.
+   * The ON CONFLICT clause of an INSERT.
    *
-   * @param index the expressions that select the unique index
-   * @param clauses the condition of DO UPDATE, if it has one
+   * @param index the expressions of the conflict target, which identify a unique index
+   * @param clauses the WHERE condition of DO UPDATE, if it has one
    */
   record Upsert(List<Expression> index, List<Assignment> assignments, List<Expression> clauses) {}
 }

@@ -5,11 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a declaration such as {@code DECIMAL(10,2)} means in the standard mode. Log entries name
- * these types, so the meaning of a declaration must never change.
+ * A column type of the standard SQL mode, parsed from a declaration such as {@code DECIMAL(10,2)}.
+ * Declarations are stored in Raft log entries, so later versions must never interpret them
+ * differently.
  *
- * @param size the bits of an integer, the precision of a decimal, or the characters of a text
- * @param scale the digits after the point of a decimal, or of the seconds of a time
+ * @param size the number of bits of an integer, the precision of a decimal, or the maximum number
+ *     of characters of a text
+ * @param scale the number of fractional digits of a decimal, or of a time's seconds
  */
 public record ColumnType(Kind kind, int size, int scale, Variant variant) {
   /**
@@ -82,10 +84,10 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
   }
 
   /**
-   * The type of a table's column.
+   * Parses the declared type of a table's column.
    *
-   * @param rowidOrStrict whether the column is the rowid or belongs to a STRICT table. SQLite
-   *     allows no BIGINT there, so INTEGER has 64 bits
+   * @param rowidOrStrict whether the column is the rowid or belongs to a STRICT table. SQLite does
+   *     not allow such a column to be declared BIGINT, so its INTEGER is treated as a 64-bit type
    */
   public static ColumnType ofColumn(String declaration, boolean rowidOrStrict) {
     ColumnType type = of(declaration);

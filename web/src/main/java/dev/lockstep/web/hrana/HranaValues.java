@@ -99,7 +99,7 @@ public final class HranaValues {
     json.writeEndObject();
   }
 
-  /** Writes the field {@code cols}. */
+  /** Writes the names and declared types of a result's columns as the JSON array {@code cols}. */
   public static void writeColumns(JsonGenerator json, List<RawResult.Column> columns)
       throws IOException {
     json.writeArrayFieldStart("cols");

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests in one POST to {@code pipeline}. All are parsed before the first runs, so a
- * malformed body executes nothing. A request that fails does not stop the later ones.
+ * The list of requests that a libSQL client sends in one HTTP POST to the {@code pipeline}
+ * endpoint. All are parsed before the first one runs, so nothing is executed if the body is
+ * malformed. A failed request does not stop the later ones.
  */
 final class Pipeline {
   private static final int REQUESTS_MAX = 10_000;
@@ -115,8 +116,9 @@ final class Pipeline {
   }
 
   /**
-   * Whether the pipeline must borrow a database connection. Even a request that only stores an SQL
-   * string borrows one. This way the pool size also limits how many client sessions can hold state.
+   * Whether these requests need a database connection from the pool. All request types except
+   * {@code close} and {@code get_autocommit} do, even one that only stores an SQL string. That is
+   * deliberate, so that the pool size also limits how many client sessions can hold state.
    */
   boolean needsConnection() {
     return requests.stream()
@@ -166,7 +168,8 @@ final class Pipeline {
     return json -> {
       json.writeStartObject();
       json.writeStringField("baton", baton);
-      // Send no base URL: the Rust client would keep using that URL even after the node has died.
+      // base_url would tell the client where to send its next requests. Leave it null, because
+      // libSQL's Rust client would keep using that URL even after its node has died.
       json.writeNullField("base_url");
       json.writeArrayFieldStart("results");
       for (JsonContent result : results) {

@@ -179,8 +179,9 @@ final class StreamConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the client's next request should reuse this connection, because the connection holds
-   * the outcome of the client's last write or failed COMMIT.
+   * Whether this connection holds state that the client's next request may need: the effect of a
+   * write on functions such as {@code changes()}, or the fact that a COMMIT failed. If so, that
+   * request should get the same connection.
    */
   boolean remembersStream() {
     return hasWritten || commitFailed;

@@ -2,7 +2,10 @@ package dev.lockstep.cli.importer.csv;
 
 import java.util.regex.Pattern;
 
-/** Blobs in hexadecimal, as the shell's export, SQLite, PostgreSQL or MySQL write them. */
+/**
+ * Parses a CSV field that holds a blob as hexadecimal digits. Accepts the notations of the shell's
+ * export, SQLite, PostgreSQL and MySQL, such as {@code x'00ff'} and {@code 0x00ff}.
+ */
 final class HexSpelling implements Spelling {
   private static final Pattern MARK = Pattern.compile("^(?:\\\\x|0x|[xX]'(?=.*'$))");
 

@@ -107,10 +107,10 @@ public final class DatabaseCopy {
   }
 
   /**
-   * Throws if the source is in the standard SQL mode and the target is not.
+   * Throws if the source database is in the standard SQL mode and the target is not.
    *
-   * <p>A database records that mode in a marker view, which this method excludes from the copy.
-   * Copying the view would switch the target's mode permanently, and only the user may decide that.
+   * <p>Also excludes from the copy the view whose presence marks a database as being in that mode.
+   * Copying it would switch the target's mode permanently, which only the user may decide.
    */
   private void checkMode(Connection target) throws SQLException, ImportException {
     if (definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW))
@@ -135,8 +135,8 @@ public final class DatabaseCopy {
     }
     if (!options.acceptDanglingRows()) {
       try (Statement statement = source.createStatement()) {
-        // Check only foreign keys within the source. References to existing tables are checked in
-        // the cluster after the copy.
+        // Check only the foreign keys whose referenced table is in the source database too. Those
+        // that reference a table of the target database are checked there, after the copy.
         List<String> dangling =
             DanglingRows.in(
                 statement,
@@ -157,7 +157,8 @@ public final class DatabaseCopy {
     for (Definition table : definitions.stream().filter(Definition::hasRows).toList()) {
       try (SourceRows rows = rows(table, target)) {
         while (rows.next() != null) {
-          // As a side effect, next() records any data loss in the report.
+          // Reading is enough: next() converts each value, and adds any that would be rounded or
+          // rejected to the report.
         }
       }
     }

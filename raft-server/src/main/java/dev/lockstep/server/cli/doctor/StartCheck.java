@@ -60,7 +60,10 @@ final class StartCheck {
     }
   }
 
-  /** Returns the bind address without its port, or the member's host if none is given. */
+  /**
+   * Returns the host part of the bind address {@code given}, or {@code host} if {@code given} is
+   * empty.
+   */
   private static String bound(String given, String host) {
     return given.isEmpty() ? host : given.replaceFirst("(?<=[^:]):\\d+$", "");
   }
@@ -69,7 +72,7 @@ final class StartCheck {
     try {
       return !InetAddress.getByName(other.host()).isLoopbackAddress();
     } catch (UnknownHostException e) {
-      // The name may become resolvable later.
+      // Do not treat an unknown host as a problem, because its name may become resolvable later.
       return false;
     }
   }
@@ -93,7 +96,8 @@ final class StartCheck {
     try {
       file = Files.createTempFile(temporary, name, "");
     } catch (IOException e) {
-      // Report only a warning: this check needs the temporary directory, but a node does not.
+      // Without a temporary file, the archive cannot be tested. That is only a warning, because the
+      // node itself does not need the system's temporary directory.
       findings.warning(
           "archive",
           "not examined: no file can be made in " + temporary,

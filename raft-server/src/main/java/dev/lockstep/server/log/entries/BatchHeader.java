@@ -3,15 +3,15 @@ package dev.lockstep.server.log.entries;
 import java.nio.ByteBuffer;
 
 /**
- * The header of a batch, which is one atomic write to the log. Every change to the log is a batch.
- * A batch drops the entries before {@code firstKept} and the entries from {@code index} on, and
- * then appends its own entries, if any.
+ * The header of a batch, which is one atomic write to the Raft log. Both appends and truncations
+ * are written as batches. A batch drops the entries before {@code firstKept} and the entries from
+ * {@code index} on, and then appends its own entries, if any.
  *
  * @param position the file offset of this header; all earlier bytes were fsynced before the batch
  *     was written
  * @param bytes the size of the batch, including header and padding
- * @param checksum the checksum of the record headers, which prevents the remains of two torn writes
- *     from passing as one batch
+ * @param checksum a checksum over the headers of all records in the batch. Without it, records left
+ *     by two different interrupted writes could be mistaken for one complete batch
  */
 record BatchHeader(int position, int bytes, long firstKept, long index, int count, int checksum) {
   ByteBuffer encode(long generation) {

@@ -63,8 +63,8 @@ sealed interface MemberPlan {
         return Optional.of(new Change(present.withLearner(address)));
       }
     }
-    // Add all caught-up voters in one change, so that a cluster growing from one to three voters
-    // never has just two.
+    // Give a vote to all members that have caught up in a single change. A cluster that grows from
+    // one voter to three then skips the stage with two, in which losing either node would stop it.
     List<ClusterMember> ready = waiting.stream().filter(isCaughtUp).toList();
     if (ready.isEmpty()) {
       return Optional.empty();
@@ -74,12 +74,13 @@ sealed interface MemberPlan {
             .map(MemberPlan::address)
             .collect(Collectors.toCollection(LinkedHashSet::new));
     if (addresses.stream().anyMatch(present.learners()::contains)) {
-      // Promote learners (non-voting members) in two steps: remove them now, and add them as voters
-      // in a later change. After a direct promotion, SOFAJRaft would ignore their acknowledgements.
+      // SOFAJRaft ignores the acknowledgements of a learner (non-voting member) that was promoted
+      // to voter directly. So remove the learners now, and add them as voters in a later change.
       return Optional.of(new Change(present.without(addresses)));
     }
-    // If no other voter is still waiting to be added, also remove the addresses that are not in the
-    // member list, such as the old addresses of moved members.
+    // If this change adds the last of the waiting voters, let it also remove obsolete addresses
+    // from the Raft configuration. These are the addresses missing from the member list, such as a
+    // moved member's old one.
     LogMembers next = ready.size() == waiting.size() ? present.without(strangers) : present;
     for (Address address : addresses) {
       next = next.withVoter(address);
@@ -101,9 +102,9 @@ sealed interface MemberPlan {
   }
 
   /**
-   * Whether a new or moved member wants an address that another node still has in the Raft
-   * configuration. Raft identifies nodes by address, so the member would get that node's vote
-   * without having its data.
+   * Whether the address that a joining or moving member asks for still belongs to another node in
+   * the Raft configuration. That must be refused: Raft identifies nodes by address, so the member
+   * would inherit the other node's vote without having its data.
    *
    * @param agreed the member list before the change
    */
@@ -117,8 +118,8 @@ sealed interface MemberPlan {
     if (former.isEmpty() || address(former.get()).equals(address)) {
       return former.isEmpty();
     }
-    // The address is still in the Raft configuration, and may be this member's own former address.
-    // Allow it, unless another member is also joining or moving.
+    // The member is moving to an address that is still in the Raft configuration. Assume that it is
+    // returning to its own former address, unless another member is also joining or moving.
     return agreed.stream()
         .anyMatch(other -> !other.id().equals(member.id()) && !present.contains(address(other)));
   }

@@ -15,7 +15,7 @@ public class PollBackoff implements ReplicaListener {
 
   private final long briskMillis;
 
-  /** The number of fast polls that remain before the long interval applies again. */
+  /** How many more polls use the short interval before the long one applies again. */
   private volatile int brisk = BRISK_LOOKS;
 
   // Whether polling should stop. Guarded by this object's lock.
@@ -26,7 +26,8 @@ public class PollBackoff implements ReplicaListener {
   }
 
   /**
-   * Signals activity, and wakes the polling thread. Costs one volatile read if already signalled.
+   * Reports activity, which switches the polling thread to its short interval and ends a long wait.
+   * Repeated calls before the next poll cost only a volatile read.
    */
   public final void stir() {
     if (brisk < BRISK_LOOKS) {

@@ -5,9 +5,10 @@ import io.netty.util.concurrent.FastThreadLocal;
 import java.lang.ref.WeakReference;
 
 /**
- * Limits the unacknowledged bytes sent to one follower. SOFAJRaft limits only the number of
- * requests, and builds them all at once for a lagging follower. With large entries, that takes
- * hundreds of megabytes and holds a lock that heartbeats need.
+ * Limits how many bytes of log entries may be in flight to one follower. SOFAJRaft itself limits
+ * only the number of requests in flight. For a lagging follower it builds all those requests at
+ * once, while holding a lock that heartbeats need. With large entries, they take hundreds of
+ * megabytes.
  *
  * <p>This class therefore reports a request limit of 0 while the follower's connection is full. A
  * thread-local identifies that connection, because SOFAJRaft reads the limit on the thread that
@@ -24,7 +25,10 @@ public final class SendWindow extends RaftOptions {
     boolean isFull();
   }
 
-  /** Records that the current thread has just sent entries on the connection. */
+  /**
+   * Records that the current thread has just sent log entries on this connection. When SOFAJRaft
+   * next reads the request limit on this thread, it gets 0 if the connection is full.
+   */
   public static void sent(Connection connection) {
     LAST.set(new WeakReference<>(connection));
   }

@@ -64,7 +64,10 @@ public final class PendingReads {
       }
     }
 
-    /** Notifies the waiting callback of the read index, which this member has not applied yet. */
+    /**
+     * Tells the read's callback which log index the read has to wait for (its read index). The read
+     * stays pending, because this member has not applied that index yet.
+     */
     void found(long index) {
       ReadIndexCompletion waiting = completion.get();
       if (waiting != null) {

@@ -48,7 +48,7 @@ final class PeerOutbox {
                 to.close();
               });
     } catch (RejectedExecutionException e) {
-      // The event loop has ended, and the connection with it.
+      // The event loop has shut down and closed the connection, so just discard the queued frames.
       close();
     }
   }
