@@ -17,7 +17,12 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
   private final ColumnFacts facts;
   private final DeclaredType[] types;
 
-  /** Creates metadata that loads further details from {@code facts} on demand. */
+  /**
+   * Creates the metadata for the given result columns.
+   *
+   * @param facts supplies on demand what {@code columns} lacks, such as the real name of an aliased
+   *     column
+   */
   LockstepResultSetMetaData(List<Column> columns, ColumnFacts facts) {
     this.facts = facts;
     this.columns = columns;
@@ -52,7 +57,8 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
   @Override
   public String getColumnClassName(int column) throws SQLException {
     DeclaredType type = type(column);
-    // getObject() converts values only for columns with a declared type.
+    // Report the class that getObject() returns. That method returns a value as SQLite stores it if
+    // the column has no declared type, and in some cases also for dates and booleans.
     boolean asStored =
         !isDeclared(column - 1)
             || (type.isMoment() && facts.givesMomentsAsStored())

@@ -33,7 +33,10 @@ final class LongPoll {
 
   /** One execution of the query. */
   interface Attempt<T> {
-    /** Returns what the query has found, or null to keep waiting. */
+    /**
+     * Runs the query once, letting it block for up to {@code waitMillis}. Returns its result, or
+     * null if there is none yet and polling should continue.
+     */
     T run(long waitMillis) throws SQLException;
   }
 

@@ -38,7 +38,10 @@ final class TextParameters {
     return converted.get(index) || concatArguments.get(index);
   }
 
-  /** Returns a boolean as a string. PostgreSQL's {@code concat} writes only the first letter. */
+  /**
+   * Returns the string to send for a boolean parameter: "true" or "false". For an argument of
+   * {@code concat}, returns "t" or "f", as PostgreSQL does.
+   */
   String spell(int index, boolean value) {
     String word = String.valueOf(value);
     return concatArguments.get(index) ? word.substring(0, 1) : word;

@@ -47,8 +47,8 @@ final class LocalQuery {
           "gen_random_uuid");
 
   /**
-   * How long a query is sent straight to a node after it exceeded the replica's time or size limit.
-   * This avoids running it twice each time, first locally and then on a node.
+   * After a query exceeds the replica's time or size limit, it skips the replica for this long.
+   * Otherwise every execution would first fail locally and then run again on a node.
    */
   private static final long BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -135,7 +135,12 @@ final class LocalQuery {
     return warning;
   }
 
-  /** Returns the values to bind, converted as the standard mode requires. */
+  /**
+   * Validates the query's parameter values, and returns a copy converted to the types that the
+   * standard SQL mode expects.
+   *
+   * @throws RemoteReadException if the parameters are invalid, so that the query is sent to a node
+   */
   Object[] convert(Object[] parameters) throws RemoteReadException {
     if (parameters.length != statement.parameterCount()) {
       throw new RemoteReadException(RemoteReason.ERROR);

@@ -71,7 +71,10 @@ public final class ProcessCluster implements AutoCloseable {
     return start(directory, nodeCount, environment, member -> options);
   }
 
-  /** As {@link #start(Path, int, Map, String...)}, with options that differ between the nodes. */
+  /**
+   * Starts a cluster in which each node can have its own command-line options. See {@link
+   * #start(Path, int, Map, String...)} for the other parameters.
+   */
   public static ProcessCluster start(
       Path directory,
       int nodeCount,

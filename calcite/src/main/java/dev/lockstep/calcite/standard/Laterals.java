@@ -48,7 +48,10 @@ final class Laterals {
   }
 
   /**
-   * Rewrites the FROM clause of a SELECT with LATERAL subqueries; returns null if there are none.
+   * Translates the LATERAL subqueries in a SELECT's FROM clause, in place.
+   *
+   * @return an object that translates references to those subqueries in the other clauses, or null
+   *     if there is no LATERAL subquery
    */
   static Laterals in(Rewriter rewriter, SqlSelect select)
       throws UntranslatableException, SQLException {
@@ -215,7 +218,8 @@ final class Laterals {
       }
       String column = identifier.names.get(size - 1);
       for (Map.Entry<String, List<String>> lateral : laterals.entrySet()) {
-        // In a nested query, an unqualified name may be a column of that query.
+        // Decide whether the name can refer to this LATERAL subquery. An unqualified name counts
+        // only outside nested queries, because inside one it may be that query's own column.
         boolean meant =
             size == 2 ? SqlNames.same(identifier.names.get(0), lateral.getKey()) : depth == 0;
         int place = indexOf(lateral.getValue(), column);

@@ -251,8 +251,9 @@ final class MergeStatement {
   }
 
   /**
-   * Returns SQL for the value of the first key column. The SQL raises an error if the MERGE would
-   * update a row twice, or insert a key that already exists.
+   * Returns an SQL expression that checks one row of the MERGE. The expression raises an error if
+   * the row would be updated twice, or inserted with a key that already exists. Otherwise it yields
+   * the row's first key column.
    */
   private String checkedKey(String keyList, Map<String, String> inserted) {
     String first = quoted(keys.get(0));

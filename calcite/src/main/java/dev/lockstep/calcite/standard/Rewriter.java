@@ -80,7 +80,8 @@ final class Rewriter {
       throw new UntranslatableException("LATERAL");
     }
     if (call.getKind() == SqlKind.INTERVAL) {
-      // An interval is translated with the enclosing addition or subtraction.
+      // Leave the INTERVAL unchanged for now. It is translated later, as part of the addition or
+      // subtraction that contains it.
       return call;
     }
     SqlNode duration = DateTimes.asTwoEpochs(call);
@@ -149,10 +150,10 @@ final class Rewriter {
   }
 
   /**
-   * Rewrites the clauses of a SELECT, but not the SELECT node itself.
+   * Rewrites each clause of a SELECT (select list, FROM, WHERE and so on) in place.
    *
-   * @param order the ORDER BY list, already rewritten
-   * @return the ORDER BY list with lateral columns replaced
+   * @param order the query's ORDER BY list, already rewritten
+   * @return {@code order}, with its references to columns of LATERAL subqueries translated
    */
   private SqlNodeList rewriteParts(SqlSelect select, SqlNodeList order)
       throws UntranslatableException, SQLException {

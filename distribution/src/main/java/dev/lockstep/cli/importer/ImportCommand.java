@@ -224,7 +224,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     try (Connection connection =
         DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties)) {
-      // A short import shows no progress line.
+      // Report progress only after QUIET_NANOS, so that a short import prints none.
       long begin = System.nanoTime();
       return source.run(
           connection,

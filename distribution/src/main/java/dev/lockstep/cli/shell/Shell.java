@@ -213,7 +213,7 @@ final class Shell implements AutoCloseable {
     }
   }
 
-  /** Provides the printer for a query's rows, once the query has succeeded. */
+  /** Creates the printer for a query's rows. It is called only after the query has succeeded. */
   interface PrinterFactory {
     RowPrinter create() throws IOException;
   }

@@ -15,7 +15,10 @@ final class DateFormatSql {
   private static final String DAYS =
       "Sunday   Monday   Tuesday  WednesdayThursday Friday   Saturday ";
 
-  /** The padded width of each name in {@link #MONTHS} and {@link #DAYS}. */
+  /**
+   * Every month name in {@link #MONTHS} and weekday name in {@link #DAYS} is padded to this many
+   * characters.
+   */
   private static final int NAME = 9;
 
   private final TemporalType type;

@@ -137,7 +137,8 @@ public class LockstepDialect extends SQLiteDialect {
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
     ExtractedTime.register(contributions.getFunctionRegistry());
-    // Let trunc() accept a time unit too. LockstepSqlAstTranslator renders both forms.
+    // Let HQL's trunc() truncate dates, as in trunc(d, month), as well as numbers.
+    // LockstepSqlAstTranslator generates the SQL for both.
     new CommonFunctionFactory(contributions).trunc_dateTrunc();
     contributions
         .getFunctionRegistry()
@@ -172,7 +173,10 @@ public class LockstepDialect extends SQLiteDialect {
     appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
   }
 
-  /** Appends a quoted literal. The SQLite dialect would write {@code datetime(2026-07-31 …)}. */
+  /**
+   * Appends a date or time literal as a quoted string. Hibernate's SQLite dialect omits the quotes,
+   * and would write {@code datetime(2026-07-31 …)}.
+   */
   private static void appendQuoted(SqlAppender appender, Consumer<SqlAppender> literal) {
     StringBuilderSqlAppender sql = new StringBuilderSqlAppender();
     literal.accept(sql);

@@ -48,9 +48,9 @@ public final class Cursor {
   private boolean detached;
 
   /**
-   * Rows that the next fetch must return without asking a node, or null. When an {@link
-   * TransactionUpgrade} makes the transaction read-write, it runs the query again. That run may
-   * deliver rows beyond those the application has received, and they are kept here.
+   * Rows that have arrived from a node but have not been given to the application yet, or null. The
+   * next fetch returns them. They are left over when a {@link TransactionUpgrade} makes the
+   * transaction read-write and reruns the query.
    */
   private Rows pending;
 
@@ -135,8 +135,8 @@ public final class Cursor {
   }
 
   /**
-   * Marks the cursor as closed on its node. The next fetch runs the query again, as after a
-   * failover.
+   * Records that the server-side cursor has been closed. If the application fetches more rows, the
+   * driver reruns the query, as it does after a failover.
    */
   void detach() {
     detached = true;

@@ -96,8 +96,8 @@ final class LockLeases {
     List<ClusterClient> present = next();
     while (!present.isEmpty()) {
       renewal.accept(present);
-      // The old list is not read again, so it does not prevent leaked connections from being
-      // garbage collected while next() waits.
+      // While next() waits, the previous list is no longer in use. The garbage collector can
+      // therefore free any connection in it that the application has leaked.
       present = next();
     }
   }

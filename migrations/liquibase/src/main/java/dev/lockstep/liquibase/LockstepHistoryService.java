@@ -7,8 +7,9 @@ import liquibase.database.Database;
 import liquibase.exception.DatabaseException;
 
 /**
- * Holds the change log lock while creating and inspecting the change log table. Liquibase's
- * standard service does that work before the lock is acquired.
+ * Makes Liquibase take its migration lock before it creates or inspects the table of applied change
+ * sets. The standard service does that work without the lock, so concurrent migrations could
+ * collide.
  */
 public final class LockstepHistoryService extends StandardChangeLogHistoryService {
   private boolean initialized;

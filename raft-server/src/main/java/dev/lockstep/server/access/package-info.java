@@ -1,2 +1,2 @@
-/** Who may do what: users, their passwords' verifiers, and their rights, as of the last commit. */
+/** Access control: holds the committed users, their password verifiers and their privileges. */
 package dev.lockstep.server.access;

@@ -105,10 +105,13 @@ final class EntryBatch {
     return commands.stream().filter(command -> command.index() > applied.index()).toList();
   }
 
-  /** Completes the proposals up to this index, and hands over their results. */
+  /**
+   * Reports the result of each log entry up to {@code index} to the proposal that is waiting for
+   * it, if any.
+   */
   void end(long index) {
-    // Already-applied entries come first in the batch and were not decoded. They should never have
-    // a pending proposal.
+    // The batch may start with entries that had been applied before. They were not decoded, so they
+    // are missing from the list of commands. No proposal should be waiting for them.
     int skipped = entries.size() - commands.size();
     while (ended < entries.size() && entries.get(ended).index() <= index) {
       int position = ended++;

@@ -8,18 +8,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The lock on the write connection, shared by the apply thread and the requests of open
- * transactions. The apply thread and those requests take turns, and a request that blocks others
- * for too long is interrupted. Requests may overtake each other, so that the connection is not idle
- * while a waiting thread wakes up. Thread-safe.
+ * The lock that guards the SQLite write connection. The thread that applies log entries takes turns
+ * with the requests of open transactions. A request that keeps others waiting for too long is
+ * interrupted. Among requests the lock is not fair: a new request may take it ahead of a waiting
+ * one, so that the connection is not idle while the waiting thread wakes up. Thread-safe.
  */
 public final class WriterLock {
   private static final long TICK_MILLIS = 10;
 
   /**
-   * A statement counts as hung if it uses this much CPU time after an interrupt. That is far more
-   * than an SQL function needs for one large value. CPU time is used so that slow disks and process
-   * pauses do not count.
+   * A statement counts as hung if it uses this much more CPU time after being interrupted. A
+   * running SQL function delays an interrupt, but normally by far less, even for a large value.
+   * Measuring CPU time keeps a slow disk or a paused process from looking like a hang.
    */
   private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -44,17 +44,17 @@ public final class WriterLock {
   private Interruptible running;
 
   /**
-   * The id of the thread that is running interruptible work on the write connection. {@link
-   * #toldNanos} is that thread's CPU time at the first interrupt. Both are guarded by {@link
-   * #monitor}.
+   * The id of the thread that is running interruptible work on the write connection. The next field
+   * holds the CPU time that this thread had used when it was first asked to stop. Both fields are
+   * guarded by {@link #monitor}.
    */
   private long thread;
 
   private long toldNanos = NOT_TOLD;
 
   /**
-   * The time at which the lock holder's current work started. This field and {@link #lookedNanos}
-   * are guarded by {@link #monitor}.
+   * When the thread that holds the lock started its current work. Guarded by {@link #monitor}, as
+   * is the next field.
    */
   private long runningSinceNanos;
 
@@ -63,7 +63,8 @@ public final class WriterLock {
   /** Work on the writing connection that can be asked to end early. */
   public interface Interruptible {
     /**
-     * Decides whether to interrupt this work, while other threads wait for the lock.
+     * Returns whether this work has blocked other threads for too long and should be interrupted.
+     * Called repeatedly while threads wait for the lock.
      *
      * @param allNanos how long they have waited in total
      * @param nanos how long they have waited since the previous call
@@ -91,8 +92,9 @@ public final class WriterLock {
     lockBeforeSteps();
     WriterLease found = reservation;
     if (found != null && found.isInForce()) {
-      // A long transaction has reserved the write connection. Wait for this one reservation only,
-      // so that repeated reservations cannot starve the apply thread.
+      // A long transaction has reserved the write connection, so wait until the reservation ends.
+      // Do not check again afterwards: a series of new reservations could otherwise block the apply
+      // thread forever.
       lock.unlock();
       found.await();
       lockBeforeSteps();
@@ -140,8 +142,9 @@ public final class WriterLock {
   }
 
   /**
-   * Acquires the write connection's lock; not for the apply thread. A long wait is declared through
-   * {@link Blocking}, so that the worker pool can run other tasks meanwhile.
+   * Acquires the write connection's lock. If that takes long, notifies the worker pool through
+   * {@link Blocking}, so that the pool can run other tasks meanwhile. The apply thread must use
+   * {@code lockForApply} instead.
    */
   public void lock() {
     if (applying.get() == 0 && lock.tryLock()) {
@@ -175,10 +178,10 @@ public final class WriterLock {
   }
 
   /**
-   * Acquires the lock for a transaction's request. If another transaction has reserved the write
-   * connection, waits for that lease to end.
+   * Acquires the lock in order to run a transaction's request. If another transaction has reserved
+   * the write connection, first waits for that reservation to end.
    *
-   * @param own the transaction's own latest lease, or null
+   * @param own the calling transaction's latest reservation, which is not waited for; may be null
    */
   public void lockForSteps(WriterLease own) {
     lock();
@@ -191,8 +194,8 @@ public final class WriterLock {
   }
 
   /**
-   * Reserves the write connection with the given lease, which takes effect when the caller releases
-   * the lock.
+   * Reserves the write connection for the caller's transaction. After the caller releases the lock,
+   * other users of the connection wait until the lease {@code made} ends.
    */
   public void reserve(WriterLease made) {
     reservation = made;

@@ -24,7 +24,7 @@ final class ArchiveDirectory {
   private static final String MANIFEST_FILE = "base-[0-9]{19}\\.db\\.manifest";
 
   /**
-   * How many directory levels are searched for archive files, which are stored as {@code
+   * The maximum directory depth of the search for archive files. Their paths have the form {@code
    * archive/cluster/node/file}.
    */
   private static final int DEPTH_MAX = 4;
@@ -164,7 +164,8 @@ final class ArchiveDirectory {
   }
 
   /**
-   * Whether two nodes have archived the same log, judged by the random session ids in the entries.
+   * Whether two nodes' archive directories come from the same Raft log. Compares entries with the
+   * same index. Entries from clients contain a random session id, so they do not match by chance.
    */
   static boolean areOfOneLog(Path one, Path other, FileFetcher fetcher) {
     try {
@@ -195,8 +196,9 @@ final class ArchiveDirectory {
   }
 
   /**
-   * Whether the log entry contains a client's session id. Session ids are random, so such an entry
-   * identifies its log. Entries without a session id can be identical in unrelated logs.
+   * Whether the log entry contains a client's session id. Session ids are random, so two archives
+   * that share such an entry come from the same log. Other entries can be identical in unrelated
+   * logs.
    */
   private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {

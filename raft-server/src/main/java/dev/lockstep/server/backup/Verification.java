@@ -8,8 +8,8 @@ public enum Verification {
    */
   STRICT,
   /**
-   * Every archived result digest must match the replay. Entries without a digest are accepted even
-   * if they were archived with another SQLite version.
+   * Each replayed entry's result must match the hash (digest) archived with it. An entry without a
+   * digest cannot be checked, but is accepted even if it was archived with another SQLite version.
    */
   ALLOW_OTHER_SQLITE,
   /** The replay's results are accepted even if their digests differ from the archived digests. */

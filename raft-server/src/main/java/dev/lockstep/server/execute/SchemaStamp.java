@@ -3,10 +3,10 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.Command;
 
 /**
- * Identifies a committed schema.
+ * Identifies one version of the committed schema, so that schema changes can be detected.
  *
- * @param version SQLite's schema version counter, which differs between nodes
- * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 until
- *     the cluster's log format supports it
+ * @param version SQLite's schema version counter; not comparable between nodes
+ * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
+ *     cluster still uses a log format without that hash
  */
 public record SchemaStamp(int version, int triggerDigest) {}

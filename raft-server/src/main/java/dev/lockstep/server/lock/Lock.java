@@ -3,9 +3,9 @@ package dev.lockstep.server.lock;
 import dev.lockstep.sql.rows.KeyRange;
 
 /**
- * A lock on a key range.
+ * A lock on a set of rows, which {@code range} describes.
  *
- * @param rowKey for {@link LockMode#ROW}, the row's key within its table; otherwise null
+ * @param rowKey the key of the locked row if the mode is {@link LockMode#ROW}; otherwise null
  */
 public record Lock(LockMode mode, KeyRange range, Object rowKey) {
   public Lock(LockMode mode, KeyRange range) {
@@ -20,8 +20,8 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     if (held.mode == LockMode.ROW) {
       return rowKey.equals(held.rowKey) && range.table().equals(held.range.table());
     }
-    // Two update locks taken through different key columns could cover the same row. That is rare,
-    // so they are not treated as a conflict.
+    // Two update locks on different columns, such as id = 1 and mail = 'a', might refer to the same
+    // row. That is rare, so neither waits for the other.
     boolean bothRead = mode == LockMode.UPDATE && held.mode == LockMode.UPDATE;
     return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
   }

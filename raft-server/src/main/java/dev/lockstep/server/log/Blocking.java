@@ -34,10 +34,10 @@ public final class Blocking {
           try {
             event.get(millis, TimeUnit.MILLISECONDS);
           } catch (TimeoutException | ExecutionException | CancellationException e) {
-            // The caller checks the state of the future.
+            // Ignore the exception: the caller inspects the future to learn how the wait ended.
           } catch (InterruptedException e) {
-            // With the interrupt flag set, the caller's further timed waits would return at once.
-            // Wait for the event without a timeout instead, and then restore the flag.
+            // Restoring the interrupt flag now would make every later call of this method return at
+            // once. So first wait for the event, without a timeout, and only then restore the flag.
             event.handle((result, failure) -> result).join();
             Thread.currentThread().interrupt();
           }

@@ -29,8 +29,8 @@ public final class RecoveringLog implements ReplicatedLog {
   private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
   /**
-   * How many times to check for a full disk after SOFAJRaft has stopped. If no check finds the disk
-   * full, the log is not reopened.
+   * After SOFAJRaft stops, the disk is checked up to this many times to learn whether lack of space
+   * was the cause. The log is reopened only in that case.
    */
   private static final int LOOKS_FOR_REASON = 10;
 
@@ -54,7 +54,10 @@ public final class RecoveringLog implements ReplicatedLog {
    */
   private volatile Driven driven;
 
-  /** Why SOFAJRaft stopped, as long as the log may still be reopened; otherwise null. */
+  /**
+   * The reason why the log is temporarily stopped and waiting to be reopened. Null if the log is
+   * running or has stopped permanently.
+   */
   private volatile String pause;
 
   private volatile boolean closed;
@@ -63,8 +66,8 @@ public final class RecoveringLog implements ReplicatedLog {
   private volatile ProposalHold hold;
 
   /**
-   * The number of threads that are currently passing a proposal to the {@link ProposalHold} or to
-   * the underlying log.
+   * The number of threads that are in the middle of submitting a proposal. Creating a {@link
+   * ProposalHold} waits until this is zero, so that no proposal slips past the hold.
    */
   private final AtomicInteger proposing = new AtomicInteger();
 
@@ -140,8 +143,8 @@ public final class RecoveringLog implements ReplicatedLog {
       throw new IllegalStateException("proposals are kept back already");
     }
     hold = new ProposalHold((term, proposal) -> current.propose(term, proposal), reason);
-    // Wait for threads that began proposing before this barrier (the hold) existed. Their proposals
-    // must reach the log before the current thread's proposals.
+    // Other threads may have entered propose() just before the hold was created, and so bypass it.
+    // Wait for them, so that their proposals reach the log before the caller's do.
     while (proposing.get() > 0) {
       LockSupport.parkNanos(PROPOSERS_WAIT_NANOS);
     }
@@ -267,8 +270,8 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   /**
-   * Whether the disk is full now, or was full when a write of the log failed. Space may have been
-   * freed since that write.
+   * Whether a full disk may be the reason why the log stopped: either a log write failed for lack
+   * of space, or the disk is full now.
    */
   private boolean lacksRoom() {
     return current.ranOutOfRoom() || !machine.hasRoom();
@@ -327,8 +330,8 @@ public final class RecoveringLog implements ReplicatedLog {
     }
 
     /**
-     * Marks the log as open. If SOFAJRaft already stopped while the log was opening, reports that
-     * now.
+     * Records that the log has finished opening. A stop of SOFAJRaft is not handled during opening,
+     * so if one has occurred, this method handles it now.
      */
     void opened() {
       open = true;

@@ -47,8 +47,9 @@ public interface ReplicatedLog extends AutoCloseable {
   void readIndex(ReadIndexCompletion completion);
 
   /**
-   * Like {@link #readIndex}, but a leader with a valid {@link ReadLease} skips the heartbeat round.
-   * The cluster must have agreed on {@link ReadLease#FORMAT}.
+   * Prepares a linearizable read, like {@link #readIndex}. However, a leader that holds a valid
+   * {@link ReadLease} does not confirm its leadership with a round of heartbeats. Call only after
+   * the cluster has upgraded to the format version {@link ReadLease#FORMAT}.
    */
   default void leasedReadIndex(ReadIndexCompletion completion) {
     readIndex(completion);
@@ -99,7 +100,10 @@ public interface ReplicatedLog extends AutoCloseable {
         new LogFailure(LogFailure.Kind.FAILED, "the members of this log cannot change"));
   }
 
-  /** Updates the mapping between member ids and the addresses by which the log knows members. */
+  /**
+   * Tells the log which member id belongs to which network address. Internally, the log identifies
+   * members only by address.
+   */
   default void name(List<LogOptions.Member> members) {}
 
   /**
@@ -151,7 +155,7 @@ public interface ReplicatedLog extends AutoCloseable {
           public void close() {}
         };
 
-    /** Whether a client's proposal is waiting for the hold to close. */
+    /** Whether this barrier is currently keeping a client's proposal out of the log. */
     boolean isWaitedFor();
 
     /**
@@ -161,8 +165,8 @@ public interface ReplicatedLog extends AutoCloseable {
     void letPass(Thread proposer);
 
     /**
-     * Rejects with BUSY the proposals that have been queued for {@code millis}. They never enter
-     * the log.
+     * Fails the proposals that have already waited at this barrier for {@code millis}. They get a
+     * BUSY error and never enter the log.
      */
     void giveUpAfter(long millis);
 
@@ -187,10 +191,11 @@ public interface ReplicatedLog extends AutoCloseable {
     void completed(long index, LogFailure failure);
 
     /**
-     * Called when the read index is known but this member has not applied it yet. A log
-     * implementation may omit this call.
+     * Reports that the read must wait until this member has applied the log up to {@code index}. A
+     * log implementation may omit this call.
      *
-     * @param withdraw cancels the request, after which {@link #completed} may never be called
+     * @param withdraw cancels the read; {@link #completed} is then no longer guaranteed to be
+     *     called
      */
     default void found(long index, Runnable withdraw) {}
   }

@@ -24,8 +24,8 @@ final class ReplyEncoder {
   private WireWriter writer = newWriter();
 
   /**
-   * Estimates the size of an answer in bytes from its rows and update counts. These take no more
-   * space after encoding.
+   * Estimates a response's encoded size in bytes. Counts only the bulk data, such as rows and
+   * update counts, which encoding does not enlarge.
    */
   static long sizeOf(ServerMessage message) {
     if (message instanceof ServerMessage.Rows rows) {

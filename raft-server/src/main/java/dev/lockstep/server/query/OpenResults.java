@@ -31,9 +31,10 @@ public final class OpenResults implements AutoCloseable {
   private final QueryMemoryGuard.Query query;
 
   /**
-   * Creates an empty set of results.
+   * Creates an empty holder for a request's results.
    *
-   * @param budget the budget charged for buffered rows until {@link #close}
+   * @param budget the memory budget from which buffered rows take their memory; {@link #close}
+   *     gives it back
    */
   OpenResults(MemoryBudget budget, QueryMemoryGuard.Query query) {
     this.query = query;
@@ -42,8 +43,8 @@ public final class OpenResults implements AutoCloseable {
   }
 
   /**
-   * Creates a second, empty set of results that uses the same request's memory budgets. The caller
-   * must close the new set.
+   * Returns a new, empty {@code OpenResults} that shares this one's memory budgets. The caller must
+   * close it.
    */
   public OpenResults others() {
     return new OpenResults(budget, query);
@@ -135,8 +136,8 @@ public final class OpenResults implements AutoCloseable {
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
     }
-    // Read a full first batch of rows, and fail if memory is too low for that. Within a
-    // transaction, the rows returned must not depend on this node's free memory.
+    // If memory is low, fail rather than return a smaller first batch. Within a transaction, the
+    // rows returned must not depend on this node's free memory.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
     return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));

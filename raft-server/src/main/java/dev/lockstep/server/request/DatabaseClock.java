@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Supplies the timestamps of writes on the leader. Database time never goes back, so a write dated
- * a year ahead would freeze database time for a year. A leader whose clock is behind would freeze
- * it too. The local clock is therefore trusted only while the other members' clocks agree. Between
- * comparisons, time is extrapolated with the monotonic clock. Thread-safe.
+ * Supplies the timestamps that the leader assigns to writes. Thread-safe.
+ *
+ * <p>These timestamps never decrease. If one write were dated a year ahead, all writes would get
+ * that same timestamp for a year. Timestamps would also stand still under a leader whose clock is
+ * behind. The local clock is therefore trusted only while it agrees with the other members' clocks.
+ * Between comparisons, time is extrapolated with the monotonic clock.
  */
 public final class DatabaseClock {
   /**
@@ -18,9 +20,9 @@ public final class DatabaseClock {
   static final long ERROR_MILLIS_MAX = 30_000;
 
   /**
-   * How far the database's latest timestamp may be ahead of real time before the database clock
-   * needs an explicit reset. Below this limit, new writes reuse that timestamp until real time
-   * catches up.
+   * The longest that the database waits for real time to catch up when its latest timestamp is in
+   * the future. Meanwhile, new writes reuse that timestamp. If the timestamp is further ahead, the
+   * database clock must be reset explicitly.
    */
   public static final long WAIT_MILLIS_MAX = 300_000;
 
@@ -72,7 +74,10 @@ public final class DatabaseClock {
    */
   private volatile boolean resets;
 
-  /** On a single node: whether the last comparison found a clock jump that is not yet accepted. */
+  /**
+   * Whether the last check found that the system clock had jumped, and the new time is not trusted
+   * yet. Used only in a single-node cluster.
+   */
   private boolean hadLeapt;
 
   /** When a jump of the system clock was first noticed, according to {@code System.nanoTime()}. */
@@ -141,8 +146,10 @@ public final class DatabaseClock {
   }
 
   /**
-   * Compares this node's clock with the other members' clocks. A majority decides; with too few
-   * answers the previous result stands. A single node accepts a clock jump once the jump persists.
+   * Checks this node's clock against the other members' clocks, and adopts the majority's time if
+   * the local clock is wrong. If too few members responded, the previous check's result stays in
+   * effect. A single-node cluster has nothing to compare with, and trusts a clock jump once it has
+   * persisted.
    *
    * @param othersAheadMillis how far each responding node's clock is ahead of the local clock;
    *     negative if behind
@@ -163,9 +170,9 @@ public final class DatabaseClock {
             .sorted(Comparator.reverseOrder())
             .toList();
     if (behind.size() >= majority || ahead.size() >= majority) {
-      // A majority of the clocks disagree with this node's clock. Correct the time by the largest
-      // offset that a majority supports. For example, if the other two of three nodes are 60 s and
-      // 90 s ahead, add 60 s.
+      // This node's clock is wrong: a majority of the nodes are far ahead of it, or a majority are
+      // far behind. Correct the time by the largest amount by which a whole majority differs. For
+      // example, if the other two of three nodes are 60 s and 90 s ahead, add 60 s.
       long right = (behind.size() >= majority ? behind : ahead).get(majority - 1);
       compared = new Compared(nanoTime, ownMillis + right, ownMillis);
       return -right;

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of this process as the operating system counts it, including SQLite's allocations.
- * SQLite cannot report its own usage, because sqlite-jdbc builds it without memory statistics.
+ * Measures this process's memory use through the operating system. That is the way to include
+ * SQLite's allocations, because sqlite-jdbc builds SQLite without memory statistics.
  *
  * @param limitBytes the size at which the process is killed
  * @param heapBytesMax the maximum size of the Java heap
@@ -29,7 +29,9 @@ public record ProcessMemory(
   /** The native memory that a node needs in addition to its Java heap. */
   public static final long BESIDE_HEAP_BYTES = 200L << 20;
 
-  /** The memory needed by one query that handles values of the maximum size. */
+  /**
+   * The memory that a single query needs when it processes the largest allowed strings or blobs.
+   */
   public static final long ROOM_BYTES_MIN = 256L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(ProcessMemory.class);

@@ -8,7 +8,10 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Schema queries needed for applying commands. Confined to the thread that owns the connection. */
+/**
+ * Looks up facts about the schema that are needed to apply log commands, such as which tables have
+ * deferred constraints. Only the thread that owns the write connection may use it.
+ */
 public final class StoredSchema {
   private final SqliteWriter writer;
 
@@ -17,8 +20,9 @@ public final class StoredSchema {
   }
 
   /**
-   * Returns the lower-case names of the tables that may have a deferred constraint. The check is
-   * conservative: any occurrence of "deferr" in a table's SQL counts.
+   * Returns the lower-case names of the tables that may have a deferred constraint. The method only
+   * searches each table's SQL for "deferr" (as in DEFERRABLE or DEFERRED), so it may return too
+   * many tables.
    */
   public Set<String> deferringTables() throws SQLException {
     try (Statement statement = writer.connection().createStatement();
@@ -60,8 +64,9 @@ public final class StoredSchema {
   }
 
   /**
-   * Returns whether a trigger, view or column default may call a session-dependent function such as
-   * {@code last_insert_rowid()}. A name such as {@code order_changes} does not count.
+   * Returns whether a trigger, view or column default may call {@code changes()}, {@code
+   * total_changes()} or {@code last_insert_rowid()}, whose results depend on the session. This is a
+   * text search, but it does not mistake a name such as {@code order_changes} for {@code changes}.
    */
   boolean usesSession() throws SQLException {
     return schemaHas(
@@ -70,12 +75,13 @@ public final class StoredSchema {
   }
 
   /**
-   * Returns the name of a table whose foreign key refers to a shadow table, or null if there is
-   * none. Shadow tables store the data of virtual tables such as FTS5.
+   * Returns the name of a table that has a foreign key to a shadow table, or null if there is none.
+   * A shadow table is an internal table in which a virtual table, such as an FTS5 full-text index,
+   * stores its data.
    *
-   * <p>Such a foreign key makes FTS5 report corruption or overflow the stack during a write or
-   * commit. With the key, FTS5's own statements need a savepoint, and each savepoint makes FTS5
-   * write again.
+   * <p>Such a foreign key is dangerous. It makes each of FTS5's internal writes open a savepoint,
+   * and each savepoint makes FTS5 write again. A write or commit then overflows the stack or
+   * reports corruption.
    */
   String referringToShadowTable() throws SQLException {
     if (!schemaHas("type = 'table' AND rootpage = 0") || !schemaHas("sql LIKE '%references%'")) {
@@ -92,7 +98,10 @@ public final class StoredSchema {
     }
   }
 
-  /** Whether an AUTOINCREMENT table has given out the greatest rowid there is. */
+  /**
+   * Whether any table's AUTOINCREMENT counter has reached the maximum rowid, {@code
+   * Long.MAX_VALUE}.
+   */
   public boolean isSequenceUsedUp() throws SQLException {
     try (Statement statement = writer.connection().createStatement()) {
       try (ResultSet table =

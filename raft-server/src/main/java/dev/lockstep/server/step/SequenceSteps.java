@@ -34,7 +34,10 @@ final class SequenceSteps {
   private final SequenceReservations drawn;
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
-  /** The number of times that the request has run out of reserved sequence values. */
+  /**
+   * How often the request has run out of reserved sequence values. Each time, the next reservation
+   * doubles in size.
+   */
   private int failures;
 
   SequenceSteps(
@@ -57,10 +60,11 @@ final class SequenceSteps {
   }
 
   /**
-   * Answers a query that only asks for a sequence's next value, without recording the query in the
-   * transaction. Blocks.
+   * Answers a query that only asks for a sequence's next value. The value is reserved outside the
+   * transaction, and the query does not become part of the transaction. Blocks.
    *
-   * @return null if the transaction must update the sequence as an ordinary row
+   * @return the response, or null if no value was reserved; the transaction must then update the
+   *     sequence's row itself
    */
   ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
     if (drawn.takesAsRow(query.sequence(), this::stepMayUse) || !take(query.sequence(), 1)) {
@@ -85,10 +89,10 @@ final class SequenceSteps {
   }
 
   /**
-   * Reserves the sequence values that the request's last run was short of. The amount doubles with
-   * each further shortage. Blocks.
+   * Reserves more values for each sequence whose reserved values ran out while the request was
+   * executing. Each time this happens, the amount reserved doubles. Blocks.
    *
-   * @return whether values were missing, in which case the request must run again
+   * @return whether any sequence ran out, in which case the request must run again
    */
   boolean reserveLacking() throws RefusedException, SQLException {
     Map<String, Long> lacking = drawn.takeLacking();

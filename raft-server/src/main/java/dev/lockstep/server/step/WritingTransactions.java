@@ -103,7 +103,10 @@ public final class WritingTransactions {
     return latest != null && !latest.over() && latest.provisional().definesSchema();
   }
 
-  /** Describes a statement against the open transaction's schema. */
+  /**
+   * Answers a client's request to describe a statement, using the schema as the open transaction
+   * sees it.
+   */
   public ServerMessage describe(Request request, Describe describe) throws RefusedException {
     return steps.describe(request, describe, latest);
   }
@@ -278,12 +281,18 @@ public final class WritingTransactions {
     return proposed ? null : database.done();
   }
 
-  /** Whether the most recent transaction has this number. */
+  /**
+   * Whether {@code number} identifies the connection's most recent read-write transaction, open or
+   * not.
+   */
   boolean has(long number) {
     return latest != null && latest.number() == number;
   }
 
-  /** Whether a transaction with this or a higher number has begun. */
+  /**
+   * Whether a transaction number is no longer new: this connection has already begun a read-write
+   * transaction with the same or a higher number.
+   */
   boolean isPast(long number) {
     return latest != null && latest.number() >= number;
   }

@@ -57,11 +57,13 @@ public final class KeyedStep {
   }
 
   /**
-   * Allocates primary keys for the new rows, and returns the INSERT with the keys filled in. A
-   * retry reuses the keys if they are still free. The caller must hold the write connection's lock.
+   * Allocates primary keys for the new rows, and returns the INSERT with the keys filled in. If
+   * called again, reuses the same keys as long as they are free. The caller must hold the write
+   * connection's lock.
    *
-   * @param own the greatest key that this transaction has already inserted; that row may not be
-   *     visible on the connection at the moment. Ignored unless positive
+   * @param own the greatest key that this transaction has inserted so far, or 0 or less for none.
+   *     It is passed in because the transaction's uncommitted rows may not be visible to {@code
+   *     writer}
    */
   List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {
@@ -88,7 +90,8 @@ public final class KeyedStep {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The table was dropped or replaced, which the statement itself will report.
+      // The table was dropped or replaced. Do not fail here; the INSERT will report the error when
+      // it runs.
       return Long.MAX_VALUE;
     }
   }

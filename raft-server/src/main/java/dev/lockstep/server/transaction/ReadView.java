@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  */
 final class ReadView {
   /**
-   * How many times a query may switch to a newer snapshot because the rows that it needs have
-   * changed. After that, it runs on the snapshot that it has.
+   * Before a query runs, it switches to a newer snapshot if the rows that it reads have changed.
+   * This is the maximum number of such switches per query; after that, the query runs on its
+   * current snapshot.
    */
   private static final int MOVES_MAX = 2;
 
@@ -83,11 +84,13 @@ final class ReadView {
   }
 
   /**
-   * Runs a request that consists of non-locking queries on the snapshot.
+   * Runs a request on the transaction's snapshot. The request must contain only queries without a
+   * locking clause.
    *
-   * @param reads the key ranges that the queries read, before join keys are looked up
-   * @return the result, or null if the request must run on the write connection because the
-   *     transaction's earlier writes need to be replayed first
+   * @param reads the key ranges that the queries read, as far as they are known without looking up
+   *     the keys of joined rows
+   * @return the result, or null if the request depends on the transaction's earlier writes and must
+   *     therefore run on the write connection
    */
   StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -104,9 +107,9 @@ final class ReadView {
    */
   private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
-    // Decide whether this query takes read locks. One reason to take them is that the node needs to
-    // close snapshots. The transaction may then lose its snapshot between requests, and only locks
-    // keep its reads consistent.
+    // Decide whether this query takes read locks. It needs them, for example, when too many
+    // snapshots are open: the node may then close this transaction's snapshot between requests, and
+    // only locks keep the rows already read from changing.
     boolean locking =
         !steps.onlyPlainReads()
             || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
@@ -141,9 +144,9 @@ final class ReadView {
   }
 
   /**
-   * Tries to move the transaction to a snapshot of the latest commit. The move fails if an earlier
-   * query gives a different result there. The transaction then stays on its old snapshot
-   * permanently. If that is impossible, for example after a write, the transaction aborts.
+   * Tries to switch the transaction to a snapshot of the latest commit. Earlier queries whose data
+   * has changed are rerun on the new snapshot. If a result differs, the transaction keeps its old
+   * snapshot for good, or aborts if it cannot, for example because it has written.
    *
    * @return false if the earlier requests can only be checked on the write connection, because they
    *     involve the transaction's own writes
@@ -236,11 +239,12 @@ final class ReadView {
   }
 
   /**
-   * Verifies that all results of a read-only transaction match one committed state, by rerunning
-   * the queries that ran on a different snapshot. Does not rely on the key range analysis.
+   * Verifies that all queries of a read-only transaction saw the same committed data. Reruns on one
+   * snapshot every query that ran on another, whether or not its rows seem to have changed, and
+   * aborts the transaction if a result differs.
    *
-   * @param fresh whether the transaction's snapshots were taken after a Raft read index; if not,
-   *     the latest state is used
+   * @param fresh whether Raft's ReadIndex protocol confirmed that the transaction's snapshots were
+   *     up to date; if not, a new snapshot is taken for the check
    */
   void certify(boolean fresh, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {

@@ -23,8 +23,8 @@ public final class RowChoice {
   }
 
   /**
-   * Returns the selected rows after the query has run, or an empty list if their keys were not
-   * recorded.
+   * Returns the keys of the rows that the SKIP LOCKED query selected, grouped by table. Call after
+   * the query has run. The list is empty if no keys were recorded.
    */
   public List<LockedRows> rows() {
     return rows;

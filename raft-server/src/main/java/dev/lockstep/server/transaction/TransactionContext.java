@@ -29,14 +29,15 @@ final class TransactionContext {
   final TransactionCounters counters = new TransactionCounters();
 
   /**
-   * Creates the barriers that keep other writes out of the log; null if such barriers are not
-   * enabled.
+   * Creates log holds: barriers with which a long transaction temporarily keeps other writes out of
+   * the Raft log. Null if holds are not enabled.
    */
   volatile LogHold.Source holds;
 
   /**
-   * If not null, replaces the key ranges of every statement. Tests use this to show that
-   * correctness does not depend on the key range analysis.
+   * For tests: if not null, every statement is assumed to read and write these key ranges, whatever
+   * its SQL says. This shows that transactions stay correct even if the ranges are computed
+   * wrongly.
    */
   volatile StatementRanges rangesForTests;
 

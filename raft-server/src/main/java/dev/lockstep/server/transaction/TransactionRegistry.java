@@ -145,8 +145,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /**
-   * Lets long transactions keep other writes out of the log, using barriers from {@code source}.
-   * Call once, before the first transaction.
+   * Sets the factory for log holds. A hold is a barrier with which a long transaction temporarily
+   * keeps other writes out of the Raft log. Call once, before the first transaction.
    */
   public void useHolds(LogHold.Source source) {
     context.holds = source;

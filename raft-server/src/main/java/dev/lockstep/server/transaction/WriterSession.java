@@ -41,8 +41,9 @@ final class WriterSession {
   private static final int SHORT_OPERATIONS_MAX = 50_000;
 
   /**
-   * The minimum time that one SQLite bytecode operation takes. Used to estimate the operation count
-   * of queries on read-only connections, for which only CPU time is measured.
+   * A lower bound for the duration of one SQLite bytecode operation. Read-only connections measure
+   * only a query's CPU time, so that time is divided by this constant to estimate the query's
+   * number of operations.
    */
   private static final int NANOS_PER_OPERATION = 10;
 
@@ -77,8 +78,9 @@ final class WriterSession {
   private boolean isLong;
 
   /**
-   * Whether a replay took so many operations, or a write changed so many rows, that the transaction
-   * should be classified as long.
+   * Whether the transaction has become too expensive to replay repeatedly, and should be treated as
+   * a long transaction. Set when a replay takes many SQLite operations or a write changes many
+   * rows.
    */
   private boolean costly;
 
@@ -170,8 +172,8 @@ final class WriterSession {
   }
 
   /**
-   * Runs {@code work} under the write connection's lock, and retries it if waiting threads
-   * interrupt it.
+   * Runs {@code work} while holding the write connection's lock. Threads that wait too long for the
+   * lock may interrupt the work, in which case it is rolled back and run again.
    *
    * @param statements the statements that the work will run
    * @throws Interrupted if the request was cancelled; the work is rolled back
@@ -209,8 +211,11 @@ final class WriterSession {
   }
 
   /**
-   * Tries to keep other writes out of the log before {@code next} runs, and returns whether that
-   * succeeded. See {@link LongWork#holdLog}.
+   * Tries to stop other writes from entering the Raft log, so that applying them does not interrupt
+   * this transaction. See {@link LongWork#holdLog}.
+   *
+   * @param next the statements that the transaction is about to run
+   * @return whether other writes are now held back
    */
   boolean holdLog(List<StatementCommand> next) {
     List<StatementCommand> all = new ArrayList<>(next);
@@ -222,8 +227,9 @@ final class WriterSession {
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
       if (steps.count() > 0 && !isLong) {
-        // Validation will need the key ranges of recently applied writes. Compute and cache them
-        // now, because that analysis must not block while the write connection is locked.
+        // Called only to fill a cache. Validating the transaction will need to know which rows
+        // recent writes changed. Finding that out can block, so do it before locking the write
+        // connection.
         context.changesAfter(steps.validAt());
       }
     } catch (SQLException e) {
@@ -249,8 +255,8 @@ final class WriterSession {
     } finally {
       access.lock().unlock();
       if (state.isOver()) {
-        // Roll back the SQLite transaction here. Another thread may have ended the transaction, but
-        // could not roll it back while this thread held the write connection.
+        // The transaction has ended, so roll back its changes on the write connection. If another
+        // thread ended it, that thread could not roll back, because this thread held the lock.
         access.abandon(this);
       }
     }
@@ -291,9 +297,9 @@ final class WriterSession {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
       } else if (SqlErrors.classify(e).isStatementError()) {
-        // An internal key lookup has failed because it was built for an older schema, so report a
-        // conflict. The client's own statements never get here: they return their errors as
-        // results.
+        // This error comes from one of Lockstep's own queries for row keys, because errors in the
+        // client's statements are returned as results, not thrown. The schema has changed since
+        // that query was built, so report a conflict.
         access.rollback();
         throw state.lose(locks.conflict());
       }
@@ -429,8 +435,9 @@ final class WriterSession {
       throw new Interrupted();
     }
     script.setStatementsRun(step.firstStatement);
-    // Limit the replay's operations: other transactions may have changed the data since the first
-    // run, so the statements could take far longer or never finish.
+    // Limit the number of SQLite bytecode operations for this rerun. Other transactions may have
+    // changed the data since the first run, so the statements could now take far longer or never
+    // finish.
     writer.limitOperations(
         OperationBudget.forReplay(
             Math.max(steps.operations(), steps.processorNanos() / NANOS_PER_OPERATION)));
@@ -442,7 +449,8 @@ final class WriterSession {
         return result;
       }
     } catch (TransactionAbortedException e) {
-      // The replay aborted although the original run did not. Report a conflict below.
+      // The statements rolled back the transaction this time, but not when they first ran. Fall
+      // through to report a conflict.
     } catch (Interrupted e) {
       if (!writer.isOverLimit()) {
         throw e;
@@ -462,9 +470,9 @@ final class WriterSession {
   }
 
   /**
-   * Records that the key ranges computed for a statement were incomplete: its result changed
-   * although nothing in those ranges did. Transactions that begin with the same SQL will no longer
-   * rely on the ranges, and will replay all their statements.
+   * Records that the analysis of which rows a statement depends on was wrong: the statement's
+   * result changed although none of those rows did. From now on, transactions that begin with the
+   * same SQL ignore that analysis and replay all their statements.
    */
   void missedDependency() {
     context.counters.count(Event.MISSED_DEPENDENCY);

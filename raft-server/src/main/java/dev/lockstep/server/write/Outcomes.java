@@ -80,14 +80,18 @@ public final class Outcomes implements PendingWrite.Proposer {
     return true;
   }
 
-  /** Answers with the stored result of the session's last write. */
+  /**
+   * Answers the request with the stored result of the write numbered {@code sequence}, which must
+   * be the last write applied for the session.
+   */
   private void answer(Request request, SessionId session, long sequence) {
     ServerMessage kept = kept(session, sequence);
     if (kept != null) {
       request.answer(kept);
     } else if (takeOver(request)) {
-      // The result is not cached. Propose a dummy command with the same sequence number: applying
-      // it reads the stored result from the database file.
+      // The result is not in memory. Propose a dummy command with the write's sequence number. The
+      // replica treats it as a duplicate of the write, and returns the result stored in the
+      // database file.
       settle(request, session, sequence, null);
     }
   }
@@ -104,8 +108,8 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Aborts a request, and any earlier pending attempt of the same write, since all attempts share
-   * one outcome.
+   * Aborts a request. If the request is a retry of a write, also aborts the earlier attempts that
+   * are still pending, because all attempts of a write must have the same outcome.
    */
   public void end(Request request, Failure why) {
     request.outcome().end(why);
@@ -114,9 +118,9 @@ public final class Outcomes implements PendingWrite.Proposer {
         && execute.sequence() > 0
         && execute.transaction() == 0
         && mayWrite(execute)) {
-      // A slow write moves back and forth between the proposed writes (room) and the leader's trial
-      // runs (longWrites). Visit the proposed writes twice, or a write that moves between the calls
-      // could escape the abort.
+      // The write may be waiting for consensus (in room) or being tried out by the leader (in
+      // longWrites), and can move between the two at any time. Call room.end a second time to catch
+      // a write that has just moved.
       room.end(execute.session(), execute.sequence(), why);
       longWrites.end(execute.session(), execute.sequence(), why);
       room.end(execute.session(), execute.sequence(), why);
@@ -134,9 +138,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Claims the exclusive right to answer the request, and returns whether that succeeded. Works
-   * even for an interrupted request, because its write may have been applied and the client must
-   * then get the real result.
+   * Makes the caller the only one who may answer the request, and returns whether that succeeded.
+   * An interrupted request can be taken over too: its write may have been applied anyway, and the
+   * client must then get the write's result.
    */
   private static boolean takeOver(Request request) {
     request.outcome().stop();
@@ -173,10 +177,10 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   private void decide(Request request, SessionId session, long sequence, Failure refusal) {
-    // Check whether an earlier attempt of this write is pending. A slow write moves between the
-    // proposed writes (room) and the leader's trial runs (longWrites), joining one set before it
-    // leaves the other. Check the first set twice, or a write that moves between the checks could
-    // be missed.
+    // Check whether an earlier attempt of this write is pending. It may be waiting for consensus
+    // (in room) or being tried out by the leader (in longWrites). A write that moves is added to
+    // one set before it is removed from the other, so checking room a second time catches a
+    // concurrent move.
     boolean onItsWay =
         room.holds(session, sequence)
             || longWrites.holds(session, sequence)
@@ -226,9 +230,10 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Tells a client whether its write was applied. Normally blocks until this node has applied
-   * everything that earlier leaders committed. The client may instead ask for a new log entry that
-   * settles the outcome; the method then does not wait.
+   * Answers a client that asks whether its write was applied. By default, first blocks until this
+   * node has applied everything that earlier leaders committed. If the client asks for a final
+   * decision, the method does not block. It instead proposes a log entry after which the write can
+   * no longer be applied.
    */
   public void find(Request request, Outcome outcome) throws RefusedException {
     if (outcome.session().isNone()) {
@@ -270,9 +275,10 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Settles a write's outcome by proposing an always-failing command with the same session and
-   * sequence number. If the write was applied first, the command returns the write's stored result.
-   * Otherwise the command uses up the sequence number, so the write can never be applied.
+   * Decides for good whether a write is applied, by proposing a dummy command with the write's
+   * session and sequence number. Only the first command with that number is executed. If the write
+   * comes first in the log, the dummy returns the write's stored result. If the dummy comes first,
+   * it fails by design, and the write can never be applied.
    *
    * @param refusal the answer if the write was not applied, or null for a TRANSACTION_LOST failure
    */

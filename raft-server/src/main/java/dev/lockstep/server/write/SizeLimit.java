@@ -39,7 +39,10 @@ public final class SizeLimit {
     this.workers = workers;
   }
 
-  /** Returns the failure for a write that would grow a full database, or null. */
+  /**
+   * Returns a "database is full" error if the database has reached its maximum size, and otherwise
+   * null. The error is meant for writes that would add data.
+   */
   public Failure refusal() {
     long used = usedBytes;
     if (bytesMax == 0 || used < bytesMax) {

@@ -58,9 +58,9 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   }
 
   /**
-   * Whether the subquery has the form {@code WHERE … AND column IN (subquery) AND …}. Only in that
-   * position can an empty subquery result be replaced with {@code IN (NULL)}, because WHERE treats
-   * NULL like FALSE.
+   * Whether the subquery is used as {@code WHERE … AND column IN (subquery) AND …}. If such a
+   * subquery finds no rows, it can be replaced with {@code IN (NULL)}. The condition is then NULL
+   * instead of FALSE, which makes no difference in this position but could elsewhere.
    */
   private static boolean isPlainFilter(StatementShape shape, int open) {
     int[] ends = shape.endsOfParentheses();
@@ -89,9 +89,10 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   }
 
   /**
-   * Describes the rows that the statement locks.
+   * Returns a description of the rows that the FOR UPDATE subquery locks.
    *
-   * @param compiled the statement as SQLite has accepted it, perhaps after a translation
+   * @param compiled the SQL of the whole statement as SQLite compiled it, which may be a
+   *     translation of the user's SQL
    */
   RowLock lock(String compiled, Connection connection) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(NumberedText.of(compiled).text());

@@ -114,7 +114,10 @@ public final class TextAnalysis {
     }
   }
 
-  /** Executes DDL on the copy and returns a compiler that is valid for the resulting schema. */
+  /**
+   * Executes DDL on the copy of the schema. Returns the compiler for the statements that follow:
+   * {@code compiler} if it is still valid after the DDL, otherwise a new one.
+   */
   private static StatementCompiler define(
       SchemaCopy copy, List<AnalyzedStatement> definition, StatementCompiler compiler)
       throws StatementException, SQLException {
@@ -130,9 +133,10 @@ public final class TextAnalysis {
   }
 
   /**
-   * Analyses a statement on the schema copy. An error normally carries an EXPLAIN statement that
-   * reproduces it (its probe). This method removes the probe, which would not apply to the real
-   * schema.
+   * Analyses a statement against the copy of the schema.
+   *
+   * <p>An analysis error normally includes a "probe", an EXPLAIN statement that reproduces the
+   * error. Errors from this method have none, because the real schema differs from the copy.
    */
   private static List<AnalyzedStatement> analyze(
       SchemaCopy copy, StatementCompiler compiler, String piece)
@@ -147,8 +151,9 @@ public final class TextAnalysis {
                   && !AccessStatements.isMeantBy(shape);
           default -> false;
         };
-    // Restore the rows that the schema copy has removed from sqlite_schema for speed. The standard
-    // SQL mode always needs them, because it reads view definitions there.
+    // For speed, the schema copy removes rows from its sqlite_schema table. Put them back unless
+    // this is an ordinary statement that can do without them. The standard SQL mode always needs
+    // them, to read view definitions.
     if (!ordinary || compiler.mode().isStandard()) {
       copy.list();
     }

@@ -8,15 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code lockstep_number(formula, arguments…)} computes a whole expression without rounding in
- * between. The formula is in postfix notation: {@code 'd x * 2 round'} is {@code round(a * b, 2)}.
+ * Implements the SQL function {@code lockstep_number(formula, arguments…)}, which evaluates an
+ * arithmetic expression without rounding intermediate results. The formula is in postfix notation.
+ * For example, {@code lockstep_number('d x * 2 round', a, b)} computes {@code round(a * b, 2)}.
  *
- * <p>A letter takes the next argument: {@code i} as an integer, {@code d} as a decimal, {@code q}
- * as a decimal that may be a rounded quotient, {@code f} as a floating-point number, and {@code x}
- * as what its value is. A constant with a point is a decimal.
+ * <p>Each letter stands for the next argument and gives its type: {@code i} for an integer, {@code
+ * d} for a decimal, {@code q} for a decimal that may be a rounded quotient, {@code f} for a
+ * floating-point number, and {@code x} for the type of the actual value. A constant with a decimal
+ * point is a decimal.
  *
- * <p>A quotient is rounded to 15 digits unless the last step is {@code digits}, which returns all
- * digits as a text, or {@code comparand}, which returns a number for an exact comparison.
+ * <p>A quotient is rounded to 15 digits, unless the formula ends in one of two words: {@code
+ * digits} returns all digits as a string, and {@code comparand} returns a number for an exact
+ * comparison.
  */
 final class Formula {
   private static final int CHARACTERS_MAX = 4000;

@@ -1,15 +1,16 @@
 package dev.lockstep.sql.connection;
 
 /**
- * The native memory budget of a query, used by {@link SqliteReader#within} on the query's thread.
+ * Limits the native memory that SQLite uses for one query's large values and sorts. {@link
+ * SqliteReader#within} calls it on the thread that runs the query.
  */
 public interface QueryMemory {
   /** Values and rows up to this size need no memory reservation. */
   int SMALL_BYTES = 256 << 10;
 
   /**
-   * The size limit for medium-sized values, which is low enough for many queries to use such values
-   * at the same time.
+   * The middle one of three limits on the size of a query's values and rows. It is low enough that
+   * many queries can run with this limit at once.
    */
   int MEDIUM_BYTES = 4 << 20;
 

@@ -15,7 +15,10 @@ public final class Refusal {
 
   static final String CANCELLED = SqlState.QUERY_CANCELED.code();
 
-  /** The statement was not executed and may succeed if retried shortly. */
+  /**
+   * The SQLSTATE for a statement that was not executed for lack of resources, and may succeed if
+   * retried shortly.
+   */
   public static final String BUSY = SqlState.INSUFFICIENT_RESOURCES.code();
 
   private static final int SQLITE_ERROR = 1;

@@ -156,7 +156,10 @@ public final class SqlErrors {
     return new SqlFailure(kind(code), error);
   }
 
-  /** Returns SQLite's own message, in which an {@link InvalidValueException} is still encoded. */
+  /**
+   * Returns SQLite's error message without the text that sqlite-jdbc adds around it. If the message
+   * is an encoded {@link InvalidValueException}, it is not decoded.
+   */
   public static String rawMessage(SQLException failure) {
     return failure instanceof SQLiteException sqlite
         ? cleanMessage(sqlite.getMessage(), sqlite.getResultCode())
@@ -239,10 +242,10 @@ public final class SqlErrors {
 
   private static SqlFailure.Kind kind(SQLiteErrorCode code) {
     return switch (code) {
-      // These two codes count as statement errors because the data alone can cause them: FTS5's
-      // integrity check reports CORRUPT_VTAB, and an index on an expression whose value changed
-      // reports CORRUPT_INDEX. If the disk is at fault after all, this node's digest will differ
-      // from the digests of the other nodes.
+      // Despite their names, these codes can occur with a healthy disk, so they only fail the
+      // statement. FTS5's integrity check reports CORRUPT_VTAB, and an index on an expression whose
+      // value has changed causes CORRUPT_INDEX. Real disk damage is still noticed, because this
+      // node's digest then differs from the other nodes' digests.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
       // SQLite reports this code when a statement writes an R*Tree table that it is also reading.
       case SQLITE_LOCKED_VTAB -> SqlFailure.Kind.STATEMENT;

@@ -49,8 +49,10 @@ final class CommandRandom {
   private final byte[] block = new byte[BLOCK_BYTES];
 
   /**
-   * Seeds the generator for a statement. A null key selects the SplitMix64 generator of log format
-   * 1.
+   * Seeds the generator before a statement runs.
+   *
+   * @param newKey the database's secret key; null selects SplitMix64, the keyless generator that
+   *     version 1 of the log format uses
    */
   void start(RandomKey newKey, long newClockMillis, long newSeed, int newStatementNumber) {
     if (newKey == null) {

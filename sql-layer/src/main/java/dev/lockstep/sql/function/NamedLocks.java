@@ -1,9 +1,9 @@
 package dev.lockstep.sql.function;
 
 /**
- * The implementation of {@code lockstep_lock(name, seconds)} and {@code lockstep_unlock(name)}. It
- * is set on the writer while a command that may take locks is applied; everywhere else the
- * functions fail.
+ * Implements the SQL functions {@code lockstep_lock(name, seconds)} and {@code
+ * lockstep_unlock(name)}. The write connection has a working implementation only while it applies a
+ * log command that is allowed to take locks. Any other call of these functions fails.
  */
 public interface NamedLocks {
   /** Refuses to lock or unlock. */

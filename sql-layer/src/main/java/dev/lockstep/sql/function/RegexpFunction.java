@@ -47,8 +47,8 @@ final class RegexpFunction extends JavaFunction {
     } catch (CancellationException e) {
       error(SqlErrors.INTERRUPTED);
     } catch (StackOverflowError | LinkageError e) {
-      // Report a fault of this node rather than a statement error, because the match may succeed on
-      // another replica.
+      // The same match may succeed on another replica, so this must not count as an error of the
+      // statement. Report it as lack of memory, which counts as a fault of this node.
       error(SqlErrors.NO_HEAP);
     }
   }

@@ -35,7 +35,8 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   /**
-   * Rejects a DDL statement that would change column types on which a view or trigger depends.
+   * Rejects DDL that could change the column types on which an existing view or trigger relies. Two
+   * cases are checked: dropping a table, and giving a table or view a name that is not in use.
    *
    * @param newName the name that the statement gives to a table or view, or an empty string
    */
@@ -96,8 +97,8 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   /**
-   * Splits CREATE TABLE … AS into a typed CREATE TABLE and an INSERT, because SQLite would declare
-   * date and decimal columns as NUM.
+   * Splits CREATE TABLE … AS SELECT into a CREATE TABLE with explicit column types and an INSERT.
+   * If SQLite chose the types, date and decimal columns would get its generic numeric type NUM.
    */
   private List<String> tableFromQuery(Words words, int as) throws StatementException, SQLException {
     RewrittenStatement query = rewriter.rewrite(words.text(as + 1, words.size()));

@@ -62,10 +62,10 @@ final class ComparisonRules {
   }
 
   /**
-   * Returns the operands of a comparison, with a division rewritten to skip the usual rounding to
-   * 15 digits. This is done only if all other operands have a known scale. In {@code a / b = ?},
-   * for example, the parameter may be the rounded quotient from an earlier query, and must still
-   * compare equal.
+   * Makes a comparison such as {@code a / b = 0.5} use the exact quotient, instead of rounding it
+   * to 15 digits as usual. Returns the operands unchanged if another operand has an unknown number
+   * of decimal places. In {@code a / b = ?}, for example, the parameter may be the rounded quotient
+   * from an earlier query, and must still compare equal.
    */
   private List<Operand> withUnroundedQuotient(List<Operand> operands) {
     if (operands.stream().filter(operand -> operand.type().scale() < 0).count() != 1) {
@@ -112,8 +112,9 @@ final class ComparisonRules {
   private Operand adapt(Operand operand, OperandType type, String column)
       throws StatementException {
     if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
-      // To compare a timestamp with a date as strings, remove the time if it is midnight, so that
-      // the two can be equal. Any other timestamp already sorts correctly between two dates.
+      // Dates and timestamps are compared as strings. Strip a time of midnight, so that '2026-01-02
+      // 00:00:00' equals '2026-01-02'. Any other timestamp already sorts correctly between two
+      // dates.
       return operand.marked("replace(" + operand.sql() + ", ' 00:00:00', '')", type);
     } else if (operand.is(Kind.DATE) && type.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", type);

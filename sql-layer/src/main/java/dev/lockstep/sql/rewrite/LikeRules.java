@@ -18,8 +18,8 @@ final class LikeRules {
   private LikeRules() {}
 
   /**
-   * Whether the node has the form {@code lockstep_ilike() || x}. That prefix marks the pattern of a
-   * LIKE that the user wrote as ILIKE.
+   * Whether the expression has the form {@code lockstep_ilike() || x}. SQLite has no ILIKE, so an
+   * earlier step turns {@code a ILIKE x} into a LIKE with this pattern.
    */
   static boolean isIlikeMarker(Expression node) {
     return node.form() == Form.CONCATENATION

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Makes a subquery that stands for one row fail if it has several. SQLite would use the first. */
+/**
+ * Makes a scalar subquery, as in {@code x = (SELECT …)}, fail if it returns more than one row.
+ * SQLite would silently use the first row.
+ */
 public final class ScalarSubquery {
   private static final InvalidValueException SEVERAL_ROWS =
       new InvalidValueException(
@@ -27,7 +30,8 @@ public final class ScalarSubquery {
 
   /** Returns whether the query cannot have several rows, so that it needs no check. */
   static boolean hasAtMostOneRow(RewriteContext context, QueryTree query, NameScope scope) {
-    // A view or trigger cannot rely on a primary key, which may be dropped later.
+    // A lookup by primary key also returns at most one row. Do not rely on that inside a view or
+    // trigger, because its SQL is stored and the key may be dropped later.
     return hasOneRowByForm(query)
         || (context.destination == Destination.STATEMENT
             && query.selects().size() == 1
@@ -60,7 +64,10 @@ public final class ScalarSubquery {
         && key.stream().allMatch(column -> fixes(select.where(), column, scope));
   }
 
-  /** Returns whether the condition requires the column to equal one value. */
+  /**
+   * Returns whether the condition is {@code column = value}, alone or as part of an AND, where the
+   * value is the same for all rows.
+   */
   private static boolean fixes(Expression condition, String column, NameScope scope) {
     Expression test = condition.ungrouped();
     List<Expression> sides = test.operands();
@@ -81,7 +88,10 @@ public final class ScalarSubquery {
     };
   }
 
-  /** Wraps the rewritten query in a query that counts its first two rows. */
+  /**
+   * Wraps a scalar subquery in SQL that raises an error if the subquery returns more than one row.
+   * The check reads at most two rows.
+   */
   static void addCheck(RewriteContext context, QueryTree query, Relation result) {
     List<Output> outputs = query.selects().get(0).outputs();
     int width = result.complete() ? result.columns().size() : outputs.size();
@@ -98,14 +108,17 @@ public final class ScalarSubquery {
   }
 
   /**
-   * Returns the token indexes of the SELECT keywords that {@link #addCheck} added to a statement.
+   * Finds the SELECT keywords that the user did not write, and returns their token indexes. {@link
+   * #addCheck} adds such keywords when it wraps a subquery in a check of its row count.
    */
   public static Set<Integer> addedSelects(StatementShape shape) {
     Set<Integer> added = new HashSet<>();
     int[] ends = shape.endsOfParentheses();
     for (int i = 0; i < ends.length; i++) {
       if (shape.word(i).equals("LOCKSTEP_SCALAR")) {
-        // The name occurs in "name (columns) AS (query) SELECT" and in "SELECT * FROM name".
+        // addCheck writes the name lockstep_scalar twice. The added SELECT follows the name in
+        // "lockstep_scalar (columns) AS (query) SELECT", and precedes it in "SELECT * FROM
+        // lockstep_scalar".
         int query = shape.isSymbol(i + 1, '(') ? ends[i + 1] + 2 : i;
         added.add(shape.isSymbol(query, '(') ? ends[query] + 1 : i - 3);
       }

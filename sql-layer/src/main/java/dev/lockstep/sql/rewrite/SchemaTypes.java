@@ -80,9 +80,9 @@ final class SchemaTypes {
               .declaredAs(column.declaration())
               .withCollation(collation);
       String label = table.name() + "." + column.name();
-      // Treat hidden columns of virtual tables as NOT NULL, so that no NULLS LAST is added when
-      // sorting by them. That clause would disable a full-text table's built-in handling of ORDER
-      // BY rank.
+      // Treat a virtual table's hidden columns, such as a full-text table's rank, as NOT NULL.
+      // Otherwise the rewriter would add NULLS LAST to ORDER BY rank, and the full-text table could
+      // no longer do the sorting itself.
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
       columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
     }

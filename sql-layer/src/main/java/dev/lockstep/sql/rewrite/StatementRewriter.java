@@ -152,8 +152,8 @@ public final class StatementRewriter {
   private static boolean callsNodeFunctions(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);
     for (int i = 0; i + 1 < tokens.size(); i++) {
-      // Match case-sensitively: function names are lower case, whereas the LOCKSTEP_ type names in
-      // casts are upper case.
+      // Look for a call of a lockstep_ function. Only lower case may match, because upper-case
+      // LOCKSTEP_ names are types in casts, not functions.
       if (sql.startsWith("lockstep_", tokens.get(i).start())
           && sql.startsWith("(", tokens.get(i).end())) {
         return true;

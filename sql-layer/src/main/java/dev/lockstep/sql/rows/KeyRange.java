@@ -62,7 +62,10 @@ public final class KeyRange {
     return new KeyRange(SqlNames.lower(table), null, null, Table.ALL, false);
   }
 
-  /** Returns an empty range that names the table but overlaps none of the table's ranges. */
+  /**
+   * Returns an empty range of the given table. It contains no columns, so it overlaps no other
+   * range of that table.
+   */
   public static KeyRange nothingOf(String table) {
     return new KeyRange(SqlNames.lower(table), null, null, 0, false);
   }
@@ -108,7 +111,10 @@ public final class KeyRange {
     return layout != null && layout.namesOneRow(intervals);
   }
 
-  /** Returns a well-mixed hash of the row's key. Meant for ranges of {@link #isOneRow one row}. */
+  /**
+   * Returns a hash of the table name and the key values, with evenly distributed bits. Use it only
+   * for a range that identifies {@link #isOneRow a single row}.
+   */
   public int rowHash() {
     long hash = table.hashCode();
     for (Interval interval : intervals) {
@@ -120,9 +126,9 @@ public final class KeyRange {
   }
 
   /**
-   * Whether comparing the two ranges' keys is meaningful. Returns false only if both ranges
-   * constrain some indexed column but never the same one, as with {@code id = 1} and {@code mail =
-   * 'a'}.
+   * Returns false if the two ranges select their rows by entirely different indexed columns, as
+   * {@code id = 1} and {@code mail = 'a'} do. Their keys then say nothing about whether they share
+   * a row. Returns true in all other cases.
    */
   public boolean isComparableWith(KeyRange other) {
     if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {

@@ -57,7 +57,8 @@ public final class KeyedInsert {
   }
 
   /**
-   * Returns the rewritten INSERT, or null if its key cannot be made a parameter.
+   * Rewrites an INSERT to take its generated primary key as a parameter. Returns null if that is
+   * impossible, for example because the statement inserts several rows or supplies its own key.
    *
    * @param columns the columns for which the statement supplies values
    */
@@ -90,15 +91,19 @@ public final class KeyedInsert {
     return table;
   }
 
-  /** Returns a query for the highest key so far, after which SQLite would continue numbering. */
+  /**
+   * Returns the SQL of a query for the table's highest primary key so far. SQLite would give a new
+   * row the next higher key.
+   */
   public String greatestKey() {
     return greatestKey;
   }
 
   /**
-   * Whether the {@link #exact} form of the INSERT may be used. Returns false for an upsert or
-   * REPLACE, which would overwrite another writer's row with the same key. The {@link #atLeast}
-   * form is always safe, because it never reuses the key of a stored row.
+   * Whether this INSERT may be run with a fixed primary key ({@link #exact}). Returns false for an
+   * upsert or REPLACE: if another writer had taken the key, the statement would overwrite that
+   * writer's row instead of failing. {@link #atLeast} is always safe, because it never reuses a
+   * stored row's key.
    */
   public boolean allowsExact() {
     return !resolvesConflicts;

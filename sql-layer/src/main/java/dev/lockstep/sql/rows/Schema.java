@@ -19,18 +19,19 @@ import java.util.stream.Stream;
  */
 public final class Schema {
   /**
-   * One field of the records in a b-tree.
+   * A column as it is stored in the b-tree of a table or index.
    *
-   * @param axis the field's index in {@link Table#axes}, or -1 if the field is not listed there
+   * @param axis the column's position among the table's indexed columns ({@link Table#axes}), or -1
+   *     if it is not one of them
    */
   record Field(int column, int axis, boolean descending) {}
 
   /**
-   * The b-tree of a table or an index.
+   * Describes a b-tree in which SQLite stores a table or an index.
    *
-   * @param holdsRows whether it is the table itself
-   * @param uniqueFields how many leading fields are a unique key; 0 if none are
-   * @param implied the columns in the expressions and the WHERE clause of an index
+   * @param holdsRows true for the table's own b-tree, false for an index
+   * @param uniqueFields how many leading fields form a unique key; 0 if there is no such key
+   * @param implied a bit mask of the columns used by an index's expressions and WHERE clause
    */
   record Tree(Table table, boolean holdsRows, List<Field> fields, int uniqueFields, long implied) {
     boolean isKeyedByRowid() {
@@ -104,8 +105,10 @@ public final class Schema {
   }
 
   /**
-   * Reads the column metadata into {@code table}. Returns the stored fields in record order, which
-   * is valid only for a table with a rowid.
+   * Reads the table's columns from SQLite and adds them to {@code table}.
+   *
+   * @return the columns that are stored on disk, in their order within a stored row; that order is
+   *     correct only for a table with a rowid
    */
   private List<Field> readColumns(Table table, boolean primaryIndex) throws SQLException {
     List<Field> stored = new ArrayList<>();
@@ -172,9 +175,9 @@ public final class Schema {
   }
 
   /**
-   * Returns the bit set of the columns named in a CREATE INDEX statement. The result always
-   * includes {@link Table#EXISTS}, so callers can use a non-zero value to recognize a partial or
-   * expression index.
+   * Returns a bit mask of the columns that a CREATE INDEX statement mentions. The bit {@link
+   * Table#EXISTS} is always set, so the mask is never 0. That lets callers use 0 for an index that
+   * has neither expressions nor a WHERE clause.
    */
   private static long columnsNamedIn(String definition, Table table) {
     long named = Table.EXISTS;

@@ -56,7 +56,10 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     throw Refusal.of(Refusal.NO_SUCH_COLUMN, "table " + table + " has no column named " + name);
   }
 
-  /** Reads the table of {@code INSERT [OR …] INTO name}; null if SQLite knows no such table. */
+  /**
+   * Looks up the table into which an INSERT statement inserts. Returns null if that table does not
+   * exist.
+   */
   public static InsertTarget read(Connection connection, StatementShape shape) throws SQLException {
     int name = shape.verb() + 1;
     if (shape.word(name).equals("OR")) {
@@ -133,8 +136,9 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
   }
 
   /**
-   * Whether the table's primary key has an index. This detects INTEGER PRIMARY KEY DESC, which
-   * because of an old SQLite bug is not an alias for the rowid.
+   * Whether SQLite keeps an index for the table's primary key, which shows that the key is not an
+   * alias for the rowid. The column's type alone does not tell: because of an old SQLite bug,
+   * INTEGER PRIMARY KEY DESC is not such an alias.
    */
   private static boolean hasPrimaryKeyIndex(Connection connection, String table)
       throws SQLException {

@@ -92,7 +92,10 @@ final class QueryParser {
     return limits;
   }
 
-  /** Reads the table of {@code x IN table} as {@code SELECT * FROM table}. */
+  /**
+   * Parses the table name in SQLite's shorthand {@code x IN table}, and returns the equivalent
+   * subquery {@code SELECT * FROM table}.
+   */
   QueryTree wholeTable() throws StatementException {
     int start = tokens.start();
     Join table = new Join(source(), null, Set.of(), List.of(), null);

@@ -101,7 +101,10 @@ final class TokenCursor {
     return accept(".") ? next() : first;
   }
 
-  /** Reads a list of names in parentheses if one comes next. */
+  /**
+   * Consumes a list of names such as {@code (a, b)} and returns the names. Returns an empty list if
+   * the next token is not an opening parenthesis.
+   */
   List<String> names() throws StatementException {
     List<String> names = new ArrayList<>();
     if (accept("(")) {

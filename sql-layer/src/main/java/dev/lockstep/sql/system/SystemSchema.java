@@ -8,9 +8,10 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * An in-memory database of system tables, attached to a connection as {@code lockstep} until the
- * connection closes. The connection must not be reused, because unqualified names would resolve to
- * system tables too.
+ * Makes the system tables available on a SQLite connection, by attaching an in-memory database
+ * named {@code lockstep}. That database stays attached until the connection closes. Do not reuse
+ * the connection for other queries: a table name without a schema could then refer to a system
+ * table.
  */
 public final class SystemSchema {
   /**
@@ -28,10 +29,11 @@ public final class SystemSchema {
   }
 
   /**
-   * Attaches the system schema, with empty tables, to a connection that may have an open snapshot.
+   * Attaches an in-memory database to the connection, and creates the empty system tables in it.
+   * The connection may be in a read transaction.
    *
-   * @param content carries out calls of the SQL cancel functions; null if statements are only
-   *     compiled
+   * @param content implements the SQL functions for cancelling; null if the connection only
+   *     compiles statements and never runs them
    */
   public static SystemSchema attach(Connection connection, SystemContent content)
       throws SQLException {

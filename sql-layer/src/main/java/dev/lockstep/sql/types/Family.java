@@ -19,7 +19,10 @@ public enum Family {
   /** An unknown type. */
   ANY;
 
-  /** Type names that override SQLite's affinity rules, as in the driver's {@code DeclaredType}. */
+  /**
+   * The families of well-known type names, such as DATE. For other names, the family follows from
+   * SQLite's type affinity rules. The driver's {@code DeclaredType} makes such exceptions too.
+   */
   private static final Map<String, Family> NAMED =
       Map.ofEntries(
           Map.entry("BOOLEAN", BOOLEAN),
@@ -66,8 +69,9 @@ public enum Family {
     if (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) {
       return REAL;
     }
-    // Treat unknown type names, such as UUID and JSON, as ANY. Such a column can hold any type,
-    // because SQLite converts text that looks numeric.
+    // SQLite gives all remaining type names numeric affinity. But a column declared as UUID or
+    // JSON, for example, can hold both strings and numbers, because SQLite converts only text that
+    // looks numeric. Such types are therefore ANY.
     return upper.startsWith("NUM") || upper.startsWith("DEC") ? NUMERIC : ANY;
   }
 

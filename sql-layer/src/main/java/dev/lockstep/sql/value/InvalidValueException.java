@@ -18,13 +18,17 @@ public final class InvalidValueException extends Exception {
   private static final String PREFIX = "lockstep:";
 
   /**
-   * Matches the result of {@link #encoded}. Users can forge such a message, so SQLSTATE classes
-   * that would close a connection are not accepted.
+   * Matches an error message produced by {@link #encoded}, and captures its SQLSTATE and text. Only
+   * harmless SQLSTATEs match, because a user could otherwise forge a message whose SQLSTATE closes
+   * the connection.
    */
   private static final Pattern ENCODED =
       Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01|54000):(.*)", Pattern.DOTALL);
 
-  /** Matches SQLite's message about the invalid JSON path in {@link #raisingSql}. */
+  /**
+   * Matches the error that SQLite reports for an expression from {@link #raisingSql}. That
+   * expression passes the encoded exception as an invalid JSON path, which the group captures.
+   */
   private static final Pattern JSON_PATH_ERROR = Pattern.compile("bad JSON path: '(.*)'");
 
   private final String sqlState;
@@ -47,9 +51,10 @@ public final class InvalidValueException extends Exception {
   }
 
   /**
-   * Returns an SQL expression that fails with this error. SQLite has no function that raises an
-   * error, but it quotes an invalid JSON path in its message. Other programs can therefore read a
-   * view that contains the expression.
+   * Returns an SQL expression that fails with this error when it is evaluated. SQLite has no
+   * function for raising an error. The expression therefore passes the error's text to {@code
+   * json_type} as an invalid path, which SQLite repeats in its own error message. Since that
+   * function is built in, other programs can read a view that contains the expression.
    */
   public String raisingSql() {
     return "json_type('0', " + Coercion.literal(encoded()) + ")";

@@ -6,10 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the CHECK constraint that enforces a column's type in the standard mode. {@link Coercion}
- * converts or refuses values before they are stored; the constraint guarantees the stored form on
- * which arithmetic and comparisons rely. It uses only cheap built-in functions of SQLite, so that
- * other programs can read and write the file.
+ * Builds the CHECK constraint that enforces a column's type in the standard SQL mode. Arithmetic
+ * and comparisons require each type's values to be stored in one format. {@link Coercion} converts
+ * values to that format or rejects them, and the constraint guarantees that nothing else is stored.
+ * The constraint calls only cheap built-in SQLite functions, so other programs can still read and
+ * write the file.
  *
  * <p>The constraint is recognized by an SQL comment inside it. It has no name, because SQLite would
  * report that name for the unnamed constraints that follow it too.

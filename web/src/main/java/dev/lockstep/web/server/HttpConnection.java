@@ -187,7 +187,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     onEventLoop(this::advance);
   }
 
-  /** Sends the last message of a response, and then turns to the next request. */
+  /**
+   * Sends the last part of an HTTP response. If {@code keepAlive} is set, the connection then
+   * handles its next request.
+   */
   void endResponse(HttpObject last, boolean keepAlive, boolean loggedIn) {
     onEventLoop(() -> send(last, keepAlive, loggedIn));
   }

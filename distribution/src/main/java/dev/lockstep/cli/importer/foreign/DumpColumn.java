@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A column defined in a dump, or a domain or enum type whose attributes columns copy. Mutable,
- * because a dump spreads a column's definition over several statements.
+ * A column defined in an SQL dump. This class also represents a user-defined domain or enum type; a
+ * column of such a type copies the type's attributes. Mutable, because a dump spreads a column's
+ * definition over several statements.
  */
 final class DumpColumn {
   private static final Pattern NO_BOOLEAN = Pattern.compile("-[1-9]\\d*|[2-9]|[1-9]\\d+");
@@ -45,10 +46,15 @@ final class DumpColumn {
   /** The sequence that generates the column's values, or null. */
   DumpSequence sequence;
 
-  /** The last value used by the column's sequence before the dump inserts the table's first row. */
+  /**
+   * The value that the column's sequence had reached when the dump started to insert the table's
+   * rows.
+   */
   long counterBeforeRows;
 
-  /** Whether the dump sets this column's default only after inserting rows into the table. */
+  /**
+   * Whether the statement that sets this column's DEFAULT comes after the table's rows in the dump.
+   */
   boolean hasLateDefault;
 
   /** Whether the target database computes the column, so that an INSERT must omit it. */

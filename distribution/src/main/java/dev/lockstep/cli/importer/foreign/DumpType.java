@@ -28,7 +28,7 @@ record DumpType(
    */
   enum Notation {
     PLAIN,
-    /** MySQL's BIT: a string whose bytes are a number. */
+    /** Each value is a number written as a string of raw bytes, as MySQL dumps a BIT column. */
     BITS,
 
     /**
@@ -36,7 +36,10 @@ record DumpType(
      * dump.
      */
     LARGE_OBJECT,
-    /** The notation is unknown, because the dump has the table's rows but not its CREATE TABLE. */
+    /**
+     * It is unknown how the values are encoded, because the dump contains the table's rows but not
+     * its CREATE TABLE.
+     */
     UNKNOWN,
     /** An instant, which is in the dump's time zone unless it has an offset. */
     INSTANT

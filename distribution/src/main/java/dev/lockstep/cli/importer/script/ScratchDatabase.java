@@ -93,9 +93,9 @@ final class ScratchDatabase implements AutoCloseable {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
           error.sqlState().startsWith("42") ? StandardSql.translate(sql, error, connection) : null;
-      // Retry the failed statement only if it translates to a single, different SQLite statement. A
-      // translation into several statements may edit sqlite_schema, which would interfere with the
-      // dump.
+      // SQLite rejected the statement, so try its translation from standard SQL, if that differs.
+      // Give up if the translation has several statements: these may edit sqlite_schema, which
+      // would interfere with the dump.
       if (translation == null || translation.size() > 1 || translation.get(0).equals(sql)) {
         throw e;
       }

@@ -137,7 +137,8 @@ record Definition(String type, String name, String table, String sql) {
     int end = 0;
     for (int i = own; i < tokens.size(); i++) {
       SqlToken token = tokens.get(i);
-      // A CHECK may qualify its columns with the table's name.
+      // A table name can appear as the statement's target, after REFERENCES, or before a dot, as in
+      // CHECK (orders.total > 0).
       boolean isTable =
           i == own
               || token.isName()

@@ -14,8 +14,9 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 
 /**
- * One of the application's processes. It works on the jobs that it finds in the database, writes
- * the reports that no other instance writes, and counts the visits of one user.
+ * One of several processes of the example application, which share a database. Each process runs
+ * scheduled jobs from the database, writes any report that no other process has claimed, and counts
+ * one user's visits in a web session.
  */
 public final class Instance {
   /** The number of reports that each instance tries to write, and of visits that it counts. */
@@ -67,8 +68,9 @@ public final class Instance {
   }
 
   /**
-   * Writes a report unless another instance has locked it. The lock is kept for ten minutes, so
-   * that a slower instance cannot write the same report again.
+   * Writes a report unless another application instance holds the report's ShedLock lock. The lock
+   * stays held for ten minutes, even when the report is done, so that a slower instance does not
+   * write it again.
    */
   private void writeReport(String report, LockingTaskExecutor shedLock) {
     Duration kept = Duration.ofMinutes(10);

@@ -21,7 +21,7 @@ import org.flywaydb.core.api.migration.Context;
  * Loads the Chinook sample data from CSV files on the class path. This migration is written in Java
  * because SQL cannot read those files. Flyway runs it in a transaction, so the load is atomic.
  */
-@SuppressWarnings("checkstyle:TypeName") // Flyway reads version and description from the name.
+@SuppressWarnings("checkstyle:TypeName") // Flyway needs the version in the class name.
 public final class V2__Load_chinook extends BaseJavaMigration {
   /** The tables in foreign key order, parents first. */
   static final List<String> TABLES =

@@ -8,8 +8,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /**
- * Checks that a new node's ports are free before its data directory is created. A node started by
- * mistake with a running node's flags would otherwise claim that identity permanently.
+ * Checks that a new node's ports are free before its data directory is created. This catches an
+ * operator who starts a second node with a running node's options by mistake. Without the check,
+ * the new directory would permanently record the running node's identity.
  */
 public final class PortProbe {
   private PortProbe() {}

@@ -17,9 +17,9 @@ public final class FileDisk implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
   /**
-   * The disk space that preallocating segment files must leave free. On a small disk, the limit is
-   * 1/{@link #FREE_PART} of the disk instead. The node refuses writes only at half this amount, so
-   * preallocation never causes a refusal.
+   * A segment file is preallocated only if this much disk space stays free, or 1/{@link #FREE_PART}
+   * of the disk if that is less. The node starts refusing writes when only half as much is free, so
+   * preallocation alone never makes it refuse writes.
    */
   private static final long FREE_BYTES_MIN = 512L << 20;
 

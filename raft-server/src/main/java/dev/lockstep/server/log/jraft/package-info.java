@@ -1,2 +1,5 @@
-/** Implements the replicated log with SOFAJRaft, called the engine. No other code depends on it. */
+/**
+ * Implements the replicated log with the Raft library SOFAJRaft, which the code calls the "engine".
+ * The rest of Lockstep does not depend on that library.
+ */
 package dev.lockstep.server.log.jraft;

@@ -9,14 +9,17 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The owner of a data directory, as stored in {@code node.properties}.
+ * Identifies the node and cluster to which a data directory belongs. Stored in {@code
+ * node.properties}.
  *
  * @param clusterId distinguishes clusters of the same name
- * @param formerIds the cluster's ids before recoveries from quorum loss
+ * @param formerIds the cluster's earlier ids; it gets a new id whenever it is recovered from the
+ *     loss of a majority
  * @param incarnation a random id of the directory, which changes if the node loses its data
  * @param joined whether the node joined an existing cluster, and so starts with an empty Raft
  *     configuration
- * @param alone whether the node must force itself to be the only voter, until the log records that
+ * @param alone whether such a recovery is in progress; the node then makes itself the only voter,
+ *     until the log records that membership
  */
 public record Identity(
     String cluster,

@@ -28,7 +28,8 @@ public final class LedTerms implements ReplicaListener {
   public static LedTerms watch(String node, Replica replica, ReplicatedLog log) {
     LedTerms terms = new LedTerms(node);
     replica.addListener(terms);
-    // The log is already running, and may have announced a leader before the listener was added.
+    // Record the current leader too. It may have been elected before the listener was added, in
+    // which case no notification will come.
     LogStatus status = log.status();
     terms.leaderChanged(status.leader(), status.term());
     return terms;

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Batches proposals so that they share an fsync, a message and a SQLite transaction. The queue is
- * sent once it holds at least as many proposals as are in flight, so a lone proposal is sent at
- * once. Under load a batch grows to about half of the pending proposals, and is replicated while
- * the previous batch is applied. Proposals with a {@link CommitDelay} instead wait until the
- * earliest deadline in the batch. Thread-safe; preserves the order of {@link #pass}.
+ * Groups Raft proposals into batches that share one fsync, one message and one SQLite transaction.
+ * Thread-safe; proposals keep the order of the calls to {@link #pass}.
+ *
+ * <p>Queued proposals are submitted as soon as there are at least as many of them as there are
+ * submitted but unfinished proposals. On an idle node, a proposal is therefore submitted at once.
+ * Under load, a batch holds about half of all pending proposals, and is replicated while the
+ * previous batch is applied. Proposals with a {@link CommitDelay} instead wait until the earliest
+ * deadline in their batch.
  */
 public final class ProposalBatcher {
   /** Receives batches. May complete proposals synchronously, and must not throw. */
@@ -19,7 +22,7 @@ public final class ProposalBatcher {
     void accept(List<PendingProposal> group);
   }
 
-  /** Runs a task after a while, on another thread; throws nothing. */
+  /** A timer that runs a task on another thread after a delay. Implementations must not throw. */
   public interface Alarm {
     void after(long nanos, Runnable task);
   }
@@ -31,8 +34,8 @@ public final class ProposalBatcher {
   private int underWay;
 
   /**
-   * The most recently queued proposal's rule for how long to wait for other proposals to join its
-   * batch.
+   * Determines how long the batch waits for more proposals. Taken from the most recently queued
+   * proposal.
    */
   private CommitDelay delay = CommitDelay.NONE;
 
@@ -91,9 +94,9 @@ public final class ProposalBatcher {
   }
 
   /**
-   * Submits proposals that have been stuck in the queue since the previous call. Call periodically.
-   * The queue waits for earlier proposals to complete, and would wait forever if SOFAJRaft had
-   * dropped them.
+   * Submits the queued proposals if they were already waiting at the previous call. Call
+   * periodically. This is a safety net: a batch normally waits for earlier proposals to complete,
+   * which never happens if SOFAJRaft has dropped them.
    */
   void sweep() {
     synchronized (this) {
@@ -159,8 +162,8 @@ public final class ProposalBatcher {
 
   private void delayEnded(long due) {
     synchronized (this) {
-      // The timer may have fired before the batch's deadline. Mark the timer as unset so that it
-      // can be scheduled again, unless it belongs to an outdated deadline.
+      // If this timer was set for the current deadline, clear alarmSet. A timer can fire early, and
+      // isDelayed() must then be able to set a new one.
       alarmSet &= due != dueNanos;
     }
     release(false);

@@ -5,9 +5,9 @@ import com.alipay.sofa.jraft.entity.LogId;
 import java.util.List;
 
 /**
- * Caches the last log entry, and earlier ones up to a size limit. SOFAJRaft fetches the last entry
- * for every heartbeat and read, to learn its term. Without the cache, an idle cluster used a third
- * of a core after a 12 MB write. Thread-safe.
+ * Keeps the newest log entries in memory, up to a size limit. The last entry is kept however large
+ * it is, because SOFAJRaft loads it for every heartbeat and read, just to learn its term. Without
+ * the cache, reloading a 12 MB entry cost an idle cluster a third of a core. Thread-safe.
  */
 final class EntryCache {
   private static final int COUNT_MAX = 256;

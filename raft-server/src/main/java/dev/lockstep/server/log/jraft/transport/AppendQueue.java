@@ -101,7 +101,8 @@ final class AppendQueue {
     try {
       executor.execute(() -> handleElsewhere(member, entry));
     } catch (RejectedExecutionException e) {
-      // The server is being closed, or all threads are busy: the leader tries again.
+      // The executor is shutting down or has no free thread. Refuse the request; the leader will
+      // resend it.
       busy = false;
       requests.refuse(entry.answer);
     }

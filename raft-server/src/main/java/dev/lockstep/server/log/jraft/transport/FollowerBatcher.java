@@ -6,10 +6,10 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Batches the log entries for one follower that is not needed for a majority. Under load, requests
- * to that follower are delayed, so that many entries share one message and one fsync. If the other
- * followers stall, commits are held up once, by at most {@link #GATHER_NANOS}, and the batching
- * then stops. Thread-safe.
+ * Sends log entries to one follower in larger batches while the other members already form a
+ * majority. Under load, the leader delays requests to that follower, so that many entries share one
+ * message and one fsync. If another follower stalls, commits need the delayed follower after all.
+ * They then wait once, for at most {@link #GATHER_NANOS}, and the delays stop. Thread-safe.
  */
 final class FollowerBatcher {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
@@ -31,10 +31,11 @@ final class FollowerBatcher {
   }
 
   /**
-   * Returns how long the request may be delayed, or 0 to send it at once.
+   * Returns how long to delay an AppendEntries request so that more entries can be sent together,
+   * or 0 to send it at once.
    *
-   * @param owesAnswerFor tests whether the target follower has unacknowledged entries up to a given
-   *     index
+   * @param owesAnswerFor given a log index, tests whether the follower has yet to acknowledge
+   *     entries up to that index
    */
   synchronized long delayNanos(AppendEntriesRequest request, LongPredicate owesAnswerFor) {
     long committed = request.getCommittedIndex();

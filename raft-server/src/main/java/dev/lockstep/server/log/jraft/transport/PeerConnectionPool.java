@@ -91,8 +91,8 @@ final class PeerConnectionPool {
   }
 
   /**
-   * Closes the connections to peers of another cluster. Called when this member's cluster identity
-   * (lineage) has changed.
+   * Checks again that each connected peer belongs to this member's cluster, and disconnects those
+   * that do not. Called when this member's cluster identity has changed.
    */
   void recognize() {
     connections.values().forEach(PeerConnection::recognize);

@@ -62,7 +62,8 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
   }
 
   /**
-   * A handshake frame that follows the greeting.
+   * Any handshake frame after the initial greeting. Both sides send this type, so the meaning of
+   * its three strings depends on the sender.
    *
    * @param first from the accepting side, the reason for a refusal or an empty string; from the
    *     connecting side, its nonce

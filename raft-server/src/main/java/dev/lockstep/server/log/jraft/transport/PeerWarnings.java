@@ -29,9 +29,10 @@ final class PeerWarnings {
   }
 
   /**
-   * Logs a rate-limited warning about a failed connection.
+   * Logs a warning about a failed connection, unless the same warning was logged recently.
    *
-   * @param who describes the peer; must not include an ephemeral port
+   * @param who describes the peer; must not include an ephemeral port, or repeated warnings would
+   *     not be recognized
    */
   static void warn(String who, Throwable cause) {
     if (cause instanceof PeerProtocolException) {
