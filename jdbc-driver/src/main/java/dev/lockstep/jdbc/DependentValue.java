@@ -20,8 +20,8 @@ interface DependentValue {
     boolean mayStore();
 
     /**
-     * Returns the parameter's type, as the node infers it from the SQL. The result includes
-     * nullability only if the statement writes the parameter to a column.
+     * Returns the parameter's type, which the node infers from the SQL. If the statement stores the
+     * parameter in a column, the result also says whether NULL is allowed.
      */
     ValueInfo info() throws SQLException;
 

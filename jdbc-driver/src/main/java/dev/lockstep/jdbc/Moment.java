@@ -283,7 +283,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Returns the date and time that a timestamp displays in a zone; the inverse of {@link
+   * Converts an instant to the local date and time in the given zone. This is the inverse of {@link
    * #timestamp}.
    */
   static LocalDateTime local(java.util.Date date, ZoneId zone) {
@@ -365,7 +365,8 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
         return false;
       }
     }
-    // Java prints fractional seconds in groups of three digits, and never ends with the group 000.
+    // The driver writes either no fractional seconds or, like Java, whole groups of three digits of
+    // which the last is not 000. For example, it writes .120 but never .12 or .120000.
     return digits < 0 || digits > 0 && digits % 3 == 0 && !text.endsWith("000");
   }
 

@@ -77,8 +77,8 @@ final class DateTimes {
   }
 
   /**
-   * If the expression is a timestamp literal that was translated to local time, returns its
-   * original UTC value. Returns other expressions unchanged.
+   * Undoes the conversion to local time that is wrapped around a timestamp literal with a time
+   * zone, and returns the literal in UTC. Returns any other expression unchanged.
    */
   private static SqlNode inUtc(SqlNode node) {
     return node instanceof SqlCall call && call.operandCount() == 3 && call.operand(2) == LOCAL_TIME
@@ -184,9 +184,10 @@ final class DateTimes {
   }
 
   /**
-   * Translates a cast that is an operand of date arithmetic, for example {@code CAST(x AS DATE)} to
-   * {@code date(x)}. Elsewhere such a cast keeps SQLite's meaning, which is a conversion to a
-   * number.
+   * Replaces a cast to a date or time type with the equivalent SQLite function, for example {@code
+   * CAST(x AS DATE)} with {@code date(x)}. Returns other expressions unchanged. Used only for
+   * operands of date arithmetic; elsewhere the cast is left to SQLite, which converts the value to
+   * a number.
    */
   static SqlNode moment(SqlNode node) {
     if (node.getKind() != SqlKind.CAST

@@ -85,7 +85,8 @@ final class Functions {
   private Functions() {}
 
   /**
-   * Returns a template for the current time with {@code ?1} fractional digits, at most three.
+   * Returns an SQL template that formats the current time. Its placeholder {@code ?1} is the number
+   * of digits wanted for fractional seconds; at most three are produced.
    *
    * @param point the length of the formatted time up to and including the decimal point
    */

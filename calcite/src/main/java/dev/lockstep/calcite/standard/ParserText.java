@@ -21,14 +21,15 @@ import org.apache.calcite.sql.SqlNode;
 public record ParserText(String text, List<Slot> slots) {
 
   /**
-   * The marker for {@code x COLLATE name}, which Calcite cannot parse and therefore receives as the
-   * subscript {@code x['lockstep collate name']}.
+   * Calcite cannot parse {@code x COLLATE name}, so that expression is disguised as the array
+   * access {@code x['lockstep collate name']}. This is the prefix of the string in the brackets.
    */
   private static final String COLLATE = "lockstep collate ";
 
   /**
-   * The marker for {@code x::type}, which Calcite receives as the subscript {@code x['lockstep cast
-   * TYPE']}. A subscript binds as tightly as PostgreSQL's cast.
+   * PostgreSQL's cast {@code x::type} is passed to Calcite disguised as the array access {@code
+   * x['lockstep cast TYPE']}, which has the same operator precedence. This is the prefix of the
+   * string in the brackets.
    */
   private static final String CAST = "lockstep cast ";
 
@@ -149,7 +150,8 @@ public record ParserText(String text, List<Slot> slots) {
           } else if (token.isWord(sql, "GLOB")) {
             out.append("RLIKE");
           } else if (token.isWord(sql, "SUBSTRING") && !hasFrom(index + 1)) {
-            // SUBSTRING with commas instead of FROM is SQLite's own function.
+            // SUBSTRING(x, 1, 2), unlike the standard SUBSTRING(x FROM 1), is a call of SQLite's
+            // built-in function. Use that function's other name, substr, to tell the two apart.
             out.append("substr");
           } else {
             out.append(sql, token.start(), token.end());

@@ -207,8 +207,8 @@ final class CalciteText {
       return i + 2;
     }
     if (sql.is(i, '~')) {
-      // Substitute unary minus for ~: it has the same precedence and also maps integers to
-      // integers.
+      // Write a unary minus in place of the bitwise NOT. Only the result's type matters here, and
+      // both operators have the same precedence and give an integer for an integer.
       out.append(" - ");
       return i + 1;
     }
@@ -239,7 +239,10 @@ final class CalciteText {
     return place;
   }
 
-  /** Writes {@code a -> b} or {@code a ->> b} as an array subscript. */
+  /**
+   * Replaces SQLite's JSON operators with array accesses that Calcite can parse: {@code a ->> b}
+   * becomes {@code a[b]}, and {@code a -> b} becomes {@code a[OFFSET(b)]}.
+   */
   private int writeArrow(int i) throws UntypedException {
     boolean text = sql.follows(i + 2, '>');
     int operand = i + (text ? 3 : 2);
@@ -409,7 +412,10 @@ final class CalciteText {
     return sql.is(name + 1, '(') ? sql.behind(name + 1) : name + 1;
   }
 
-  /** Writes a CAST with its type as a single quoted identifier. */
+  /**
+   * Writes a CAST, quoting the whole type so that Calcite reads it as one name: {@code CAST(x AS
+   * "DECIMAL(10,2)")}. Returns the index of the token after the CAST.
+   */
   private int writeCast(int open) throws UntypedException {
     int behind = sql.behind(open);
     int as = sql.find(open + 1, behind - 1, "AS");

@@ -30,8 +30,8 @@ final class ValueRelType extends RelDataTypeImpl {
   }
 
   /**
-   * Returns an arbitrary type that is valid in a CAST, because Calcite casts the columns of USING
-   * joins.
+   * Always returns BIGINT, whatever the real type is. Calcite casts the columns of a JOIN … USING,
+   * so it needs some type name that is valid in a CAST.
    */
   @Override
   public SqlTypeName getSqlTypeName() {

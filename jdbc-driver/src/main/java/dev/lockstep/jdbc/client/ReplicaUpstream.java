@@ -9,8 +9,9 @@ import java.sql.SQLException;
 /**
  * The connection over which a local replica polls the cluster for changes. Not thread-safe.
  *
- * <p>The connection has its own {@link Cluster} object. That object tracks the newest data that its
- * connections have read, and the replica's polls must not count as reads by the application.
+ * <p>This connection does not share the application's {@link Cluster} object. That object tracks
+ * the newest data that the application has seen, and data that only the replica has fetched must
+ * not count as seen.
  */
 final class ReplicaUpstream implements ReplicaProvider.Upstream {
   private final ClusterClient client;
@@ -36,8 +37,8 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
       if (!client.welcome().clusterId().equals(clusterId)) {
         throw new ReplicaProvider.ClusterReplacedException();
       }
-      // Send a dummy request. A node that supports replicas sends a FeedMoved message before its
-      // first response, and that message sets definitionIndex.
+      // Check that the node supports replicas, by sending a dummy request. Such a node sends a
+      // FeedMoved message before its first response, which sets definitionIndex.
       client.describe("", 0, true);
       if (upstream.definitionIndex < 0) {
         throw DriverSqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");

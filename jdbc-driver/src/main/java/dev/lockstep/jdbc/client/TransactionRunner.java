@@ -198,8 +198,8 @@ final class TransactionRunner {
       ForeignKeysTrial.run(client, state);
     }
     sender.exchange(new SwitchForeignKeysOff(), 0, false);
-    // Update the transaction only after the node has accepted the setting, so that a rejection
-    // leaves the transaction unchanged.
+    // The node has agreed to turn foreign keys off. Only now record that in the open transaction,
+    // which must stay unchanged if the node refuses.
     if (leaves) {
       transaction.leaveForeignKeys();
     }

@@ -194,8 +194,8 @@ public final class Cluster {
   }
 
   /**
-   * Returns whether the topology that a node reported is outdated, because a later Raft term is
-   * already known.
+   * Returns whether a node's report about the leader ({@code said}) is outdated. It is outdated if
+   * the driver already knows of a later Raft term.
    */
   boolean isDeposed(Topology said) {
     lock.lock();
@@ -255,8 +255,9 @@ public final class Cluster {
   }
 
   /**
-   * Records that a connection has seen data as of this Raft log index. Also raises each local
-   * replica's floor, the index that the replica must reach before it answers queries.
+   * Records that a connection has seen data as of this Raft log index. The local replicas in this
+   * process must then reach the index before they answer queries. Each replica's required index is
+   * called its floor.
    *
    * @param ownFloor the floor of the calling connection's own replica, or null. This floor is left
    *     unchanged, because the connection updates it separately

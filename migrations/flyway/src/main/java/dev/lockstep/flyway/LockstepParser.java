@@ -8,9 +8,9 @@ import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.Token;
 
 /**
- * Parses migrations in SQLite's syntax. A migration with {@code PRAGMA foreign_keys} normally runs
- * as one transaction. SQLite ignores that PRAGMA inside a transaction, but Lockstep's driver
- * honours it.
+ * Parses Flyway migrations in SQLite's syntax, and decides whether they can run in a transaction.
+ * Unlike SQLite, Lockstep's driver honours {@code PRAGMA foreign_keys} inside a transaction, so a
+ * migration with that PRAGMA normally still runs in one.
  *
  * <p>However, the driver refuses the PRAGMA after a cascading delete. If a statement that may
  * cascade precedes the first such PRAGMA, and Flyway's {@code mixed} option is on, the migration
@@ -22,9 +22,9 @@ final class LockstepParser extends SQLiteParser {
 
   private final boolean mixed;
 
-  // The script offset of the first statement that may cause a cascading delete; the next field
-  // holds the offset of the first PRAGMA foreign_keys. These are offsets rather than flags, because
-  // Flyway creates one parser per script but may parse that script twice.
+  // The positions in the script of the first statement that may cause a cascading delete, and of
+  // the first PRAGMA foreign_keys. A simple "seen" flag could not tell which comes first, because
+  // Flyway may parse the script twice with the same parser.
   private int firstCascade = Integer.MAX_VALUE;
   private int firstPragma = Integer.MAX_VALUE;
 

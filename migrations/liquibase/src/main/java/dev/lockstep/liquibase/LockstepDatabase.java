@@ -17,13 +17,15 @@ import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
 
 /**
- * Liquibase's database type for Lockstep. {@link SQLiteDatabase} has catalogs but no schemas, so it
- * would mistake the driver's schema {@code main} for a foreign catalog and not find its tables.
+ * Liquibase's database type for Lockstep. Liquibase's own {@link SQLiteDatabase} does not support
+ * schemas. It would take the schema {@code main}, which the driver reports, for another catalog,
+ * and would not find the tables.
  *
- * <p>The short name stays {@code sqlite}, so that change sets with {@code dbms="sqlite"} apply.
- * Liquibase uses only the highest-priority type of each short name, so this class also accepts
- * plain SQLite connections and treats them as its superclass does. Only the SQL generators are
- * shared, because Liquibase caches them by short name.
+ * <p>This type keeps the short name {@code sqlite}, so that change sets with {@code dbms="sqlite"}
+ * apply. Liquibase uses only one type per short name, the one with the highest priority. This class
+ * must therefore also accept plain SQLite connections, for which it behaves like its superclass.
+ * The SQL generators, however, are the same for both kinds of connection, because Liquibase caches
+ * them by short name.
  */
 public final class LockstepDatabase extends SQLiteDatabase {
   private static final String URL_PREFIX = "jdbc:lockstep:";
@@ -86,9 +88,9 @@ public final class LockstepDatabase extends SQLiteDatabase {
   }
 
   /**
-   * Returns the executed change sets, first making sure that a running update holds the lock. Up to
-   * Liquibase 5.0, all threads share one "lock acquired" flag, so a thread may wrongly skip
-   * locking.
+   * Returns the change sets that have been executed. During a Liquibase update, first acquires the
+   * change log lock unless this connection already holds it. Liquibase itself may have skipped that
+   * step, because up to version 5.0 all its threads share one "lock acquired" flag.
    */
   @Override
   public List<RanChangeSet> getRanChangeSetList() throws DatabaseException {

@@ -119,7 +119,7 @@ final class CommandApplier {
     return new AppliedState(index, pending.entry().term(), clock, digest);
   }
 
-  /** Size of the last command's result. */
+  /** Returns the encoded size in bytes of the result of the most recently applied command. */
   int resultBytes() {
     return encoded.size();
   }
@@ -260,15 +260,15 @@ final class CommandApplier {
         pending.outcome() != null ? pending.outcome() : run(pending, script, session, clock);
     result.encode(encoded);
     if (result instanceof LockBusy || result instanceof OverBudget) {
-      // Do not record the write in the session, because it will be retried with the same sequence
-      // number.
+      // The write had no effect and will be retried with the same sequence number. Do not record
+      // that number in the session, or the retry would be taken for a duplicate.
       sessions.update(session.used(clock));
       return result;
     }
     if (pending.command() instanceof ExecuteCommand execute && execute.operationsMax() > 0) {
-      // The leader ran this long write once before proposing it, and kept other entries out of the
-      // log meanwhile. Sessions could not renew the leases of their named locks in that time, so
-      // renew them now.
+      // This is a long write, and the leader blocked the log while it tried the write out. Clients
+      // renew their named locks through the log, so they could not do so in that time. Renew the
+      // locks for them.
       sessions.renewLockHolders(clockBefore, clock);
     }
     SessionValues values = result instanceof Failed ? session.values() : script.values();
@@ -277,8 +277,9 @@ final class CommandApplier {
   }
 
   /**
-   * Stores a command's result in its session without running the command. The leader ran it before
-   * proposing it, and its changes are still in the open SQLite transaction.
+   * Applies a command that this node, as the leader, already executed before proposing it. The
+   * command's changes are still in the open SQLite transaction, so this method only stores its
+   * result in the client's session.
    */
   private CommandResult record(
       PendingCommand pending, ExecutedEntry inPlace, Session session, long sequence, long clock)

@@ -59,8 +59,9 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public static void checkIntegrity(Path file) throws IOException {
     List<String> problems = problems(file, Functions.OF_SQLITE);
-    // Repeat a failed check with Lockstep's SQL functions instead of SQLite's. Earlier versions of
-    // Lockstep used these functions to compute the indexes in plain backups.
+    // If the check fails, repeat it with Lockstep's replacements for SQLite's functions. Older
+    // Lockstep versions used the replacements to compute a backup's indexes, so such a backup is
+    // intact if the second check passes.
     if (!problems.isEmpty() && !problems(file, Functions.OF_A_NODE).isEmpty()) {
       check(file, problems);
     }

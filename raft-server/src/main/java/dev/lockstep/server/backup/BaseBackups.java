@@ -61,8 +61,8 @@ final class BaseBackups implements AutoCloseable {
    */
   private Set<Long> skipped;
 
-  // The log index that the newest base backup must reach. This field and the following fields are
-  // guarded by {@code this}.
+  // A new base backup is due if the newest one does not include this log index. This field and the
+  // following fields are guarded by {@code this}.
   private long indexMin;
   private BackupManifest newest;
   private String failure = "";
@@ -164,15 +164,15 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Requests a new base backup if this node's database is known to be incorrect, since the newest
-   * backup may be incorrect too. The backup is made after the database has been replaced. The
-   * request is stored as a {@link GapMarkers} file, which survives a crash.
+   * If this node's database is known to have wrong content, schedules a new base backup, because
+   * the newest one may have the same wrong content. The new backup is made once the database has
+   * been replaced. A {@link GapMarkers} file records that it is due, even across a crash.
    */
   private void distrust() throws IOException {
     if (!replica.isTrusted()) {
       BackupManifest base = newest();
-      // If no base backup is known, use the replica's applied index. The store may have backups
-      // that have not been listed yet.
+      // The new backup must be later than all existing ones. Even if none is known, the store may
+      // have some that have not been listed yet, so use the applied index in that case.
       GapMarkers.put(directory, (base == null ? replica.appliedIndex() : base.state().index()) + 1);
     }
   }
@@ -205,9 +205,9 @@ final class BaseBackups implements AutoCloseable {
         && replica.appliedIndex() >= Math.max(1, indexMin)
         && (newest == null
             || newest.state().index() < indexMin
-            // Replace an outdated backup only if entries have been applied since startup. A removed
-            // or abandoned node gets no new entries, and a restore would mistake a fresh backup of
-            // its stale data for the newest state.
+            // Replace an outdated backup only if this node has applied new entries since it
+            // started. A node that is no longer part of its cluster applies none. If it made a
+            // backup, a restore would mistake its stale data for the newest state.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
                 && isOutdated(newest)));
   }
@@ -333,8 +333,9 @@ final class BaseBackups implements AutoCloseable {
     int removed = tooOld(bases.stream().map(BackupManifest::time).toList(), Instant.now(), options);
     long oldest = bases.get(removed).state().index();
     String oldestName = ArchiveDirectory.baseName(oldest);
-    // Delete all older backup files, even a database file or manifest whose counterpart is missing.
-    // The names are sorted, so each database file is deleted before its manifest.
+    // Delete the base backups before the oldest one to keep, including incomplete backups that have
+    // only a database file or only a manifest. The names are sorted, so a database file is deleted
+    // before its manifest.
     for (String name : names) {
       if ((ArchiveDirectory.isBase(name) || ArchiveDirectory.isManifest(name))
           && name.compareTo(oldestName) < 0) {
@@ -344,7 +345,8 @@ final class BaseBackups implements AutoCloseable {
     List<String> segments =
         names.stream().filter(name -> ArchiveSegment.previousOf(name) >= 0).toList();
     for (int i = 0; i + 1 < segments.size(); i++) {
-      // A segment without a last index in its name ends where the next segment begins.
+      // Find the segment's last log index. If the file name does not include it, derive it from
+      // where the next segment starts.
       long last = ArchiveSegment.lastOf(segments.get(i));
       if ((last < 0 ? ArchiveSegment.previousOf(segments.get(i + 1)) : last) <= oldest) {
         store.remove(segments.get(i));
@@ -353,10 +355,11 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Returns how many of the oldest base backups may be deleted. A backup expires only if at least
-   * {@code keep} newer backups exist and it is at least {@code keep} backup intervals old. Extra
-   * backups made after gaps in the archive therefore do not displace regular ones. A backup dated
-   * in the future gets the age of its successor.
+   * Returns how many of the oldest base backups may be deleted. A backup must meet two conditions:
+   * at least {@code options.keep()} newer backups exist, and it is at least that many backup
+   * intervals old. The second condition keeps unscheduled backups, which follow gaps in the
+   * archive, from pushing out the regular ones. A backup dated in the future counts as being as old
+   * as the next backup.
    */
   static int tooOld(List<Instant> times, Instant now, ArchiveOptions options) {
     int count = 0;
@@ -369,8 +372,8 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * Returns the milliseconds elapsed since the first timestamp in the list, skipping timestamps in
-   * the future. Returns 0 if all timestamps are in the future.
+   * Returns the age in milliseconds of the first element of {@code times} that is not in the
+   * future, or 0 if there is no such element.
    */
   private static long ageMillis(List<Instant> times, Instant now) {
     return times.stream()

@@ -15,7 +15,7 @@ public interface FileFetcher {
 
         @Override
         public void release(Path file) {
-          // Local files are kept.
+          // A local file is not a downloaded copy, so it must not be discarded.
         }
       };
 

@@ -18,14 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads archive segments from a local staging directory (the spool) to an object store, on a
- * background thread. Thread-safe.
+ * Uploads archive segments (files of log entries) from a local staging directory, the spool, to an
+ * object store. Runs on a background thread. Thread-safe.
  *
- * <p>Objects cannot be appended to, so new entries are uploaded as a new object. The new object
- * also absorbs preceding objects that are no larger, and those are then deleted. This keeps the
- * number of objects small while uploading each entry only a few times, which matters in versioned
- * stores. An object's name determines its content, so delayed requests are harmless. After a
- * restart, the object names and the spool are enough to resume.
+ * <p>An object store cannot append, so new entries become a new object. To keep the number of
+ * objects small, the upload also includes the entries of preceding objects that are no larger than
+ * the new one, and then deletes those objects. Each entry is thus uploaded only a few times, which
+ * matters if the store keeps old versions. Objects with the same name always have the same content,
+ * so a request that arrives late does no harm. After a restart, the object names and the spool show
+ * where to resume.
  */
 final class SegmentUpload implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentUpload.class);
@@ -138,7 +139,8 @@ final class SegmentUpload implements AutoCloseable {
   private boolean carry(Path file) throws IOException {
     long previous = ArchiveSegment.previousOf(file);
     Path copies = spool.resolve(COPIES);
-    // Remove copies left by a killed process.
+    // The upload works on a temporary copy of the file. Delete any such copy that a killed process
+    // has left behind.
     StateCopy.remove(copies);
     try {
       Path copy = PrivateFiles.createDirectories(copies).resolve(file.getFileName());
@@ -158,8 +160,9 @@ final class SegmentUpload implements AutoCloseable {
   }
 
   /**
-   * Uploads the entries of a segment file that are not in the store yet. Preceding objects that are
-   * no larger than the new data are merged into the new object and then deleted.
+   * Uploads those entries of a segment file that are not in the object store yet, as one new
+   * object. To limit the number of objects, the new object also takes in the preceding objects that
+   * are no larger than it, and those are then deleted.
    */
   private void put(Path file, long previous, long last) throws IOException {
     List<String> parts =

@@ -25,8 +25,10 @@ public record CheckpointReport(
   }
 
   /**
-   * Whether another replica got the same command results as this replica. The argument is the
-   * {@link #value} of the other replica's report.
+   * Whether another replica has the same hash of command results as this report. The hash of the
+   * table content is ignored.
+   *
+   * @param value the {@link #value} of the other replica's report
    */
   public boolean hasResultsOf(String value) {
     return value.startsWith(results + "/");

@@ -186,9 +186,10 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Removes a snapshot. The caller must hold this object's lock.
+   * Stops keeping a snapshot. The caller must hold this object's lock.
    *
-   * @return the snapshot if the caller must close it; null if its last user will
+   * @return the snapshot, which the caller must close; or null if it is still being read, in which
+   *     case its last reader closes it
    */
   private Kept giveUp(Kept content) {
     kept.remove(content);

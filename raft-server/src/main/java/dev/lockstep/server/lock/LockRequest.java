@@ -11,11 +11,14 @@ public final class LockRequest {
   public enum Outcome {
     GRANTED,
     /**
-     * The request failed because waiting would cause a deadlock, and none of the locks involved can
-     * be revoked.
+     * The request failed because waiting would cause a deadlock that cannot be resolved by taking a
+     * lock away from its holder.
      */
     DEADLOCK,
-    /** The row is still locked. The request keeps its place if the owner asks again soon. */
+    /**
+     * The wait has ended, but the row is still locked. If the lock is requested again soon, the
+     * request keeps its place in the queue.
+     */
     ASK_AGAIN,
     WITHDRAWN
   }
@@ -38,14 +41,14 @@ public final class LockRequest {
   final long sinceNanos;
 
   /**
-   * The owners whose earlier requests this request may overtake in the queue, to resolve a
-   * deadlock.
+   * This request does not have to queue behind the requests of these lock owners. An owner is added
+   * when waiting behind it would cause a deadlock.
    */
   final Set<LockOwner> passed = new HashSet<>(0);
 
   /**
-   * The conflict that blocks this request, which is its edge in the wait-for graph. Null between
-   * {@link Outcome#ASK_AGAIN} and the owner's retry.
+   * Whom this request is waiting for, and for which lock. These conflicts form the wait-for graph.
+   * Null after a wait has ended with {@link Outcome#ASK_AGAIN}, until the lock is requested again.
    */
   Conflict conflict;
 
@@ -71,8 +74,9 @@ public final class LockRequest {
    */
   Conflict conflictWith(LockRequest earlier) {
     for (Lock wanted : locks) {
-      // A commit lock skips the queue, because finishing the commit frees locks. Any other lock
-      // waits for conflicting earlier requests, including queued commits.
+      // A commit lock never waits for queued requests, because the sooner a commit finishes, the
+      // sooner its locks are free. Every other lock waits behind any earlier request that it
+      // conflicts with, even a commit's.
       for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
         if (wanted.waitsFor(earlier.locks.get(i))) {
           return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);

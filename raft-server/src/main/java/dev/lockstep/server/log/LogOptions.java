@@ -100,14 +100,16 @@ public record LogOptions(
   /** How a starting member chooses its initial Raft configuration. */
   public enum Beginning {
     /**
-     * All members bootstrap with the same list. Later starts read the configuration from the log.
+     * The members form a new cluster together, each starting with the same member list. After a
+     * restart, a member reads the Raft configuration from its log instead.
      */
     TOGETHER,
     /** The Raft configuration is empty until the leader of an existing cluster adds this member. */
     ADDED,
     /**
-     * This member is the only voter, whatever the log says. Used when the other members are lost,
-     * or when a single node has changed its address.
+     * This member makes itself the only voter, ignoring the Raft configuration stored in the log.
+     * Used when the other members are permanently lost, or when a one-node cluster has changed its
+     * address.
      */
     ALONE
   }

@@ -82,8 +82,9 @@ public interface StateMachine {
   }
 
   /**
-   * Whether there is disk space for new entries. If not, the leader continues with the other
-   * members. Called by any thread, for each request with entries; must not block.
+   * Whether this member has disk space for new log entries. If it has none, the leader goes on
+   * replicating to the other members. Called by any thread, for each AppendEntries request that
+   * carries entries; must not block.
    */
   default boolean hasRoom() {
     return true;
@@ -98,9 +99,10 @@ public interface StateMachine {
   }
 
   /**
-   * Returns why the entry must not be appended yet, or empty if it may be. An entry is refused
-   * while some member might be unable to read it. Called by any thread, for each proposal; must not
-   * block.
+   * Checks whether a proposed entry may be appended to the log now. It may not while some member
+   * might be unable to decode it. Called by any thread, for each proposal; must not block.
+   *
+   * @return the reason for refusing the entry, or empty to accept it
    */
   default Optional<String> refusal(byte[] entry) {
     return Optional.empty();
@@ -112,8 +114,9 @@ public interface StateMachine {
   }
 
   /**
-   * Returns the index from which the log must replay entries after a restart, at most {@link
-   * #appliedIndex}. Returns 0 to replay all entries since the last snapshot. Must be cheap.
+   * Returns the log index at which to resume passing entries to this state machine after a restart.
+   * The index must not exceed {@link #appliedIndex}. The value 0 requests all entries since the
+   * last snapshot. Must be cheap.
    */
   default long resumeIndex() {
     return 0;

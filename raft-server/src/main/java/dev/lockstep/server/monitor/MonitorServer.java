@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} over HTTP. It opens
- * before the node, so that a slow start is visible, and has its own threads. Thread-safe.
+ * Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} over HTTP, on its own
+ * threads. This server starts before the rest of the node, so that monitoring can see that the node
+ * is still starting. Thread-safe.
  */
 public final class MonitorServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorServer.class);

@@ -43,8 +43,9 @@ public final class Freshness {
   private final ServedDatabase database;
 
   /**
-   * Records which tables the committed but unapplied log entries write. Created when a waiting read
-   * finds that applying makes no progress; null until then.
+   * Tracks which tables will be changed by log entries that are committed but not applied yet, so
+   * that reads of other tables need not wait. Null until a waiting read first notices that the node
+   * is slow to apply an entry.
    */
   private volatile UnappliedWrites unapplied;
 
@@ -99,8 +100,8 @@ public final class Freshness {
     if (queries != null && !read.applied.isDone()) {
       StateVersion sufficient = awaitOrPass(request, read, queries);
       if (sufficient != null) {
-        // The read may proceed because the unapplied writes do not touch its tables. Other tables
-        // may be stale, so do not record the whole node as up to date.
+        // The unapplied writes do not touch this read's tables, so stop waiting. Leave
+        // freshSinceNanos unchanged, because other tables may still be out of date.
         read.withdraw.run();
         return sufficient.index();
       }
@@ -117,11 +118,11 @@ public final class Freshness {
   }
 
   /**
-   * Waits until the read index is applied, or until it is clear that the unapplied log entries do
-   * not affect the queries. The latter is checked whenever applying stalls.
+   * Waits until this node has applied the log up to the read index. If applying is slow, checks
+   * whether the remaining entries affect the queries at all, and stops waiting if they do not.
    *
-   * @return an earlier state in which the queries return the same results as at the read index, or
-   *     null if the caller must wait for that index
+   * @return the database version on which the queries may already run; or null if there is no such
+   *     shortcut, and the caller must wait for the read index
    */
   private StateVersion awaitOrPass(Request request, ReadIndex read, Plan queries) {
     BooleanSupplier wanted = () -> !read.applied.isDone();
@@ -201,12 +202,18 @@ public final class Freshness {
 
   /** Receives the result of one read-index request. */
   private static final class ReadIndex implements ReplicatedLog.ReadIndexCompletion {
-    /** Completed with null when the index is applied, or with the reason why it will not be. */
+    /**
+     * Completes with null once this node has applied the log up to the read index, or with the
+     * failure if the read-index request fails.
+     */
     final CompletableFuture<LogFailure> applied = new CompletableFuture<>();
 
     volatile long index;
 
-    /** Cancels the wait for the read index. Null until the index is known. */
+    /**
+     * Tells the log that this read no longer waits for {@code index} to be applied. Null until the
+     * log has reported that index.
+     */
     volatile Runnable withdraw;
 
     @Override

@@ -8,9 +8,10 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * A read-only connection in the {@link ReaderPool}. Opening a snapshot costs as much as a key
- * lookup, so consecutive queries share a snapshot while there are no writes. Sharing stops during
- * writes, because open snapshots prevent WAL resets. Not thread-safe.
+ * A read-only SQLite connection in the {@link ReaderPool}. Starting a read transaction (a snapshot)
+ * costs as much as a lookup by key, so consecutive queries reuse one while the database is not
+ * changing. While writes occur, each query ends its snapshot, because an open snapshot keeps SQLite
+ * from resetting the write-ahead log. Not thread-safe.
  */
 final class PooledReader {
   /**
@@ -30,7 +31,10 @@ final class PooledReader {
 
   private long queries;
 
-  /** Whether the SQLite connection still has the snapshot {@link #found} open. */
+  /**
+   * Whether the SQLite connection has an open read transaction. If so, {@link #found} describes the
+   * snapshot that it sees.
+   */
   private boolean pinned;
 
   PooledReader(Path file) throws SQLException {
@@ -47,8 +51,11 @@ final class PooledReader {
   }
 
   /**
-   * Opens or reuses a database snapshot for one request. Throws if the snapshot is older than the
-   * log index {@code indexMin}, or if {@code health} reports a failure.
+   * Starts a read transaction for one request, or reuses the one that is still open.
+   *
+   * @param indexMin the log index that the transaction's snapshot must include; otherwise this
+   *     method throws
+   * @param health supplies a failure if the request must be refused
    */
   PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
     if (pinned) {

@@ -36,7 +36,10 @@ final class UnappliedWrites {
   private final LongFunction<ByteBuffer> log;
   private final ReentrantLock examining = new ReentrantLock();
 
-  /** For each table, the first entry that writes it. Complete up to {@link #examinedIndex}. */
+  /**
+   * Maps each table to the log index of the first unapplied entry that writes to it. Entries after
+   * {@link #examinedIndex} may not be included yet.
+   */
   private final Map<String, Long> firstWrites = new ConcurrentHashMap<>();
 
   private volatile long examinedIndex;
@@ -49,16 +52,18 @@ final class UnappliedWrites {
   private boolean atBarrier;
 
   /**
-   * Whether one of the unapplied log entries adds a unique key. The key may change which tables
-   * later writes affect, so analyzing them under the current schema is unreliable. Guarded by
-   * {@code examining}.
+   * Whether an unapplied log entry adds a unique key to the schema. Writes after that entry may
+   * affect other tables than the current schema suggests, so all reads must wait for those writes.
+   * Guarded by {@code examining}.
    */
   private boolean hasNewUniqueKey;
 
   /**
-   * Creates a tracker for the log entries after the given state.
+   * Creates a tracker for the log entries that have not been applied yet.
    *
-   * @param log reads an entry, like {@link dev.lockstep.server.log.ReplicatedLog#committedCommand}
+   * @param state the database's current version; tracking starts after its log index
+   * @param log returns the committed command at a log index, like {@link
+   *     dev.lockstep.server.log.ReplicatedLog#committedCommand}
    */
   UnappliedWrites(StateVersion state, StatementAnalyzer analyzer, LongFunction<ByteBuffer> log) {
     this.state = state;
@@ -72,10 +77,12 @@ final class UnappliedWrites {
   }
 
   /**
-   * Returns whether it is certain that no entry up to the read index changes the queries' results.
-   * May block on disk I/O, but never waits for another read.
+   * Returns true if the unapplied log entries up to {@code readIndex} certainly do not write to any
+   * table that the queries read. May block on disk I/O, but never waits for another thread that is
+   * examining entries.
    *
-   * @param wanted polled before each statement is analyzed; false stops the examination
+   * @param wanted tells whether the caller still needs the answer; checked before each statement is
+   *     analyzed
    */
   boolean leaveAlone(Plan queries, long readIndex, BooleanSupplier wanted) throws SQLException {
     Set<String> tables = tablesOf(queries);
@@ -128,7 +135,8 @@ final class UnappliedWrites {
     if (entry == null) {
       return false;
     }
-    // Make all reads wait for this entry unless the examination below succeeds.
+    // Assume for now that the entry's tables cannot be determined, so that all reads must wait for
+    // it. The flag is cleared below if they can.
     atBarrier = true;
     List<StatementCommand> statements = statementsOf(entry);
     if (statements == null) {
@@ -152,8 +160,9 @@ final class UnappliedWrites {
   }
 
   /**
-   * Decodes a log entry's statements. Returns null if reads must always wait for the entry, because
-   * of its size or type.
+   * Returns the SQL statements in a log entry. Returns null if the entry is too large to decode, or
+   * is a type of command that could affect any query. All reads must then wait until the entry is
+   * applied.
    */
   private static List<StatementCommand> statementsOf(ByteBuffer entry) {
     if (!entry.hasRemaining()) {

@@ -6,16 +6,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Ensures that a request is answered exactly once, although its normal completion may race with an
- * abort by a cancel, a timeout, an operator or a disconnect. The request moves atomically between
- * these states:
+ * Ensures that a request is answered exactly once. Its normal completion may race with a call of
+ * {@link #end}, which aborts it after a cancel, a timeout, a disconnect or an operator's command.
+ * The effect of an abort depends on the request's state, which changes atomically:
  *
  * <ul>
- *   <li><i>waiting</i>: no thread is working. {@link #end} dequeues the request and answers it.
- *   <li><i>running</i>: {@link #end} interrupts the worker, which rolls back and answers.
- *   <li><i>deciding</i>: one party owns the answer, such as the log for a proposed write. {@link
- *       #end} is only recorded, in case the log returns the write unapplied.
- *   <li><i>answered</i>.
+ *   <li><i>waiting</i>: no thread is executing the request. An abort removes it from its queue and
+ *       answers it.
+ *   <li><i>running</i>: an abort interrupts the worker, which rolls back and answers.
+ *   <li><i>deciding</i>: it is too late to abort, for example because the write has been proposed
+ *       to the log. An abort is only recorded, in case the write is not executed after all.
+ *   <li><i>answered</i>: an abort does nothing.
  * </ul>
  *
  * <p>Thread-safe. Blocks only while another thread delivers an interrupt.
@@ -24,13 +25,15 @@ public final class RequestOutcome {
   /** Delivers a request's answer to the client. */
   public interface Recipient {
     /**
-     * Signals that the answer is available from {@link #given}. Called once, by the answering
-     * thread.
+     * Called once when the request has been answered, on the thread that answered it. The
+     * implementation gets the answer from {@link #given}.
      */
     void settled();
   }
 
-  /** The abort handler of a request that waits without a thread. */
+  /**
+   * A callback for aborting a request that no thread is executing, such as a request in a queue.
+   */
   public interface Waiting {
     /**
      * Called when the waiting request is aborted. The implementation must remove the request from
@@ -43,18 +46,23 @@ public final class RequestOutcome {
   private record Running(Runnable interrupt) {}
 
   /**
-   * The state of a request that was aborted while running. The aborting thread holds this object's
-   * monitor while it runs the interrupt action.
+   * The state of a request that was aborted while a worker was executing it. The aborting thread
+   * synchronizes on this record while it runs {@code interrupt}, so that the worker can wait for
+   * that call to finish.
    */
   private record Interrupted(Runnable interrupt, Failure why) {}
 
   /**
-   * The state of a request that was aborted too late to be stopped, for example after its write was
-   * proposed to the Raft log. The reason is kept in case the write is not executed after all.
+   * The state of a request whose cancel or timeout came too late, for example after its write was
+   * proposed to the Raft log. If the write ends up not being executed, the client gets the error
+   * {@code why}.
    */
   private record Regretted(Failure why) {}
 
-  /** The default waiting state, in which an abort answers the request at once. */
+  /**
+   * The state of a waiting request that has no abort handler of its own. If such a request is
+   * aborted, the client gets the error at once.
+   */
   private static final Waiting WAITING = why -> {};
 
   /** The state in which the worker has finished or rolled back, and is about to answer. */
@@ -92,8 +100,9 @@ public final class RequestOutcome {
   // ---- for the executing thread
 
   /**
-   * Marks the request as waiting without an abort handler, so that an abort answers it immediately.
-   * Returns false if the request is already {@link #over}.
+   * Records that the request is waiting and no thread is executing it. If the request is aborted in
+   * this state, the client gets the error at once. Returns false if the request is already {@link
+   * #over}.
    */
   public boolean await() {
     return goOn(WAITING);
@@ -110,11 +119,13 @@ public final class RequestOutcome {
   }
 
   /**
-   * Enters the running state.
+   * Records that the calling thread starts executing the request.
    *
-   * @param interrupt stops the work; may be called repeatedly until {@link #stop}
-   * @return false if the request is over. If it was interrupted, the caller must answer with the
-   *     result of {@link #stop}
+   * @param interrupt called to stop the execution if the request is aborted, possibly several
+   *     times, until the caller calls {@link #stop}
+   * @return false if the request must not run, because it is already answered, claimed or
+   *     interrupted. In the last case, the caller must answer with the failure that {@link #stop}
+   *     returns
    */
   public boolean run(Runnable interrupt) {
     return goOn(new Running(interrupt));
@@ -136,9 +147,10 @@ public final class RequestOutcome {
   }
 
   /**
-   * Leaves the running state. From now on only the caller may {@link #answer}.
+   * Called by the worker thread when it has stopped executing the request. The request can then no
+   * longer be interrupted, and only the caller may {@link #answer} it.
    *
-   * @return the reason for an interrupt, or null if there was none
+   * @return why the request was interrupted, or null if it was not
    */
   public Failure stop() {
     Object now = state.get();
@@ -188,11 +200,12 @@ public final class RequestOutcome {
   // ---- for the party that has claimed the right to answer
 
   /**
-   * Claims the exclusive right to answer the request. Afterwards only {@link #decide} can answer,
-   * and an abort is merely recorded.
+   * Reserves the right to answer the request for the caller, who must later call {@link #decide}.
+   * From now on, a cancel or timeout is recorded but does not end the request.
    *
    * @return false if the request is already answered, interrupted or claimed. The caller must then
-   *     not propose the request's write, since the client may be told that it failed
+   *     not propose the request's write to the log, since the client may be told that the write
+   *     failed
    */
   public boolean claim() {
     return goOn(DECIDING);
@@ -211,8 +224,8 @@ public final class RequestOutcome {
   }
 
   /**
-   * Returns the reason for an abort that came too late, because the right to answer the request was
-   * already claimed. Returns null if there was no such abort.
+   * Returns the error of a cancel, timeout or other abort that had no effect because it came after
+   * {@code claim()}. Returns null if there was none.
    */
   public Failure regret() {
     return state.get() instanceof Regretted regretted ? regretted.why() : null;
@@ -231,7 +244,11 @@ public final class RequestOutcome {
 
   // ---- for any thread
 
-  /** Aborts the request with the given failure, if the request's current state allows that. */
+  /**
+   * Aborts the request: a waiting request is ended with {@code why}, and a running request is
+   * interrupted. If it is too late to abort, for example because the write has been proposed, the
+   * request's answer is left to the code that is handling it.
+   */
   public void end(Failure why) {
     while (true) {
       Object now = state.get();

@@ -46,8 +46,8 @@ final class LargeResults {
   private List<ScriptStep> replayed;
 
   /**
-   * Whether the current request's result must fit in one response. Set when the client would rather
-   * stream a large result than have it written to a temporary file.
+   * If true, a result of the current request that is too large for one response fails instead of
+   * being written to a temporary file. Set when the client prefers to stream such a result.
    */
   private boolean fitsAnswer;
 
@@ -70,8 +70,11 @@ final class LargeResults {
   }
 
   /**
-   * Returns the destination for the oversized result of the request at this position in the
-   * transaction, or null if the request should fail as too large.
+   * Decides where to write a result that is too large for one response; normally that is a
+   * temporary file.
+   *
+   * @param step the position, within the transaction, of the request that produces the result
+   * @return the destination, or null if the request should fail because of the result's size
    */
   RowSink sinkOf(int step) {
     if (fitsAnswer) {

@@ -89,8 +89,8 @@ public final class Steps {
   }
 
   /**
-   * The analysis and plan of a single-statement request, made in advance against the committed
-   * schema.
+   * The result of planning a single-statement request before it runs, which shows whether sequence
+   * values must be reserved for it. The plan is based on the committed schema.
    */
   private record Foreseen(Analysis analysis, Plan plan) {}
 
@@ -123,10 +123,11 @@ public final class Steps {
   }
 
   /**
-   * Reserves in advance the sequence values that a statement is known to need. Otherwise the
-   * statement would fail for lack of values and have to run again.
+   * Reserves the sequence values that a statement is known to need, before it runs. Without them
+   * the statement would fail and have to be retried.
    *
-   * @return the response if the statement only asks for a sequence's next value, otherwise null
+   * @return null if the statement must still be run. A statement that only asks for a sequence's
+   *     next value is answered here, and its response is returned
    */
   private ServerMessage reserve(Foreseen foreseen, SequenceSteps sequences, boolean isLong)
       throws RefusedException, SQLException {
@@ -136,8 +137,8 @@ public final class Steps {
     }
     Plan.Statement only = plan.statements().get(0);
     SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
-    // Find out which sequences the statement uses. A long transaction consults only the analyzer's
-    // cache, and starts no new analysis.
+    // Find out which sequences the statement uses. In a long transaction, use only a cached
+    // analysis of the statement; access is null if there is none.
     StatementAnalyzer analyzer = database.analyzer();
     RowAccess access =
         isLong ? analyzer.rowAccessIfKnown(only.analyzed()) : analyzer.rowAccess(only.analyzed());
@@ -326,8 +327,8 @@ public final class Steps {
       transaction.beginRequest(request);
       ServerMessage answer = transaction.withLocks(request, interrupt, work);
       Failure ended = request.leave();
-      // If the statements were recorded in the transaction, the client must get their result even
-      // though the request was aborted.
+      // An aborted request normally gets the abort's error. But a Stepped answer means that its
+      // statements are already part of the transaction, so the client must get their result.
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
@@ -368,8 +369,8 @@ public final class Steps {
       if (e.probe() == null) {
         throw e;
       }
-      // Planning failed because of the schema, but a recheck shows that the problem is gone. Plan
-      // again.
+      // The error was caused by the schema, such as a missing table, but refusal() could not
+      // reproduce it. The schema may have changed in between, so plan the statement again.
       plan = plan(execute, transaction.provisional());
     }
     ModeAnswers.attach(request, plan);
@@ -421,8 +422,9 @@ public final class Steps {
   }
 
   /**
-   * Whether the query must run on a separate SQLite connection instead of the write connection.
-   * This applies to certain queries of node-specific values, such as queries of system tables.
+   * Whether a transaction's query must run on a separate SQLite connection rather than the write
+   * connection. That is so for queries of system tables, and for some other queries whose results
+   * differ from node to node.
    */
   private static boolean runsBeside(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
@@ -453,8 +455,10 @@ public final class Steps {
   }
 
   /**
-   * Records a schema-dependent error, such as a missing table, in the transaction. The error tells
-   * the client something about the database, so it must be validated at commit like a query result.
+   * Handles a statement that was rejected because of the schema, for example because a table is
+   * missing. The client learns something about the database from such an error, as from a query.
+   * This method therefore adds a query that reproduces the error to the transaction, so that the
+   * commit can check that the error still occurs.
    *
    * @return null if the error does not depend on the schema, or no longer occurs
    */

@@ -23,8 +23,9 @@ import java.util.function.Supplier;
  */
 public final class PendingWrite implements CommandProposal {
   /**
-   * The callbacks of a write's proposer. One of the completion methods is called, once, on the
-   * apply thread or a log thread, and must not block.
+   * Tells the code that proposed a write what became of it. For each proposal, one of {@code
+   * ended}, {@code notDone} and {@code returned} is called, once. The call is made on the apply
+   * thread or a thread of the Raft log, and must not block.
    */
   public interface Proposer {
     /**
@@ -50,14 +51,14 @@ public final class PendingWrite implements CommandProposal {
     }
 
     /**
-     * Called when the write went through the log without effect, because a named lock was busy or
-     * the write exceeded its limit on SQLite operations. The write may be proposed again under the
-     * same sequence number.
+     * Called when the write's log entry was applied but changed nothing, because a named lock was
+     * busy or the write exceeded its limit on SQLite operations. The write may be proposed again
+     * with the same sequence number. The request's timeout keeps running.
      *
-     * <p>An implementation must first call {@code RequestOutcome.takeBack}; until then, cancels and
-     * timeouts have no effect. If that call reports an abort, answer with {@code
-     * RequestOutcome.decide}. Otherwise call {@code RequestOutcome.run} before any further work,
-     * and {@code RequestOutcome.claim} before proposing again. The request's timeout keeps running.
+     * <p>An implementation must first call {@code RequestOutcome.takeBack}, which lets cancels and
+     * timeouts take effect again. If that call returns a failure, the request was aborted: answer
+     * it with {@code RequestOutcome.decide}. Otherwise, call {@code RequestOutcome.run} before
+     * doing more work, and {@code RequestOutcome.claim} before proposing the write again.
      */
     default void returned(Request request, CommandResult why) {
       throw new IllegalStateException("a command that does not wait came back with " + why);
@@ -151,9 +152,9 @@ public final class PendingWrite implements CommandProposal {
       request.outcome().decide(Failures.UNANSWERED);
       throw e;
     } finally {
-      // Unregister the write only after the callback, which may queue it for another attempt.
-      // Otherwise a client's retry could find no pending attempt, and report a failure for a write
-      // that is applied later.
+      // Keep the write registered as pending until the proposer's callback has returned, because
+      // the callback may queue another attempt. If a client's retry arrived in a gap between the
+      // two, it could be told that the write failed, although the write is applied later.
       room.ended(this);
     }
   }

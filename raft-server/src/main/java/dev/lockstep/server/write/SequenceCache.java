@@ -22,9 +22,9 @@ final class SequenceCache {
   static final long IDLE_COUNT = 1_000;
 
   /**
-   * How many values to reserve from a recently used sequence before a long transaction blocks other
-   * writes. By default the blocking lasts at most 10 seconds, so this allows 10,000 values per
-   * second.
+   * How many values of a recently used sequence are put in the cache. They must last while a long
+   * transaction blocks other writes, by default for up to 10 seconds. This count therefore allows
+   * 10,000 values per second.
    */
   static final long BUSY_COUNT = 100_000;
 
@@ -78,13 +78,14 @@ final class SequenceCache {
   }
 
   /**
-   * Takes {@code count} values from the cache. If the cache is about to be filled, the request is
-   * deferred until then. Calls exactly one of the two callbacks, which must not block.
+   * Gets {@code count} values of a sequence, from the cache if possible. If the cache is about to
+   * be filled, the attempt is postponed until then. Exactly one of the two callbacks is called, and
+   * it must not block.
    *
-   * @param got receives the cached values
-   * @param propose allocates the values through the log if the cache has too few. It runs under
-   *     this object's lock; otherwise a long transaction could start blocking the log first, and
-   *     the allocation would wait for it
+   * @param got receives the values if the cache has enough
+   * @param propose otherwise allocates the values through the Raft log. It runs under this object's
+   *     lock, so that no long transaction can block the log between the cache miss and the
+   *     allocation
    */
   synchronized void take(String sequence, long count, Consumer<NumberRange> got, Runnable propose) {
     if (askedNanos.size() > SEQUENCES_MAX) {
@@ -104,9 +105,10 @@ final class SequenceCache {
   }
 
   /**
-   * Announces that the cache is about to be filled, which makes requests wait for the values. Call
-   * before blocking other writes; otherwise a request could try to allocate values through the
-   * blocked log. On success, the caller must call {@link #close} later.
+   * Makes requests for sequence values wait until the cache has been filled. A long transaction
+   * must call this before it blocks other writes to the log. Otherwise a request could find the
+   * cache empty, and get stuck allocating values through the blocked log. If this method returns
+   * true, the caller must call {@link #close} later.
    *
    * @return false if the cache is already in use
    */

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An SQL INTERVAL value. Days are stored as microseconds, because every UTC day has 24 hours. */
+/**
+ * An SQL INTERVAL value, as months plus microseconds. Months are kept apart because their length
+ * varies. Days are included in {@code micros}, because every day in UTC has 24 hours.
+ */
 public record CalendarInterval(long months, long micros) {
   public static final long SECOND_MICROS = 1_000_000;
   static final long MINUTE_MICROS = 60 * SECOND_MICROS;

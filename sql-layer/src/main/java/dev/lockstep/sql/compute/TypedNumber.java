@@ -21,8 +21,8 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   enum Kind {
     INTEGER,
     /**
-     * A decimal whose type is known only at run time. SQLite receives it as a REAL even if it is
-     * whole, to distinguish it from an integer.
+     * A number that turned out to be a decimal only at run time. It is passed to SQLite as a REAL
+     * even if it is whole, so that it is not later mistaken for an integer.
      */
     DYNAMIC_DECIMAL,
     DECIMAL,
@@ -135,9 +135,10 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   }
 
   /**
-   * Divides and rounds to the same scale as PostgreSQL, which keeps at least 16 digits and counts
-   * digits in groups of four. With any other scale, {@code floor(10 / 3.0 * 3)} or a difference of
-   * quotients would not give PostgreSQL's result.
+   * Divides two decimals, and rounds the quotient to as many decimal places as PostgreSQL would.
+   * PostgreSQL keeps at least 16 significant digits, and counts digits in groups of four. The
+   * rounding must match exactly, or expressions such as {@code floor(10 / 3.0 * 3)} would give
+   * different results.
    */
   private static BigDecimal quotient(BigDecimal dividend, BigDecimal divisor) {
     int groups = groups(dividend) - groups(divisor);

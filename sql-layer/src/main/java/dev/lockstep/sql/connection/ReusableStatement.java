@@ -37,8 +37,8 @@ public final class ReusableStatement {
   }
 
   /**
-   * Runs the query and returns its value like {@link #queryLong}, but leaves the query open until
-   * {@link #reset}.
+   * Runs the query and returns its single value. Unlike {@link #queryLong}, leaves the SQLite
+   * statement active; the caller must end it with {@link #reset}.
    */
   long startLong() throws SQLException {
     return Stepping.startLong(open());

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Creates the TEMP triggers (for INSERT, UPDATE and DELETE) that record a table's changes in its
- * change feeds. SQLite fires TEMP triggers before the user's triggers, but in no fixed order among
- * themselves. To keep the order deterministic, each trigger writes to all feeds of the table.
+ * Creates the TEMP triggers that record a table's changes in its change feeds: one each for INSERT,
+ * UPDATE and DELETE. SQLite fires TEMP triggers before the user's triggers. A single trigger writes
+ * to all feeds of the table, because SQLite would fire separate TEMP triggers in no fixed order.
  */
 final class CaptureTriggers {
   /**

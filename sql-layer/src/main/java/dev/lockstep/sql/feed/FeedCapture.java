@@ -22,8 +22,9 @@ public final class FeedCapture {
   private final Connection connection;
 
   /**
-   * Caches the rules that decide how to capture rows deleted by REPLACE. The key is whether foreign
-   * keys are enforced.
+   * Caches the objects that decide whether a statement needs recursive triggers in order to record
+   * the rows that REPLACE deletes. There is one for foreign keys turned on (key {@code true}) and
+   * one for off.
    */
   private final Map<Boolean, ReplaceRule> replaceRules = new HashMap<>();
 
@@ -102,8 +103,8 @@ public final class FeedCapture {
       rule = new ReplaceRule(connection);
       replaceRules.put(writer.enforcesForeignKeys(), rule);
     }
-    // Set the flag first: needsRecursion() briefly enables recursive triggers, and could leave them
-    // enabled if it throws.
+    // If needsRecursion() throws, it may leave recursive triggers enabled. Set the flag beforehand,
+    // so that the next call of this method turns them off.
     recursive = true;
     recursive = rule.needsRecursion(sql);
     if (recursive) {
@@ -118,9 +119,10 @@ public final class FeedCapture {
   }
 
   /**
-   * Throws if a trigger on a sequence table uses REPLACE on a table that has a change feed. The
-   * feed would miss the replaced rows: {@code nextval()} fires the trigger from a nested statement,
-   * which does not pass through {@link #beginReplace}.
+   * Rejects a schema in which a change feed would miss deleted rows. That happens if a sequence's
+   * table has a trigger, and the trigger runs REPLACE on a table with a feed. Rows deleted by
+   * REPLACE are recorded only after a call of {@link #beginReplace}, and {@code nextval()} updates
+   * the sequence's table without that call.
    */
   public void checkSequenceTriggers() throws SQLException, StatementException {
     String triggered =
@@ -135,7 +137,10 @@ public final class FeedCapture {
     }
   }
 
-  /** Removes a feed's changes up to a position. Does nothing if the feed or position is gone. */
+  /**
+   * Deletes the old changes of the named change feed, up to {@code position}. Does nothing if the
+   * feed no longer exists or no longer contains that position.
+   */
   public void trim(String name, long position) throws SQLException {
     for (Feed feed : feeds()) {
       if (SqlNames.same(feed.name(), name)) {

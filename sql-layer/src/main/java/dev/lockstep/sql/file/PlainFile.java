@@ -27,8 +27,10 @@ public final class PlainFile {
   private PlainFile() {}
 
   /**
-   * Drops and securely erases Lockstep's tables in a private copy, preserving rowids. The resulting
-   * file needs no WAL, and its indexes match SQLite's built-in functions.
+   * Converts a copy of the database to a plain SQLite file, in place. Nobody else may be using the
+   * copy. Lockstep's tables are dropped and their data is overwritten; the other tables keep their
+   * rowids. Afterwards the file needs no write-ahead log, and its indexes hold the values that
+   * SQLite's built-in functions compute.
    */
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);

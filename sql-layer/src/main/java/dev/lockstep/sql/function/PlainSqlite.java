@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An empty database with SQLite's built-in functions. The replacement functions delegate to it
- * after removing non-deterministic arguments, so that their results match SQLite's.
+ * Gives access to SQLite's original built-in functions, through an empty in-memory database.
+ * Lockstep overrides some of those functions to make them deterministic. An override replaces the
+ * non-deterministic arguments and then calls the original here, so that its result matches
+ * SQLite's.
  */
 final class PlainSqlite implements AutoCloseable {
   /**

@@ -5,13 +5,16 @@ package dev.lockstep.sql.program;
  * zone.
  */
 public enum DateUse {
-  /** The statement calls no date or time function. */
+  /** The statement calls no date or time function, so the client's time zone cannot affect it. */
   NONE,
   /**
-   * The statement calls a date function; a time zone modifier could only come from a parameter or
-   * row.
+   * The statement calls a date function, but does not mention the modifiers {@code localtime} or
+   * {@code utc}. It could still get one of them from a parameter or a column.
    */
   POSSIBLE,
-  /** The statement calls a date function and contains {@code localtime} or {@code utc}. */
+  /**
+   * The statement calls a date function, and explicitly mentions {@code localtime} or {@code utc},
+   * the modifiers that make SQLite convert between time zones.
+   */
   NAMED
 }

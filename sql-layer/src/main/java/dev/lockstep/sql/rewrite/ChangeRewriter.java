@@ -48,8 +48,9 @@ final class ChangeRewriter {
             : insert.columns();
     QueryTree rows = insert.rows();
     if (rows != null && rows.hasIndependentResults()) {
-      // Convert each value directly in the VALUES or SELECT list instead of in an enclosing query.
-      // Values are then rounded only once, and parameters need no conversion function in the SQL.
+      // Convert each value to its column's type right where it appears in the VALUES or SELECT
+      // list, rather than in a query wrapped around that list. This way a value is rounded only
+      // once, and a parameter needs no conversion function in the SQL.
       NameScope scope = queries.with(rows.with(), outer);
       for (QueryTree.Select row : rows.selects()) {
         assign(names, RowOperand.of(queries.values(row, scope)));
@@ -109,10 +110,11 @@ final class ChangeRewriter {
   }
 
   /**
-   * Rewrites {@code SET balance = balance - ?} to arithmetic on whole units, such as cents. The
-   * general form would call a Java function on every replica.
+   * Optimizes an assignment of the form {@code SET balance = balance - ?} on a decimal column. The
+   * rewritten SQL calculates in whole multiples of the column's smallest unit, such as cents.
+   * Ordinary decimal arithmetic would call a Java function on every replica.
    *
-   * @return false if the assignment has another form
+   * @return false if the optimization does not apply
    */
   private boolean rewriteDecimalIncrement(Assignment assignment, NameScope scope)
       throws StatementException, SQLException {
@@ -141,9 +143,9 @@ final class ChangeRewriter {
   }
 
   /**
-   * Returns whether a column's CHECK can be relied on to reject a bad value. Under OR IGNORE it
-   * cannot, because a failed CHECK only skips the row. A trigger may inherit OR IGNORE from the
-   * statement that fires it.
+   * Returns whether a value that violates a column's CHECK constraint is certain to fail this
+   * statement. With OR IGNORE, SQLite would only skip the row. The same can happen inside a
+   * trigger, which inherits OR IGNORE from the statement that fires it. A view has no constraints.
    */
   private boolean checksReject() {
     return !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;

@@ -28,7 +28,10 @@ final class DateTimeRules {
   private static final Map<String, Long> FRACTIONAL_FIELDS =
       Map.of("epoch", 1_000_000L, "second", 1_000_000L, "millisecond", 1_000L);
 
-  /** Maps each EXTRACT field to the SQL suffix that computes it from a duration in microseconds. */
+  /**
+   * For each EXTRACT field, the SQL to append to a duration in microseconds to get that field. For
+   * example, appending {@code / 60000000 % 60} gives the minutes.
+   */
   private static final Map<String, String> DURATION_FIELDS =
       Map.of(
           "epoch", "",
@@ -55,8 +58,9 @@ final class DateTimeRules {
   }
 
   /**
-   * Wraps an operand of unknown type in a run-time conversion to DATE. The conversion rejects
-   * timestamps, because the enclosing expression has already been given the type DATE.
+   * Returns the operand wrapped in SQL that converts it to a DATE at run time; for operands whose
+   * type is unknown. A timestamp causes an error, because the enclosing expression was rewritten on
+   * the assumption that its result is a DATE.
    */
   static Operand requireDate(Operand operand) {
     return operand.marked(call("m+n", operand.sql(), "0"), OperandType.DATE);
@@ -118,8 +122,8 @@ final class DateTimeRules {
     } else if (operator.equals("*")) {
       return operand.with(operand.sql(), OperandType.NUMERIC);
     } else if (other.is(Kind.TIME) && operator.equals("+") && !operand.is(Form.STRING)) {
-      // Leave the operand untyped: in "time + ?" it could be a date or an interval, and the result
-      // types differ.
+      // In "time + ?", the parameter could be a date (giving a timestamp) or an interval (giving a
+      // time), so its type cannot be inferred.
       return operand;
     } else if (other.isMoment() && operator.equals("+")) {
       return operand.with(
@@ -132,7 +136,8 @@ final class DateTimeRules {
         other.is(Kind.DATE)
             ? OperandType.DATE
             : other.is(Kind.TIME) ? OperandType.TIME : OperandType.TIMESTAMP;
-    // A bound text with an offset is an instant, such as an OffsetDateTime from jOOQ.
+    // A parameter may be a string with a UTC offset, which is how jOOQ binds an OffsetDateTime.
+    // Convert it to a type with a time zone, so that the offset is respected.
     OperandType target = type.with(Trait.ZONED, other.hasZone() || !operand.is(Form.STRING));
     return operand.with(
         casts.convert(operand, target.toConversionTarget(), ParameterCoercion.Use.CAST, null),
@@ -140,7 +145,9 @@ final class DateTimeRules {
   }
 
   /**
-   * Returns the result type, or null if the operator is undefined for these types in this order.
+   * Returns the type of {@code left operator right} in date arithmetic; for example, a date plus an
+   * integer is a date. Returns null if there is no rule for these types. Does not try swapping the
+   * operands.
    */
   private static OperandType resultType(OperandType left, String operator, OperandType right) {
     int scale = Math.max(OperandType.TIMESTAMP.scale(), Math.max(left.scale(), right.scale()));
@@ -212,9 +219,9 @@ final class DateTimeRules {
       return new Operand(node, TypeMarker.around(wholeField(field, source), FIELD), FIELD);
     }
     String micros = wholeField(field.equals("epoch") ? field : "microsecond", source);
-    // Convert from microseconds by dividing, since the result of a division may be rounded.
-    // Rounding is necessary: epoch seconds with six decimal places have 16 digits, but a decimal
-    // holds only 15.
+    // Use a division to convert microseconds to the field's unit, because a quotient is allowed to
+    // be rounded. The value may need rounding: epoch seconds with six decimal places have 16
+    // digits, and a decimal holds only 15.
     return Calculation.of(new Operand(node, micros, OperandType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
         .write(node, context.isPortable());

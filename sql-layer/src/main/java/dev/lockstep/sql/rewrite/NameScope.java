@@ -71,8 +71,8 @@ final class NameScope {
 
   /** Makes the tables inside a parenthesized join visible. */
   void addQualified(NameScope nested) {
-    // Treat all columns as nullable, because the parenthesized join may be the nullable side of an
-    // outer join.
+    // The parenthesized join may itself be part of an outer join, which can fill its columns with
+    // NULL. So treat them all as nullable.
     nested.entries.forEach(entry -> addQualified(entry.alias(), entry.relation().nullable()));
   }
 
@@ -80,7 +80,10 @@ final class NameScope {
     columns.set(columns.indexOf(column), column.withType(type));
   }
 
-  /** Makes the aliases of the select list visible to the clauses that follow the list. */
+  /**
+   * Makes the select list's column aliases resolvable in this scope, so that later clauses can use
+   * them, as in {@code SELECT a + b AS total … ORDER BY total}.
+   */
   void setAliases(Relation results) {
     aliases = results;
   }
@@ -134,7 +137,12 @@ final class NameScope {
     return new Relation(found, known);
   }
 
-  /** Returns the FROM item of this query that has a column, or null if there is none. */
+  /**
+   * Returns the table or subquery in this query's FROM clause that has the named column, or null if
+   * there is none.
+   *
+   * @param qualifier the table name or alias written before the column name, or null
+   */
   Entry sourceOf(String qualifier, String name) {
     for (Entry entry : entries) {
       if ((qualifier == null || SqlNames.same(qualifier, entry.alias()))
@@ -166,8 +174,8 @@ final class NameScope {
     Relation relation = relation(qualifier);
     Column column = relation.column(name);
     if (column == null && !relation.columns().isEmpty() && ROWID.contains(SqlNames.lower(name))) {
-      // A rowid can be NULL only on the nullable side of an outer join. There all columns are
-      // nullable, so one non-null column proves that the rowid is not NULL either.
+      // A rowid is NULL only if an outer join finds no matching row. Such a join makes all of the
+      // table's columns nullable. So if any column is still NOT NULL, the rowid is too.
       boolean notNull =
           (qualifier != null || entries.size() == 1)
               && relation.columns().stream().anyMatch(Column::notNull);

@@ -11,28 +11,28 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteUpdateListener;
 
 /**
- * Records which rows a write has read and changed. SQLite's update hook reports the changed rows,
- * including changes by triggers and cascades. The rows' new values are read after the write, and
- * their old values after the write is rolled back. The call sequence is:
+ * Records which rows a write has read and changed. SQLite's update hook reports which rows change,
+ * including through triggers and cascades. The rows' new values are read after the write, and their
+ * old values after it is rolled back.
  *
- * <pre>
- * begin; run the statement; afterRun; roll it back, if wantsUndo; finish
- * </pre>
+ * <p>Call {@link #begin}, run the statement, and call {@link #afterRun}. Then roll the statement
+ * back if {@code wantsUndo()} returns true, and call {@link #finish}. If the statement or any of
+ * these calls fails, call {@link #abort}.
  *
- * <p>{@link #begin}, {@link #afterRun} and {@link #finish} may prepare queries on the writer. If
- * anything fails, also the statement, {@link #abort} must follow. For the thread that uses the
- * writer.
+ * <p>{@code begin}, {@code afterRun} and {@code finish} may prepare queries on the write
+ * connection. Only the thread that is using that connection may use this class.
  */
 public final class ChangeCapture {
   /**
-   * The effects of a write.
+   * The rows that a write has read and changed, as key ranges.
    *
-   * @param reads the ranges that its outcome depends on, including the changed rows
-   * @param changes the changed rows before and after; the predicted (coarse) ranges if there are
-   *     more than 128 rows or the update hook misses them
-   * @param tableEnds for each table where SQLite generated an INTEGER PRIMARY KEY, the rowids from
-   *     that key upwards
-   * @param rowCount the number of changed rows, including those of triggers and cascades
+   * @param reads the rows on which the write's outcome depends, including the changed rows
+   * @param changes the old and new keys of the changed rows. If more than 128 rows changed, or
+   *     SQLite's update hook does not report them, the wider ranges predicted from the SQL are used
+   *     instead
+   * @param tableEnds one range for each table in which SQLite generated an INTEGER PRIMARY KEY; it
+   *     covers that key and all greater ones
+   * @param rowCount the number of changed rows, including those changed by triggers and cascades
    */
   public record Effects(
       List<KeyRange> reads, List<KeyRange> changes, List<KeyRange> tableEnds, long rowCount) {}
@@ -112,10 +112,11 @@ public final class ChangeCapture {
   }
 
   /**
-   * Ends the capture and returns the effects.
+   * Stops recording, and returns the rows that the statement read and changed.
    *
-   * @param undone whether exactly this statement was rolled back; if not, old values are
-   *     approximated from the predicted ranges
+   * @param undone whether the caller has rolled back this statement and nothing else, so that the
+   *     rows' old values can be read. Otherwise the old values are approximated by the key ranges
+   *     predicted from the SQL
    */
   public Effects finish(boolean undone) throws SQLException {
     try {
@@ -132,8 +133,8 @@ public final class ChangeCapture {
       }
       Set<KeyRange> changes = new LinkedHashSet<>();
       List<KeyRange> tableEnds = new ArrayList<>(0);
-      // Rows may have changed even if rowCount is 0, because it omits rows that REPLACE deletes. A
-      // statement that can delete such rows has a second element in statement.writes.
+      // rowCount does not include the rows that REPLACE deletes, so 0 does not prove that nothing
+      // changed. A statement that may delete rows in that way always lists more than one write.
       if (rowCount > 0 || statement.writes.size() > 1) {
         for (ChangedTable table : tables) {
           if (undone) {

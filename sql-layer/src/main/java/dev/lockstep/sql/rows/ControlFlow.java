@@ -30,7 +30,10 @@ final class ControlFlow {
   private final List<List<Instruction>> predecessors = new ArrayList<>();
   private final Map<Operand, List<Instruction>> byOperand = new HashMap<>();
 
-  /** For each instruction, the number of the last search that visited the instruction. */
+  /**
+   * Marks visited instructions. Searches of the graph are numbered, and each element holds the
+   * number of the last search that reached that instruction, so the array never needs clearing.
+   */
   private final int[] lastSearch;
 
   private int search;
@@ -78,8 +81,9 @@ final class ControlFlow {
   }
 
   /**
-   * Adds the control-flow edges of a coroutine: between each Yield inside the coroutine and each
-   * Yield of its callers.
+   * Adds the jumps into and out of a coroutine in SQLite's bytecode to the graph. A Yield
+   * instruction switches between the coroutine and its caller, so every Yield inside is connected
+   * with every Yield outside.
    */
   private void addCoroutine(Instruction end) {
     List<Instruction> inits = all("InitCoroutine", end.p1(), end);

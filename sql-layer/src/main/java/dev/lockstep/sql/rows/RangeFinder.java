@@ -96,9 +96,9 @@ final class RangeFinder {
     int skipUntil = 0;
     for (Instruction op : code) {
       if (op.is("FkIfZero") && op.p1() == 0) {
-        // Skip the bytecode that FkIfZero guards. That bytecode only decrements the count of
-        // foreign key violations that this statement itself caused, so its scans do not count as
-        // reads.
+        // Ignore the instructions that FkIfZero can jump over. They run only if this statement has
+        // itself violated a foreign key, and merely check whether the violation is now resolved.
+        // Their scans therefore do not count as reads.
         skipUntil = op.target();
       } else if (op.at() >= skipUntil && (op.has('m') || op.is("Count")) && treeOf(op) != null) {
         scans.add(op, treeOf(op));
@@ -143,8 +143,9 @@ final class RangeFinder {
   }
 
   /**
-   * Records a delete that has no Delete instruction in the bytecode. When REPLACE overwrites the
-   * row with the same rowid, SQLite explicitly removes only the old row's index entries.
+   * Detects that a REPLACE may overwrite an existing row with the same rowid, and records that as a
+   * delete. The bytecode has no Delete instruction for such a row, so the case is recognized by the
+   * instructions that remove the old row's index entries.
    */
   private void overwrite(Instruction seek, Tree tree) {
     if (tree != null && seek.target() > seek.at()) {
@@ -157,16 +158,21 @@ final class RangeFinder {
     }
   }
 
-  /** Records a write to the rows that the given scans find. */
+  /**
+   * Records that the statement updates or deletes rows.
+   *
+   * @param found the table or index scans that select those rows
+   * @param columns a bit mask of the columns that change
+   */
   private void change(Kind kind, List<Scan> found, Instruction op, long columns, boolean hooked) {
     if (found.isEmpty()) {
       throw new NotUnderstoodException(op);
     }
     for (Scan scan : found) {
       Table table = scan.table;
-      // Count the indexed columns as read, because they identify the changed row. If the write
-      // changes one of them, count all columns as read. Another transaction can then find the row
-      // by its new indexed value, and depends on every earlier change to that row.
+      // A write also counts as reading the row's indexed columns, because they identify the row. If
+      // it changes an indexed column, it counts as reading all columns: another transaction could
+      // find the row by the new value, and would then depend on every earlier change to the row.
       scan.columns |=
           (columns & table.indexed & ~Table.EXISTS) == 0 ? columns | table.indexed : Table.ALL;
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
@@ -199,8 +205,8 @@ final class RangeFinder {
     } else if (table.hasRowid && (op.p5() & UPDATES) != 0) {
       throw new NotUnderstoodException(op);
     }
-    // The update hook cannot be relied on if a row's rowid changes: the hook then reports only an
-    // update of the new rowid.
+    // The last argument says whether SQLite's update hook fully reports this write. It does not if
+    // an UPDATE changes the rowid, because the hook then reports only the new rowid.
     insert(op, tree, record, removed == null && record != null && table.rowidName != null);
   }
 
@@ -231,8 +237,8 @@ final class RangeFinder {
    */
   private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
     if (tree.isKeyedByRowid()) {
-      // SQLite emits MustBeInt when an UPDATE sets the rowid, so without MustBeInt the rowid is
-      // unchanged.
+      // If an UPDATE assigns a new rowid, SQLite checks that value with a MustBeInt instruction.
+      // Without that instruction, the rowid stays the same.
       return (store.p5() & UPDATES) != 0 && control.all("MustBeInt", store.p3(), store).isEmpty();
     }
     for (int field = 0; field < tree.uniqueFields(); field++) {
@@ -262,14 +268,15 @@ final class RangeFinder {
         }
       }
     }
-    // An update that changes nothing is a common way to lock a row, so treat it as setting all
-    // columns.
+    // Applications often lock a row with an update that changes nothing, such as SET a = a. Treat
+    // such an update as setting all columns.
     return set == 0 ? ~Table.EXISTS : set | tree.table().virtual;
   }
 
   /**
-   * Whether an update leaves a field of the row unchanged, that is, the bytecode register to be
-   * stored holds the field's old value. Adds the instructions that copy that value to {@code path}.
+   * Whether an UPDATE writes a field back unchanged. Traces the bytecode backwards to see whether
+   * {@code register} was loaded from that same field, and adds the instructions that it passes to
+   * {@code path}.
    */
   private boolean isKept(
       Instruction store, int field, int register, Instruction use, Set<Instruction> path) {
@@ -292,9 +299,10 @@ final class RangeFinder {
   }
 
   /**
-   * Maps the index of each seek (a bytecode instruction that searches for rows) to the scans that
-   * describe the rows it will find. Omits a seek if its rows cannot be queried before the statement
-   * runs.
+   * Finds the searches in the statement whose rows can be queried before the statement runs.
+   *
+   * @return a map from the position of each such search instruction in the bytecode to the scans
+   *     that describe its rows
    */
   private Map<Integer, List<Scan>> sources() {
     for (Scan scan : scans.scans.values()) {

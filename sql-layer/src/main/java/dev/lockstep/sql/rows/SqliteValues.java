@@ -92,9 +92,9 @@ final class SqliteValues {
   }
 
   /**
-   * Whether the string is short enough for a key range and compares the same in Java as in SQLite.
-   * That excludes strings with a NUL, at which collations stop, and malformed strings, whose bytes
-   * differ in SQLite.
+   * Whether the string can be used in a key range. It must not be too long, and Java must compare
+   * it as SQLite does. That rules out a string with a NUL character, where SQLite's collations stop
+   * comparing, and invalid Unicode, for which SQLite may store different bytes.
    */
   private static boolean isComparable(String text) {
     for (int i = 0; i < text.length() && i < LENGTH_MAX; ) {

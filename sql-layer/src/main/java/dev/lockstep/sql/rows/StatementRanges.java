@@ -31,8 +31,8 @@ public final class StatementRanges {
       new StatementRanges(List.of(), List.of(), Map.of(), Map.of());
 
   /**
-   * SQLite's table of AUTOINCREMENT counters. Each counter is treated as part of the table whose
-   * keys it generates.
+   * The table in which SQLite stores AUTOINCREMENT counters. When an INSERT uses its counter, that
+   * counts as an access to the INSERT's target table, not to this one.
    */
   static final String COUNTERS = "sqlite_sequence";
 
@@ -47,9 +47,9 @@ public final class StatementRanges {
   final List<RowWrite> writes;
 
   /**
-   * Maps the index of each seek (a bytecode instruction that searches for rows) to the scans that
-   * describe its rows. Those rows can be queried before the statement runs, for example to learn a
-   * join's keys.
+   * Describes the rows that the statement's searches will find, where those rows can be queried in
+   * advance, for example to learn a join's keys. The map's key is the position of the search
+   * instruction in SQLite's bytecode.
    */
   private final Map<Integer, List<Scan>> sources;
 
@@ -116,9 +116,9 @@ public final class StatementRanges {
   }
 
   /**
-   * Widens the predicted rowid of an insert from "exactly the given key" to "that key or greater".
-   * A {@link KeyedInsert#atLeast} statement needs this, because it is analysed as if it stored the
-   * exact key.
+   * Corrects the analysis of a {@link KeyedInsert#atLeast} statement. The analysis assumes that the
+   * new row's rowid equals the key parameter, but the statement may choose a greater one. This
+   * method extends the written range to all greater rowids.
    */
   private void allowGreaterRowid() {
     for (RowWrite write : writes) {
@@ -130,8 +130,9 @@ public final class StatementRanges {
   }
 
   private static boolean isOpaque(List<Instruction> code, Schema schema) throws SQLException {
-    // An INSERT with AUTOINCREMENT opens sqlite_sequence twice, to read and to write its counter.
-    // Subtract those uses, so that only other uses are counted.
+    // Count how often the statement accesses sqlite_sequence other than for AUTOINCREMENT. An
+    // INSERT with AUTOINCREMENT opens that table twice, to read and to write, so start at -2 for
+    // each write.
     long counterUses =
         -2
             * code.stream()
@@ -157,8 +158,9 @@ public final class StatementRanges {
         return true;
       }
     }
-    // Do not count JSON table functions as virtual tables. EXPLAIN identifies a virtual table only
-    // by its memory address, so compile a query on each function to learn its address.
+    // Remove json_each and similar functions from the virtual tables found, since they read no
+    // stored data. EXPLAIN shows only a virtual table's memory address, so explain a query on each
+    // function to learn which address to remove.
     for (int i = 0; i < TABLE_FUNCTIONS.size() && !virtualTables.isEmpty(); i++) {
       Instruction.explain(
               schema.connection(), "SELECT 1 FROM temp." + TABLE_FUNCTIONS.get(i) + "('1')")
@@ -197,9 +199,9 @@ public final class StatementRanges {
   }
 
   /**
-   * Whether the statement uses more than rows of ordinary tables: the schema, PRAGMAs, savepoints,
-   * stored virtual tables, or session functions such as {@code last_insert_rowid()}. Its reads and
-   * changes are then {@link KeyRange#EVERYTHING}.
+   * Whether key ranges cannot describe what the statement accesses, so that it is assumed to read
+   * and change {@link KeyRange#EVERYTHING}. That is the case if it uses the schema, a PRAGMA, a
+   * savepoint, a stored virtual table, or a session function such as {@code last_insert_rowid()}.
    */
   public boolean isOpaque() {
     return this == OPAQUE;
@@ -245,7 +247,10 @@ public final class StatementRanges {
     return !resolvable.isEmpty();
   }
 
-  /** Returns the read ranges of each scan. */
+  /**
+   * Returns the key ranges that the statement reads, as one list for each of its table or index
+   * scans. May run queries on the connection {@code on} to narrow the ranges.
+   */
   List<List<KeyRange>> readsByScan(List<Object[]> parameterRows, ScriptConnection on)
       throws SQLException {
     boolean resolves = needsLookups() && parameterRows.size() <= Binding.ROWS_MAX;
@@ -345,8 +350,9 @@ public final class StatementRanges {
   }
 
   /**
-   * Returns the scans that supply the values of a column reference, such as a join key. Returns an
-   * empty list if those values cannot be queried before the statement runs.
+   * Returns the scans that find the rows from which {@code cell} reads its value. Querying those
+   * rows reveals the value, such as a join key, before the statement runs. Returns an empty list if
+   * that is impossible, for example because the statement updates the column.
    */
   List<Scan> sourcesOf(Term.Cell cell) {
     List<Scan> found = sources.getOrDefault(cell.seek(), List.of());

@@ -9,9 +9,11 @@ sealed interface Term {
   Term UNKNOWN = new Computed(true);
 
   /**
-   * Evaluates this term, returning {@link SqliteValues#UNKNOWN} if the value cannot be determined.
+   * Evaluates this term with the given statement parameters. Returns {@link SqliteValues#UNKNOWN}
+   * if the value cannot be determined.
    *
-   * @param cell the column value to use if this term's {@link #origin} is a {@link Cell}
+   * @param cell if this term reads a column of a stored row (its {@link #origin} is a {@link
+   *     Cell}), the value of that column
    */
   Object value(Object[] parameters, Object cell);
 
@@ -69,8 +71,8 @@ sealed interface Term {
   }
 
   /**
-   * The term {@code left + sign * right}. Its value is known only for integers that do not
-   * overflow.
+   * An addition ({@code sign} is 1) or a subtraction ({@code sign} is -1) of two terms. It
+   * evaluates to UNKNOWN unless both values are integers that are too small to overflow.
    */
   record Sum(Term left, int sign, Term right) implements Term {
     @Override

@@ -78,7 +78,8 @@ final class ChangedDefault {
   /** Returns the table's definition with the column's DEFAULT clause replaced by {@code value}. */
   private String changed(String value) {
     int begin = column.begin() + 1;
-    // Skip SET DEFAULT, which is a foreign key action.
+    // Find the column's DEFAULT clause. The DEFAULT in a foreign key's ON DELETE SET DEFAULT or ON
+    // UPDATE SET DEFAULT does not count.
     while (begin < column.end() && (!table.are(begin, "DEFAULT") || table.are(begin - 1, "SET"))) {
       begin = table.isSymbol(begin, '(') ? table.close(begin) + 1 : begin + 1;
     }
@@ -88,7 +89,10 @@ final class ChangedDefault {
     return table.sql().substring(0, before) + value + table.sql().substring(after);
   }
 
-  /** Returns the index after a default value, which in SQLite may also be a bare word. */
+  /**
+   * Returns the index of the token after the column default that starts at {@code begin}. Besides a
+   * literal or a parenthesized expression, SQLite accepts a single unquoted word as a default.
+   */
   private int defaultEnd(int begin) {
     return Math.max(literalEnd(table, begin), begin + 1);
   }

@@ -12,8 +12,8 @@ final class ColumnDefaults {
   private static final int FRACTION_DIGITS_MAX = 3;
 
   /**
-   * Types whose casts can be dropped. Other casts may change the value, as {@code 'f'::boolean}
-   * does.
+   * A column default's cast to one of these types, as in {@code 'abc'::text}, can simply be
+   * removed. A cast to another type may change the value, as in {@code 'f'::boolean}.
    */
   private static final Set<String> TEXT_TYPES =
       Set.of("text", "varchar", "character", "bpchar", "json", "jsonb");
@@ -21,9 +21,10 @@ final class ColumnDefaults {
   private ColumnDefaults() {}
 
   /**
-   * A default in SQLite's dialect.
+   * A column's default value, translated for SQLite.
    *
-   * @param end the index after the last token of the original default
+   * @param sql the translated expression
+   * @param end the index of the token that follows the default in the original statement
    */
   private record Value(String sql, int end) {}
 

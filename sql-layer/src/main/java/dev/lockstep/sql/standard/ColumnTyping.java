@@ -3,8 +3,8 @@ package dev.lockstep.sql.standard;
 import java.sql.SQLException;
 
 /**
- * Hooks through which the SQL mode adds type checks to table definitions that translation
- * generates.
+ * Adds column type checks to the DDL that this package generates when it translates a statement.
+ * The implementation depends on the database's SQL mode; the default methods add nothing.
  */
 public interface ColumnTyping {
   /** The hooks for SQLite's mode, which add no type checks. */

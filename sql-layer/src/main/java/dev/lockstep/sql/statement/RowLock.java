@@ -55,8 +55,10 @@ public record RowLock(
     }
 
     /**
-     * Splits a row's key into its column values. The key is either the value of a single column, or
-     * a string of comma-separated SQL literals such as {@code 7,'a'}.
+     * Returns the column values that make up a row's key.
+     *
+     * @param value the key: either one column's value itself, or a string that lists the columns'
+     *     values as SQL literals, such as {@code 7,'a'}
      */
     public Object[] columnValues(Object value) {
       return unqualified.startsWith("`")
@@ -97,8 +99,9 @@ public record RowLock(
   }
 
   /**
-   * Returns the query restricted to the rows already found, so that concurrent inserts do not
-   * affect it. Returns null if the restriction could change the result.
+   * Returns the query's SQL with an added filter that admits only the rows in {@code found}, so
+   * that rows inserted since then do not appear. Returns null if the query has an OFFSET or a
+   * window function, whose result the filter could change.
    *
    * @param found the keys of the rows, by table
    */
@@ -107,8 +110,8 @@ public record RowLock(
   }
 
   /**
-   * Whether the SQL has an offset or a window function, so that filtering out other rows could
-   * change the result.
+   * Whether the SQL has an OFFSET or a window function. Both depend on rows that the query does not
+   * return, so restricting the query to the returned rows could change its result.
    */
   private static boolean countsRows(String sql) {
     boolean limited = false;

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A query.
+ * The syntax tree of a query.
  *
- * @param selects the operands of UNION, INTERSECT and EXCEPT; each row of VALUES is one
+ * @param selects the query's SELECT, or several if they are combined with UNION, INTERSECT or
+ *     EXCEPT. Each row of a VALUES clause counts as one SELECT
  * @param limits the expressions of LIMIT and OFFSET
  */
 public record QueryTree(
@@ -55,7 +56,10 @@ public record QueryTree(
       return words.contains("LEFT") || words.contains("FULL");
     }
 
-    /** Whether the join fills the columns of earlier entries with NULL where no row matches. */
+    /**
+     * Whether this is a RIGHT or FULL join, in which the columns of the preceding tables can be
+     * NULL for lack of a matching row.
+     */
     public boolean isRightOuter() {
       return words.contains("RIGHT") || words.contains("FULL");
     }

@@ -72,8 +72,9 @@ public record NumberedText(String text, List<SqlToken> tokens) {
   }
 
   /**
-   * Returns whether the token is the given symbol and follows the previous token without a gap,
-   * like the second bar of {@code ||}.
+   * Returns whether the token at {@code index} is {@code symbol} with no white space before it.
+   * Used to recognize operators of several characters, such as {@code ||}, which are one token per
+   * character.
    */
   public boolean follows(int index, char symbol) {
     return is(index, symbol) && tokens.get(index).start() == tokens.get(index - 1).end();

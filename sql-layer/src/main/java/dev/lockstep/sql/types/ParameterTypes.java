@@ -19,7 +19,8 @@ public final class ParameterTypes {
   }
 
   /**
-   * Records the type that a use of the parameter implies, unless the parameter already has a type.
+   * Records the type inferred for parameter {@code number} from one place where the statement uses
+   * it. Does nothing if the type is unknown or the parameter already has a type.
    */
   public void meets(int number, ValueType type, Nullability nullability) {
     if (type.isKnown()) {

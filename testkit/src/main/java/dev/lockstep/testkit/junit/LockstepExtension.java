@@ -110,7 +110,10 @@ public final class LockstepExtension
     return this;
   }
 
-  /** Sets how long the leader may be silent. A longer time avoids elections on a busy machine. */
+  /**
+   * Sets how long followers wait without hearing from the leader before they start an election. A
+   * longer timeout avoids needless elections on a busy machine.
+   */
   public LockstepExtension withElectionTimeout(Duration timeout) {
     int millis = Math.toIntExact(timeout.toMillis());
     settings = config -> config.withElectionTimeoutMillis(millis);
@@ -187,7 +190,8 @@ public final class LockstepExtension
         createSchema();
       }
     } catch (Exception | Error e) {
-      // Clean up now. JUnit still calls afterAll, which then has nothing to release.
+      // The setup failed, so stop the cluster right away. JUnit will still call afterAll, which
+      // then has nothing left to do.
       depth--;
       stop();
       throw e;

@@ -87,8 +87,9 @@ final class ReadIndexRound {
   }
 
   /**
-   * Completes the request once the state machine has applied the entry at {@code index}. The state
-   * machine can lag after a restart.
+   * Completes the read-index request as soon as the member that received it has applied the log up
+   * to {@code index}. Polls until then, since the member may be behind, for example after a
+   * restart.
    */
   private void whenDelivered(long index) {
     if (request.done()) {

@@ -31,7 +31,10 @@ final class EventStream {
   private final Connection connection;
   private volatile boolean stopped;
 
-  /** The response's body; null as long as an error can still be reported by an HTTP status. */
+  /**
+   * The stream for the response body. Null until the response has been started; until then, an
+   * error can still be reported as an HTTP status.
+   */
   private OutputStream body;
 
   EventStream(WebExchange exchange, Connection connection) {
@@ -87,7 +90,10 @@ final class EventStream {
     exchange.flush();
   }
 
-  /** Makes {@link #serve} return, by aborting the query that it waits for. */
+  /**
+   * Ends the stream. Aborts the database connection, so that {@link #serve} returns even if it is
+   * blocked in a query.
+   */
   void stop() {
     stopped = true;
     try {

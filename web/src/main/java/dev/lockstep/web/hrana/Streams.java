@@ -33,15 +33,16 @@ final class Streams {
   private final Map<String, Parked> parked = new HashMap<>();
 
   /**
-   * The session tokens (batons) of requests that are still streaming their results. The client
-   * receives such a token before its request has finished.
+   * Session tokens (batons) that clients have received but cannot use yet, because the request that
+   * issued the token is still streaming its results. A new request with such a token waits until
+   * that request has finished.
    */
   private final Set<String> announced = new HashSet<>();
 
   /**
-   * Session tokens (batons) that are valid although no session is stored for them, oldest first. A
-   * streaming request sends its token before it executes any SQL. If the request then leaves no
-   * session state to store, its token is added here.
+   * Session tokens (batons) that must be accepted although no session is stored for them, oldest
+   * first. A streaming response starts with the token, before it is known whether the SQL will
+   * leave any session state. If it leaves none, the token is added here.
    */
   private final Set<String> resumable = new LinkedHashSet<>();
 
@@ -74,8 +75,11 @@ final class Streams {
   }
 
   /**
-   * Removes and returns the stored client session for a session token (baton). Returns null if the
-   * token is valid but its session has no state. Throws if the token is unknown.
+   * Looks up a client's session by its baton (the token from the previous response), and removes
+   * the session from the stored ones.
+   *
+   * @return the session, or null if the baton is valid but there was no session state to store
+   * @throws HttpException if the baton is unknown
    */
   private synchronized HranaStream unpark(Account account, String baton) throws HttpException {
     if (!Monitors.await(this, () -> !announced.contains(baton), limits.transferTimeout())) {
@@ -96,9 +100,9 @@ final class Streams {
   }
 
   /**
-   * Records that a session token (baton) is being sent to the client while the current request
-   * still runs. If the client's next request arrives early with this token, it waits for {@link
-   * #putBack}.
+   * Marks a baton, the token with which a client continues its session, as issued but not usable
+   * yet. Call when the baton is sent before the current request has finished. A request that
+   * presents the baton then waits until the current request calls {@link #putBack}.
    */
   synchronized void announce(String baton) {
     announced.add(baton);

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The handlers by method and path. A path that ends with {@code *} is a prefix. An exact path wins,
- * then the longest prefix. All routes are added before the port opens.
+ * Maps an HTTP method and path to the handler for such requests. A route that ends with {@code *}
+ * matches every path with that prefix. If several routes match, an exact match is preferred, and
+ * then the longest prefix. All routes must be added before the server accepts connections.
  */
 public final class Routes {
   /** How the caller of a route is identified. */

@@ -9,7 +9,10 @@ public enum ColumnKind {
   /** Integers. SQLite also stores fractions in such columns. */
   WHOLE("number"),
   NUMBER("number"),
-  /** Floating point, where rounding to the nearest double is no loss. */
+  /**
+   * Floating-point numbers. For such a column, the import does not count rounding to the nearest
+   * double as data loss.
+   */
   REAL("number"),
   BOOLEAN("truth value"),
   DATE("date"),

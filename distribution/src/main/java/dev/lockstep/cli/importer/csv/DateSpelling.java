@@ -109,10 +109,11 @@ record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
   }
 
   /**
-   * Joins a date and a time in the ISO form. Returns null if either is invalid.
+   * Formats a date and an optional time, as in {@code 2026-01-31 10:00:00}. Returns null if the
+   * date is null or the time cannot be parsed.
    *
-   * @param date null if it is invalid
-   * @param time null or empty if the value has no time
+   * @param time the time as written in the file; null or empty if there is none
+   * @param isDay whether to omit a time of midnight
    */
   static String joined(LocalDate date, String time, boolean isDay) {
     if (date == null || time == null || time.isBlank()) {

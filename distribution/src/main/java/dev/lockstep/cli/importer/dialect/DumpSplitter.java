@@ -186,7 +186,10 @@ public final class DumpSplitter implements AutoCloseable {
     return lexer.awaitsClosingComment();
   }
 
-  /** Returns the charset for converting a string literal from the file back into binary data. */
+  /**
+   * Returns the charset with which to encode a string literal of the dump to get its original
+   * bytes, for literals that hold binary data.
+   */
   public Charset byteCharset() {
     return in.byteCharset();
   }

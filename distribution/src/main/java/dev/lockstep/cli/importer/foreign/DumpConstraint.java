@@ -34,7 +34,8 @@ record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens opt
   }
 
   /**
-   * Returns the tokens after the constraint's parentheses, as a copy that the caller may consume.
+   * Returns the clauses that follow the constraint's parentheses, such as REFERENCES or WHERE. The
+   * result is a copy, because reading tokens consumes them.
    */
   @Override
   public DumpTokens options() {

@@ -145,8 +145,9 @@ final class SchemaCollector {
   }
 
   /**
-   * Registers a collation if it is case-insensitive, and otherwise reports it as omitted. ICU
-   * strength levels 1 and 2 ignore case unless the case level option is on.
+   * Handles CREATE COLLATION. Only case-insensitive collations are imported; others are listed in
+   * the report as omitted. A collation counts as case-insensitive if it is nondeterministic, has
+   * ICU comparison strength 1 or 2, and lacks ICU's "case level" option.
    */
   private void createCollation(DumpName name, String options) {
     if (options.matches(".*deterministic ?= ?false.*")
@@ -170,8 +171,8 @@ final class SchemaCollector {
         && !in.isAt("RENAME", "SET")) {
       sequence.readOptions(in, report);
     } else if (!in.contains("ATTACH", "PARTITION")) {
-      // ALTER INDEX ... ATTACH PARTITION is not reported, because the parent table's index replaces
-      // the partition's index.
+      // Report the statement as not imported. ATTACH PARTITION needs no report, because the index
+      // on the parent table takes the place of the partition's index.
       leaveOut(statement);
     }
   }

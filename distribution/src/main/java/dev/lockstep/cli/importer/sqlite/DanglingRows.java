@@ -14,10 +14,11 @@ public final class DanglingRows {
   private DanglingRows() {}
 
   /**
-   * Describes the violations.
+   * Finds foreign key violations and describes them for the user.
    *
-   * @param checked a call of {@code pragma_foreign_key_check}, optionally with a WHERE clause
-   * @return a sentence for each pair of tables
+   * @param checked the SQL to select the violations from: a call of {@code
+   *     pragma_foreign_key_check}, optionally with a WHERE clause
+   * @return one sentence for each pair of child and parent table
    */
   public static List<String> in(Statement statement, String checked) throws SQLException {
     List<String> sentences = new ArrayList<>();

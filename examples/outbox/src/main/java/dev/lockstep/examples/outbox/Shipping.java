@@ -19,7 +19,10 @@ import java.util.List;
 final class Shipping {
   private Shipping() {}
 
-  /** Continues at the stored position, and returns after handling that many messages. */
+  /**
+   * Reads the outbox's change feed from where the last run stopped, until at least {@code messages}
+   * messages have been handled. Returns the number handled.
+   */
   static int ship(String url, int messages) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         ChangeFeed feed = ChangeFeed.open(connection, "outbox_feed", storedPosition(connection))) {

@@ -31,7 +31,10 @@ final class MomentConverters {
         new ReadTimeOfTimestamp(zone));
   }
 
-  /** Writes a date as a midnight timestamp, as Spring Data does, so that existing rows match. */
+  /**
+   * Writes a {@code LocalDate} as a timestamp at midnight. Spring Data does the same by default, so
+   * queries still find the rows that were written without this converter.
+   */
   @WritingConverter
   private enum WrittenDate implements Converter<LocalDate, JdbcValue> {
     INSTANCE;
@@ -74,8 +77,9 @@ final class MomentConverters {
   }
 
   /**
-   * Reads a date from a TIMESTAMP column. Also handles older rows, in which Spring Data stored the
-   * start of the day in the JVM's zone.
+   * Reads a {@code LocalDate} from a TIMESTAMP column. A date is normally stored as midnight in
+   * {@code zone}. Any other value is read in the JVM's time zone, because Spring Data wrote older
+   * rows as midnight in that zone.
    */
   @ReadingConverter
   private record ReadDateOfTimestamp(ZoneId zone) implements Converter<Timestamp, LocalDate> {
@@ -88,8 +92,9 @@ final class MomentConverters {
   }
 
   /**
-   * Reads a time of day from a TIMESTAMP column. Also handles older rows that store the time with
-   * an arbitrary date; these are read in the JVM's time zone.
+   * Reads a {@code LocalTime} from a TIMESTAMP column. The driver gives a plain time the date
+   * 2000-01-01, and such values are read in {@code zone}. Older rows may have any other date, and
+   * are read in the JVM's time zone.
    */
   @ReadingConverter
   private record ReadTimeOfTimestamp(ZoneId zone) implements Converter<Timestamp, LocalTime> {

@@ -79,8 +79,9 @@ final class SpringDataDialect extends AbstractDialect implements JdbcDialect {
   }
 
   /**
-   * Renders no lock clause. Transactions are serializable without one: a writing transaction fails
-   * with 40001 if data that it read has changed.
+   * Makes Spring Data omit locking clauses such as FOR UPDATE. Transactions are serializable
+   * without them: a transaction that writes fails with SQLSTATE 40001 if data that it read has
+   * changed.
    */
   private enum NoLock implements LockClause {
     INSTANCE;

@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.util.NavigableSet;
 
 /**
- * Reads the log's segment files at startup, without modifying them. The most recent write records
- * the log's first index. Recovery then loads the offset tables of the segments, newest first, until
- * it reaches that index. Any older files are free for reuse.
+ * Reads the log's segment files at startup, without modifying them. Recovery first finds the last
+ * complete write, which records the index of the log's first entry. It then goes back through the
+ * segments and loads the file offsets of their entries, until it reaches that first entry. Any
+ * older files are free for reuse.
  */
 final class LogRecovery {
   private final Disk disk;
   private final NavigableSet<Long> numbers;
   private final Segments segments;
 
-  /** The segment that is being written, and its last whole batch. */
+  /**
+   * The end of the log: the last segment file in use, and the last batch of entries that was
+   * written to it completely.
+   */
   record Tail(Segment segment, BatchHeader batch) {}
 
   /**
@@ -65,11 +69,12 @@ final class LogRecovery {
   }
 
   /**
-   * Finds the end of the log in the second newest segment. Used when the newest file has no batch,
-   * because it was only preallocated or its first write was torn.
+   * Finds the end of the log when the newest segment file contains no complete write. That happens
+   * if the file was only preallocated, or a crash interrupted its first write. The log then ends in
+   * the preceding segment.
    *
-   * @param spare the newest segment, or null if its header is invalid, which is an error if the
-   *     previous segment is already sealed
+   * @param spare the newest segment, or null if its header is invalid. An invalid header counts as
+   *     damage if the preceding segment is already marked as finished (sealed)
    */
   private Tail tailBefore(long spareNumber, Segment spare) throws IOException {
     Segment segment = require(spareNumber - 1);

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Holds a log's open segment files, and finds the segment for a log index. Thread-safe. */
 final class Segments implements AutoCloseable {
-  /** How long dropped segments stay readable: SOFAJRaft may read an index after it was dropped. */
+  /**
+   * How long a segment file stays open after its entries were removed from the log. SOFAJRaft may
+   * still try to read an entry shortly after its removal.
+   */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** The open segments, oldest first. */
@@ -30,8 +33,9 @@ final class Segments implements AutoCloseable {
   }
 
   /**
-   * Returns the newest segment that starts at or before the index, or null if there is none. Where
-   * segments overlap, the newer segment has the valid entries.
+   * Returns the segment in which to look for a log index: the newest one that starts at or before
+   * it, or null if there is none. If two segments contain the same index, only the newer segment's
+   * entry is valid.
    */
   synchronized Segment of(long index) {
     for (int i = open.size() - 1; i >= 0; i--) {
@@ -59,8 +63,9 @@ final class Segments implements AutoCloseable {
   }
 
   /**
-   * Closes the segments numbered below {@code oldestNeeded} once they have been unused for the
-   * grace period. Returns the numbers of the closed segments.
+   * Closes the segment files that the log no longer needs, which are those numbered below {@code
+   * oldestNeeded}. Each stays open for another {@code GRACE_NANOS} first, in case it is still being
+   * read. Returns the numbers of the segments that this call closed.
    */
   synchronized List<Long> retireBefore(long oldestNeeded, long nowNanos) {
     for (int i = 0; open.get(i).number() < oldestNeeded; i++) {

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a dead leader process long before the election timeout. The sign is that its connections
- * close and its port refuses new ones, which does not happen for a slow, paused or partitioned
- * process. Followers then stand for election in list order, to avoid split votes. A false alarm
- * costs only a leader change.
+ * Detects that the leader's process has died, long before the election timeout would. A dead
+ * process closes its connections and its port refuses new ones; a slow, paused or unreachable
+ * process does neither. The followers then start elections one at a time, in the order of the
+ * member list, to avoid split votes. A false alarm only causes a change of leader.
  *
  * <p>Any thread may call {@link #connectionClosed}; everything else runs on the given executor.
  */
@@ -36,8 +36,9 @@ final class LeaderFailureDetector {
   private static final int CONNECT_MILLIS = 100;
 
   /**
-   * How many times this member tries to start an election. Followers take turns, so a second
-   * attempt is needed if an earlier follower has started an election and loses it.
+   * How many times this member tries to start an election after the leader has died. The first
+   * attempt does nothing if another follower has already started one. The second attempt covers the
+   * case that the other follower loses.
    */
   private static final int ATTEMPTS = 2;
 
@@ -51,9 +52,10 @@ final class LeaderFailureDetector {
   /** Begins an election. */
   interface Candidate {
     /**
-     * Starts an election if this member is a follower in the given term.
+     * Starts an election, provided that this member is still a follower in the given Raft term.
      *
-     * @return the member's current term if that differs, otherwise the given term
+     * @return {@code term}, unless the member had already moved on to another term; in that case,
+     *     that term
      */
     long stand(long term);
   }

@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Transfers leadership at an operator's request, and retries once. The retry is needed because
- * SOFAJRaft contacts the successor only once, and that request is lost if the connection closes.
- * This happens with a new member, which closes its connections when it learns its cluster's
- * identity.
+ * Transfers leadership at an operator's request, and retries once if that fails. SOFAJRaft tells
+ * the new leader only once to take over, and that message is lost if the connection closes just
+ * then. This happens with a member that has just joined, because it closes its connections when it
+ * learns its cluster's identity.
  */
 final class LeadershipTransfer {
   private static final int SECONDS_MAX = 30;

@@ -10,13 +10,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Recognizes the members of this cluster, regardless of names and addresses. Each data directory
- * has a random id, called its incarnation. Members change one at a time, so two member lists of the
- * same cluster have such an id in common. Lists of different clusters do not. Thread-safe.
+ * Checks whether a peer belongs to this cluster, without relying on names or addresses. Each data
+ * directory has a random id, called its incarnation. A peer is accepted if its member list shares
+ * an incarnation with this node's list. Lists of the same cluster do, because members change one at
+ * a time; lists of different clusters never do. Thread-safe.
  *
- * <p>The first list has only the first leader's incarnation. A member that misses all updates until
- * that leader is removed is wrongly rejected. That loses no data, whereas admitting a foreign
- * member could destroy the cluster.
+ * <p>The check can wrongly reject a member. A cluster's first list has only the first leader's
+ * incarnation. A member that still has this list is rejected once that leader has been removed.
+ * Such a rejection loses no data, whereas admitting another cluster's member could destroy this
+ * cluster.
  */
 public final class Lineage implements ClusterIdentityCheck {
   /**

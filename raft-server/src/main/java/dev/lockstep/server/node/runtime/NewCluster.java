@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the data directory for the first node of a new cluster from a database file. The node is
- * the only voter until others join, so no node with an empty or old directory can outvote it.
+ * Starts a new cluster from an existing database file, by creating the data directory of its first
+ * node. That node is the only voter until others join. Nodes with empty or outdated data therefore
+ * cannot elect a leader that lacks the database.
  */
 public final class NewCluster {
   private static final Logger LOG = LoggerFactory.getLogger(NewCluster.class);
@@ -95,7 +96,10 @@ public final class NewCluster {
     return state;
   }
 
-  /** Writes the member list, so that the node can start from its directory alone. */
+  /**
+   * Writes a member list that contains only this node. The node can then start with no
+   * configuration other than its data directory.
+   */
   private static void writeMember(NodeConfig config, DataDirectory directory, Identity identity)
       throws IOException {
     Files.createDirectories(directory.stateOf(config.database()));

@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extends SOFAJRaft's node with non-blocking appends, the rules of the {@link ReadLease}, and a
- * guard against voting after the loss of acknowledged entries.
+ * SOFAJRaft's Raft node, with three additions. It can handle AppendEntries requests without
+ * blocking. It maintains the leader's {@link ReadLease}, which lets reads skip a heartbeat round.
+ * And it withholds its vote if it has lost log entries that it once acknowledged.
  */
 public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -49,8 +50,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private static final int LOOKS_MAX = 200;
 
   /**
-   * The number of committed but unapplied entries above which SOFAJRaft's queue might be full.
-   * AppendEntries requests could then block, so they are handled outside the event loop.
+   * If more than this many entries are committed but not applied, SOFAJRaft's queue might be full,
+   * and an AppendEntries request might block. Such requests are then handled outside the event
+   * loop.
    */
   private static final int BEHIND_MAX = 512;
 
@@ -63,8 +65,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private static final byte[] NO_CONTEXT = new byte[0];
 
   /**
-   * Accesses SOFAJRaft's ballot box, which has the current commit index. The node's public {@code
-   * getLastCommittedIndex} lags behind that index.
+   * Gives access to SOFAJRaft's private field {@code ballotBox}, the object that tracks the commit
+   * index. The public method {@code getLastCommittedIndex} is no substitute, because its value lags
+   * behind.
    */
   private static final VarHandle BALLOT_BOX =
       EngineFields.find(NodeImpl.class, "ballotBox", BallotBox.class);
@@ -76,7 +79,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
   private final LongSupplier storedTerm;
 
-  /** The last index that this member has acknowledged, according to its peers. */
+  /**
+   * The highest log index that the other members remember this member acknowledging. If the local
+   * log ends before this index, it has lost entries.
+   */
   private final long acknowledgedIndex;
 
   private volatile long settledTerm = -1;
@@ -125,9 +131,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Whether this member must not vote, because it may have lost acknowledged entries that the
-   * candidate lacks. An empty log is normal during bootstrap. Later it suggests a lost disk, so the
-   * member abstains until a leader has sent it entries.
+   * Whether this member must withhold its vote because it may have lost log entries that it once
+   * acknowledged. Its vote could otherwise elect a candidate that lacks those entries. An empty log
+   * is normal while a new cluster is forming. At any later time it suggests a lost disk, so the
+   * member does not vote until a leader has sent it entries.
    */
   private boolean mayHaveForgotten(RequestVoteRequest request) {
     long offered = request.getLastLogIndex();
@@ -155,8 +162,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Whether this member lacks entries that it once acknowledged, as after restoring old files. It
-   * must not be elected until a leader has resent them.
+   * Whether this member has lost log entries that it once acknowledged to a leader, for example
+   * because its files were restored from an old copy. The member must not become leader until it
+   * has received those entries again.
    */
   public boolean lacksAcknowledged() {
     try {
@@ -175,8 +183,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * @return false if the request must be handled on a thread that may block
    */
   public boolean beginAppend(AppendEntriesRequest request) {
-    // Test appendsLarge before calling isFarBehind(), which needs SOFAJRaft's lock and would block
-    // while a large append holds it.
+    // The order of these tests matters. isFarBehind() takes SOFAJRaft's lock, so it would block
+    // while a large AppendEntries request is holding that lock.
     if (appendsLarge
         || request.getTerm() != settledTerm
         || isFarBehind(request.getCommittedIndex())) {
@@ -270,7 +278,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return getLastAppliedLogIndex();
     } catch (IllegalStateException e) {
-      // SOFAJRaft has stopped. Pending reads fail when the log is closed.
+      // SOFAJRaft has stopped, so report that nothing is applied. Reads that wait for a higher
+      // index do not hang: they fail when the log is closed.
       return 0;
     }
   }
@@ -280,7 +289,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * dev.lockstep.server.log.ReplicatedLog#committedCommand}.
    */
   public ByteBuffer committedCommand(long index) {
-    // Beyond its own commit index, a follower may hold entries that the leader will replace.
+    // Return only entries that this member knows to be committed. A later entry in a follower's log
+    // may still be replaced by the leader.
     if (index > ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()) {
       return null;
     }
@@ -293,8 +303,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
           ? entry.getData().asReadOnlyBuffer()
           : ByteBuffer.allocate(0);
     } catch (IllegalStateException e) {
-      // The entry's data is loaded lazily, and the log has dropped the entry or failed since
-      // getEntry returned.
+      // getData() reads the entry only now, and could not: since getEntry() returned, the log has
+      // either removed the entry or failed. Report the entry as unavailable.
       return null;
     }
   }

@@ -30,8 +30,10 @@ public final class TermCache {
   }
 
   /**
-   * Caches the term of a large entry, unless the cache has been cleared since {@code versionBefore}
-   * was obtained.
+   * Caches the entry's Raft term if the entry is large.
+   *
+   * @param versionBefore the cache's {@code version()} from before the entry was read. If the
+   *     version has changed, the entry may have been replaced in the log, and is not cached
    */
   public void add(LogEntry entry, long versionBefore) {
     if (entry.getType() == EntryType.ENTRY_TYPE_DATA && entry.estimatedSize() >= LARGE_BYTES) {

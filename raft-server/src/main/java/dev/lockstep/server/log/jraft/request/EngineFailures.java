@@ -10,9 +10,9 @@ public final class EngineFailures {
   private EngineFailures() {}
 
   /**
-   * Translates the status of a failed proposal. SOFAJRaft uses EPERM both for a command that it
-   * refused to append and for a command appended before leadership was lost. Refusals are
-   * recognized by their messages; any other EPERM counts as an unknown outcome.
+   * Converts SOFAJRaft's error for a failed proposal. The code EPERM is ambiguous: either the
+   * command was never appended, or it was appended and leadership was then lost. The first case is
+   * recognized by its error message. Any other EPERM is reported as an unknown outcome.
    */
   static LogFailure ofProposal(Status status) {
     String message = String.valueOf(status.getErrorMsg());

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Downloads a snapshot on its own thread. Replaces SOFAJRaft's copier (1.4.1), which starts over
- * whenever the leader is briefly silent, and may still use its files when the next download starts.
+ * Downloads a snapshot on its own thread. This class replaces the downloader of SOFAJRaft 1.4.1,
+ * which has two problems: it starts over whenever the leader briefly stops responding, and an old
+ * download may still be using the files when the next one starts.
  *
  * <p>SOFAJRaft cancels a download when the term or leader changes. A snapshot holds only committed
  * entries and stays valid, so this class ignores cancellation while chunks keep arriving.
@@ -79,8 +80,8 @@ final class SnapshotDownload extends SnapshotCopier {
       }
       target.install(partial);
     } catch (Exception | Error e) {
-      // Avoid the code EIO, on which SOFAJRaft would stop this member. The leader will offer the
-      // snapshot again.
+      // Report the failure as EINTERNAL, because SOFAJRaft would stop this member if it got EIO.
+      // The leader will offer the snapshot again.
       LOG.warn("the snapshot of {} is not received: {}", source, e.toString());
       setError(RaftError.EINTERNAL, "the snapshot is not received: %s", e);
     } finally {
@@ -171,7 +172,10 @@ final class SnapshotDownload extends SnapshotCopier {
     }
   }
 
-  /** Cancels the download only if it has stalled or this member is closing. */
+  /**
+   * Cancels the download if it has stalled or this member is closing, and otherwise does nothing.
+   * SOFAJRaft also calls this method when the leader changes, but the snapshot stays valid then.
+   */
   @Override
   public void cancel() {
     boolean moves = System.nanoTime() - movedNanos < SILENCE_NANOS_MAX;

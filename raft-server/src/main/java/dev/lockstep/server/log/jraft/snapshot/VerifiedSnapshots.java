@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's snapshot storage. A received snapshot is verified and fsynced before it replaces the
- * previous one. Snapshots of a state that is known to be wrong are not served.
+ * Stores a member's Raft snapshots. A snapshot received from another member is verified and fsynced
+ * before it replaces the previous one. If this member's database is known to be wrong, its
+ * snapshots are not sent to others.
  *
- * <p>SOFAJRaft's own storage does not verify. If its replacement fails, for example on a full disk,
- * it mistakes the previous snapshot for the received one.
+ * <p>SOFAJRaft's own storage class verifies nothing. Also, if it fails to install a received
+ * snapshot, for example on a full disk, it mistakes the previous snapshot for the new one.
  */
 public final class VerifiedSnapshots extends LocalSnapshotStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VerifiedSnapshots.class);
@@ -72,8 +73,8 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     if (reader == null) {
       return null;
     }
-    // Leave the original reader open. The new reader takes over its reference to the snapshot, and
-    // releases that reference on close.
+    // Opening the reader incremented the snapshot's reference count. Do not close that reader: the
+    // ServedSnapshot that replaces it decrements the count when it is closed.
     ServedSnapshot given =
         new ServedSnapshot(this, throttle, address, options, reader.getPath(), machine::isTrusted);
     return given.init(null) ? given : reader;
