@@ -111,7 +111,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to this file.")
   private Path json;
 
-  @SuppressWarnings("unused") // Read by picocli.
+  @SuppressWarnings("unused") // Picocli uses this field through reflection.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

@@ -9,8 +9,9 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 
 /**
- * A decimal parameter with so many digits that SQLite might lose some. A TEXT column keeps all
- * digits, but a numeric column keeps only the precision of a double.
+ * A decimal statement parameter with so many digits that SQLite might lose some. The value to send
+ * therefore depends on the target column: a TEXT column keeps all digits, but a numeric column
+ * keeps only the precision of a double.
  *
  * @param value the number. A very long number may be shortened, but not enough to change a
  *     comparison with any long or double
@@ -116,7 +117,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
       return value.longValueExact();
     }
     double real = value.doubleValue();
-    // Rounding is expected in a column that is declared REAL or DOUBLE.
+    // Users expect a REAL or DOUBLE column to round, so reject only an overflow there. Any other
+    // column must hold the value exactly.
     boolean held = affinity == Affinity.REAL ? !Double.isInfinite(real) : isExact(value, real);
     if (!held) {
       throw DriverSqlState.NUMBER_OUT_OF_RANGE.exception(

@@ -22,7 +22,10 @@ public final class WireWriter {
 
   /** A callback that is notified before a writer allocates memory. */
   public interface Growth {
-    /** Accounts for {@code bytes} additional bytes, or throws to prevent the allocation. */
+    /**
+     * Called before the writer allocates {@code bytes} more bytes. May throw to prevent the
+     * allocation.
+     */
     void take(int bytes);
   }
 

@@ -75,9 +75,9 @@ public final class TpccConsistency {
   private TpccConsistency() {}
 
   /**
-   * A consistency condition, expressed as two queries whose amounts must add up to the same total
-   * for each key. Both queries return a three-column key (warehouse, district or 0, order or
-   * customer or 0) followed by the amount.
+   * A TPC-C consistency condition. The queries {@code left} and {@code right} each return the
+   * columns (warehouse, district, order or customer, amount), with 0 for an id that does not apply.
+   * The condition holds if both queries give the same total amount for each combination of ids.
    */
   private record Condition(int number, String left, String right) {
     String violations() {

@@ -26,11 +26,14 @@ final class Casts {
     return node.getKind() == SqlKind.ITEM ? ParserText.castType(((SqlCall) node).operand(1)) : null;
   }
 
-  /** Translates a cast whose operand is rewritten already. */
+  /**
+   * Translates an {@code x::type} cast to SQLite's dialect. The caller must already have translated
+   * {@code x}.
+   */
   static SqlNode translate(SqlCall cast) throws UntranslatableException {
     String declaration = typeOf(cast);
     SqlNode value = cast.operand(0);
-    // Outside the standard mode every integer has 64 bits.
+    // Treat every integer type as 64 bits wide. Only the standard SQL mode enforces smaller widths.
     ColumnType type = ColumnType.ofColumn(declaration, true);
     return switch (type.kind()) {
       case TEXT ->

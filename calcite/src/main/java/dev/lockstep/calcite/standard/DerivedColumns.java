@@ -15,7 +15,10 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 final class DerivedColumns {
   private DerivedColumns() {}
 
-  /** Translates an alias with a column list. The aliased source must already be rewritten. */
+  /**
+   * Translates {@code source AS name(a, b)} to a subquery whose WITH clause names the columns. The
+   * caller must already have translated {@code source}.
+   */
   static SqlNode rewrite(SqlCall as) {
     if (as.operandCount() == 2) {
       return as;

@@ -114,8 +114,8 @@ final class OperatorRules {
   }
 
   /**
-   * The type rule for a comparison of row values. For {@code (a, b) = (x, y)}, the arguments are a,
-   * x, b, y.
+   * Infers the types in a comparison of row values, such as {@code (a, b) = (x, y)}. The arguments
+   * come in compared pairs: a, x, b, y. A parameter takes the type of the other value in its pair.
    */
   Result pairs(Arguments arguments) {
     for (int i = 0; i < arguments.size(); i += 2) {

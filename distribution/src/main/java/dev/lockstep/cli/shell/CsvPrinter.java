@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 /** Prints rows as RFC 4180 CSV, but with the platform's line separator. */
 final class CsvPrinter implements RowPrinter {
   /**
-   * Leading characters, including full-width forms, that make spreadsheets treat text as a formula.
+   * A spreadsheet treats a field as a formula if it starts with one of these characters. The last
+   * four are Unicode full-width variants.
    */
   private static final String FORMULA_BEGINS = "=+-@\t\r＝＋－＠";
 

@@ -3,9 +3,10 @@ package dev.lockstep.hibernate;
 import org.hibernate.community.dialect.identity.SQLiteIdentityColumnSupport;
 
 /**
- * Writes an identity column's type in upper case. Hibernate 7 omits the type if the DDL so far
- * already contains {@code integer}, for example from an earlier {@code int} column. The id column
- * would then have no type and get no generated values.
+ * Declares identity columns as upper-case {@code INTEGER}, to work around a problem in Hibernate 7.
+ * Hibernate omits the column's type if the same string occurs earlier in the CREATE TABLE, as
+ * {@code integer} does for any {@code int} column. SQLite would generate no ids for the untyped
+ * column.
  */
 final class LockstepIdentity extends SQLiteIdentityColumnSupport {
   static final LockstepIdentity INSTANCE = new LockstepIdentity();

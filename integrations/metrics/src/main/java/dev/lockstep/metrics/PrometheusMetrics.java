@@ -30,7 +30,10 @@ import java.util.stream.Stream;
  * when its state is replaced. Thread-safe.
  */
 public final class PrometheusMetrics implements MetricsCollector {
-  /** The maximum number of distinct SQLSTATE labels, more than Lockstep itself uses. */
+  /**
+   * The maximum number of different SQLSTATEs that are used as metric labels. It is high enough for
+   * all SQLSTATEs that Lockstep itself reports.
+   */
   private static final int SQL_STATES_MAX = 200;
 
   /**

@@ -85,9 +85,9 @@ final class ClientState {
   }
 
   /**
-   * Returns whether this query has returned a large result before, and was never followed by a
-   * write. If so, a transaction that begins with this query should start read-only, which allows
-   * the result to be streamed.
+   * Returns whether a transaction that begins with this query should start read-only, so that the
+   * result can be streamed. That is the case if the query returned a large result in earlier
+   * transactions, none of which went on to write.
    */
   boolean expectsLargeResult(ExecutionRequest request) {
     return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);

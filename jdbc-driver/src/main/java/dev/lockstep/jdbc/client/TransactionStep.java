@@ -120,7 +120,8 @@ final class TransactionStep extends Operation {
 
   @Override
   void sessionUnknown(Exception reason) {
-    // Force the transaction's requests to be replayed under the new session.
+    // The node no longer knows the client's session. Detach the transaction from that node, so that
+    // its requests are replayed in a new session.
     transaction.leave();
   }
 }

@@ -95,13 +95,17 @@ abstract class Write extends Operation {
     } else if (!reason.isCancelled()) {
       throw unknown(reason.getMessage(), reason);
     }
-    // In the remaining case, the driver had asked the leader whether the write was applied, and
-    // that question was cancelled. Return normally, so that the caller asks again.
+    // Only the driver's request for the write's outcome was cancelled, so the outcome is still
+    // unknown. Return normally, so that the caller asks the leader again.
   }
 
-  /** Records that an attempt was sent and may still take effect. */
+  /**
+   * Records that the write may have reached a node, and so may be applied even if the driver gets
+   * no answer.
+   */
   final void mayHaveArrived() {
-    // Nodes reject writes without a session, so an attempt sent without one cannot take effect.
+    // Ignore an attempt that was sent before the connection had a session: nodes always reject such
+    // a write.
     mayBeApplied |= !state.session.isNone();
   }
 

@@ -646,7 +646,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
     return RowIdLifetime.ROWID_UNSUPPORTED;
   }
 
-  // Capabilities that depend on an argument.
+  // The following methods report support for the specific type or option that the caller passes.
 
   @Override
   public final boolean supportsConvert(int fromType, int toType) {

@@ -12,7 +12,8 @@ import liquibase.exception.DatabaseException;
 /** Drops all views and tables of the database, with their indexes, keys and triggers. */
 final class AllObjects {
   /**
-   * Generates the DROP statements, virtual tables first. Skips shadow tables and the internal
+   * A query that returns a DROP statement for each user table and view, virtual tables first. It
+   * omits the tables in which virtual tables store their data (shadow tables), and the internal
    * tables of SQLite and Lockstep.
    */
   private static final String DROP_STATEMENTS =

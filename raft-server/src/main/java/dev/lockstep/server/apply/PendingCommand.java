@@ -85,7 +85,10 @@ final class PendingCommand {
     outcome = known;
   }
 
-  /** Marks the command as failed without running it, at an operator's request. */
+  /**
+   * Gives the command an error result, so that it is not executed. Used when an operator has asked
+   * to skip this log entry.
+   */
   void skip() {
     outcome =
         new CommandResult.Failed(
@@ -135,8 +138,9 @@ final class PendingCommand {
   }
 
   /**
-   * Whether a snapshot of the content must be kept right after this command, to compare replicas.
-   * Such a command gets its own SQLite transaction.
+   * Returns whether this command marks a point in the log at which the replicas' data is compared.
+   * A database snapshot must be kept right after such a command, so it gets its own SQLite
+   * transaction.
    */
   boolean fixesContent() {
     return command instanceof Checkpoint || command instanceof FixContent;
@@ -160,8 +164,8 @@ final class PendingCommand {
   }
 
   /**
-   * Whether the command may change the schema, or change how constraints are checked until the next
-   * commit.
+   * Returns whether the command may change the schema. Also returns true if the command may change
+   * constraint checking for the rest of the SQLite transaction.
    */
   boolean containsDefinition() {
     return command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());

@@ -12,11 +12,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cleans up the spool directory of a node that no longer archives to an object store. */
+/**
+ * Deletes the files left behind after archiving to an object store has been disabled. They are in
+ * the spool directory, where database copies and log entries wait for upload.
+ */
 public final class SpoolCleanup {
   private static final Logger LOG = LoggerFactory.getLogger(SpoolCleanup.class);
 
-  /** A grace period, in case archiving was disabled by mistake before all entries were uploaded. */
+  /**
+   * How long log entries that await upload stay on disk after archiving is disabled. If it was
+   * disabled by mistake, they can still be uploaded during this time.
+   */
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private SpoolCleanup() {}

@@ -169,7 +169,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(lastResort);
     } catch (IllegalStateException e) {
-      // The JVM is about to end, and the hook runs anyway.
+      // The shutdown hook cannot be removed, because the JVM is already shutting down. Let it run.
     }
   }
 }

@@ -107,8 +107,9 @@ final class DatabaseConversation implements Conversation {
       request.answer(ended ? ENDED : shared.database().done());
       return;
     }
-    // Set the abort handler before other threads can see the request. Otherwise a cancel could fail
-    // a retried write without checking whether its first attempt was applied.
+    // Set the abort handler before other threads can see the request. The request may be a retry of
+    // a write that was already applied. Without the handler, a cancellation would report that write
+    // as failed.
     request.outcome().await(why -> calls.endedBeforeCall(request, why));
     shared.conversations().requestBegan();
     latest = request;
@@ -149,8 +150,8 @@ final class DatabaseConversation implements Conversation {
     }
     Plan known = calls.knownPlan(request.message());
     if (known != null && !known.writes()) {
-      // Restore the default abort handling: a read has no effects, so an abort can answer it at
-      // once.
+      // The request only reads, so remove the abort handler that checks whether a write was
+      // applied. A cancelled read can fail at once.
       request.outcome().await();
     }
     limit(request);
@@ -305,7 +306,8 @@ final class DatabaseConversation implements Conversation {
     }
     whenQuiet = null;
     Failure why = Failures.unavailable("the client is gone");
-    // Answering releases the requests' memory, although the answers are discarded.
+    // The client is gone, but answer its queued requests anyway: a request frees its memory only
+    // when it is answered.
     waiting.forEach(request -> request.answer(why));
     waiting.clear();
     Request present = present();
@@ -338,9 +340,9 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // If no request is running, use the latest one, which may be a write waiting in the Raft log.
-    // An abort still takes effect if that write ends up not being executed, for example because it
-    // is too costly.
+    // A write that has been proposed to the Raft log no longer counts as running, so fall back to
+    // the latest request. Aborting that write still matters if the replicas do not execute it, for
+    // example because it is too costly.
     return present == null ? latest : present;
   }
 
@@ -360,10 +362,11 @@ final class DatabaseConversation implements Conversation {
   }
 
   /**
-   * Cancels the current request on an operator's behalf.
+   * Cancels the current request at an operator's command.
    *
-   * @param whole whether to also terminate the connection, its transaction and its session. The
-   *     client's next request then fails; merely closing the socket would make the driver reconnect
+   * @param whole whether to also end the client's transaction and session, and fail all its further
+   *     requests. The socket stays open, because the driver would simply reconnect if it were
+   *     closed
    */
   void end(boolean whole) {
     if (!whole) {
@@ -378,7 +381,10 @@ final class DatabaseConversation implements Conversation {
     shared.writes().closeSession(latestSession);
   }
 
-  /** Repeats pending interrupts, and enforces idle timeouts. Call periodically. */
+  /**
+   * Enforces idle timeouts, and interrupts the current request again if it is still running after
+   * an earlier interrupt. Call periodically.
+   */
   void sweep(long nanoTime) {
     Request present = running;
     if (present != null) {

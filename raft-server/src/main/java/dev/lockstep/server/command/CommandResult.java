@@ -120,9 +120,9 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The result of a command that replicas rejected because it may cost more than the leader
-   * estimated. The leader must test-run it before proposing it again. The command had no effect,
-   * and its sequence number can be reused.
+   * The result of a command that the replicas rejected because it may take more work than the
+   * leader estimated. The command had no effect. The leader may propose it again with the same
+   * sequence number, but only after a trial run.
    *
    * <p>In log format 2, the cause is an exceeded limit on SQLite operations. From format 3 on, it
    * is a change of triggers or views ({@link Command#triggerDigest}).
@@ -141,7 +141,7 @@ public sealed interface CommandResult {
   enum Cause {
     /** An SQL statement failed with an ordinary error. */
     STATEMENT(0, FailureKind.STATEMENT),
-    /** The session is not known (any more). */
+    /** The client's session does not exist: it has ended or was never opened. */
     SESSION_UNKNOWN(1, FailureKind.SESSION_UNKNOWN),
     /** The session has already sent a write with a higher sequence number. */
     SEQUENCE_TOO_OLD(2, FailureKind.PROTOCOL),

@@ -2,7 +2,10 @@ package dev.lockstep.server.command;
 
 import dev.lockstep.protocol.ProtocolException;
 
-/** The byte that says what a command is. Codes never change and are never used again. */
+/**
+ * The type of a replicated command, stored as one byte in its log entry. A type's code is never
+ * changed or reused.
+ */
 public enum CommandType {
   OPEN_SESSION(1),
   CLOSE_SESSION(2),

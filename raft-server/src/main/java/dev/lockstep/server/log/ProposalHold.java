@@ -10,14 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A barrier that queues proposals while it is open, and submits them to the log in order when it is
- * closed. Proposals of the thread that owns the barrier bypass the queue. They may do so within one
- * Raft term only, because another leader may have written between two terms. Thread-safe.
+ * A barrier that gives one thread exclusive use of the Raft log. Other threads' proposals are
+ * queued, and submitted in order when {@code close} removes the barrier. The owning thread's
+ * proposals bypass the queue, but must all belong to one Raft term, because another leader may have
+ * written between two terms. Thread-safe.
  */
 final class ProposalHold implements ReplicatedLog.Hold {
   private static final Logger LOG = LoggerFactory.getLogger(ProposalHold.class);
 
-  /** Receives the released proposals, and may complete them synchronously. */
+  /**
+   * The log to which the queued proposals are submitted when the barrier is closed. It may report a
+   * proposal's outcome before {@code propose} returns.
+   */
   interface Target {
     void propose(long term, Proposal proposal);
   }
@@ -28,7 +32,10 @@ final class ProposalHold implements ReplicatedLog.Hold {
   private final Deque<Held> waiting = new ArrayDeque<>();
   private boolean over;
 
-  /** The term of the first proposal that bypassed the queue, or -1. */
+  /**
+   * The Raft term in which the barrier's owner first submitted a proposal, or -1 if it has not yet.
+   * The owner may bypass the queue only in this term.
+   */
   private long passedTerm = -1;
 
   private record Held(long term, Proposal proposal, long sinceNanos) {}
@@ -109,7 +116,11 @@ final class ProposalHold implements ReplicatedLog.Hold {
     }
   }
 
-  /** Submits one proposal. Never throws, or the remaining queue would block all writes. */
+  /**
+   * Submits one queued proposal to the log. If that throws, fails the proposal instead of
+   * rethrowing. Otherwise the rest of the queue would never be submitted, which would block all
+   * writes.
+   */
   private void give(Held held) {
     try {
       target.propose(held.term, held.proposal);

@@ -43,7 +43,10 @@ final class FrameAssembler {
    */
   private long heldBytes;
 
-  /** Whether the rest of the frame in progress is thrown away, for want of memory. */
+  /**
+   * Whether the remaining bytes of the current frame are being discarded, because there was not
+   * enough memory for the frame.
+   */
   private boolean refusing;
 
   FrameAssembler(MemoryBudget memory) {
@@ -113,7 +116,7 @@ final class FrameAssembler {
     return id;
   }
 
-  /** Whether a frame in progress holds memory. */
+  /** Returns whether memory is reserved from the budget for the frame that is being read. */
   boolean holdsMemory() {
     return heldBytes > 0;
   }

@@ -352,7 +352,8 @@ public final class LockstepNode implements AutoCloseable {
 
   private void stop(Consumer<Node> how) {
     stopping = true;
-    // Waits for the rebuild thread, which may be reopening the components.
+    // First wait for the thread that replaces a damaged database, because it may be reopening the
+    // components that are stopped below.
     rebuild.close();
     synchronized (this) {
       if (stopped) {

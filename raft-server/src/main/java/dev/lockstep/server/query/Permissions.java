@@ -154,8 +154,9 @@ public final class Permissions {
   }
 
   /**
-   * Returns whether cached information shows that the statements are permitted and need no audit
-   * entry. Does not call SQLite.
+   * Checks permissions from cached information only, without calling SQLite. Returns true if all
+   * statements are permitted and need no audit log entry. False means that the full check is
+   * needed.
    */
   boolean allowAtOnce(List<Analysis> analyses) {
     Rights rights = rights();

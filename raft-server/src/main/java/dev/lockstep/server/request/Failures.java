@@ -30,7 +30,10 @@ public final class Failures {
       new Failure(
           FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), ActiveTransaction.NO_ROOM.message());
 
-  /** The request was not started for lack of memory. Preallocated. */
+  /**
+   * The failure for a request that was not started for lack of memory. It is a constant so that it
+   * need not be allocated when memory is short.
+   */
   public static final Failure NO_MEMORY =
       new Failure(
           FailureKind.BUSY,

@@ -44,10 +44,13 @@ public final class DryRun {
 
   /** What a dry run has shown. */
   public enum Verdict {
-    /** The write has ended in time, with or without an SQL error. */
+    /**
+     * The write finished within the dry run's time limit. It may have succeeded or failed with an
+     * SQL error.
+     */
     SHORT,
     LONG,
-    /** The write has exceeded its {@link ValueLimit}. */
+    /** The write handled a value larger than its {@link ValueLimit} allows. */
     TOO_LARGE,
     /** The write did not run, because a long transaction or write occupies the write connection. */
     WRITER_BUSY
@@ -126,8 +129,9 @@ public final class DryRun {
   }
 
   /**
-   * Returns {@code LONG} if the cause is an interrupt, and otherwise throws {@code failure}. The
-   * time limit can also interrupt the internal statements that run before and after the write.
+   * Returns {@code LONG} if {@code cause} is an SQLite interrupt, and otherwise throws {@code
+   * failure}. A dry run is interrupted when it takes too long. That interrupt may hit an internal
+   * statement before or after the write, instead of the write itself.
    */
   private static <E extends Exception> Verdict longIfInterrupted(Throwable cause, E failure)
       throws E {

@@ -67,7 +67,7 @@ final class ExecutedSteps {
   private long operations;
 
   /**
-   * Creates an empty list of steps.
+   * Creates an empty record of the requests (steps) that one transaction executes.
    *
    * @param takeRoom tries to set the transaction's memory reservation to the given number of bytes
    */
@@ -190,8 +190,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the ranges of rowids that SQLite assigned to rows inserted by this transaction.
-   * Includes only the requests whose assigned rowids overlap {@code reads}.
+   * Finds this transaction's requests that inserted rows with SQLite-assigned rowids inside the key
+   * ranges {@code reads}. Returns all ranges of rowids that SQLite assigned in those requests.
    *
    * @param needs the positions of the requests to consider, or null for all
    */
@@ -214,10 +214,10 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the key ranges on which a request's result depends. These are mainly the ranges that it
-   * read. If the request may have seen a rowid that SQLite assigned to a new row, all rowids of
-   * that table are included too. Another transaction's insert, for example, would change the
-   * assigned rowid.
+   * Returns the key ranges in which another transaction's write could change this request's result.
+   * These are mainly the ranges that the request read. If it may have seen the rowid that SQLite
+   * assigned to a new row, all rowids of that table are included, because a concurrent insert would
+   * make SQLite assign a different rowid.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
     if (appendedTables.isEmpty() || (step.needs.isEmpty() && step.tableEnds.isEmpty())) {
@@ -246,8 +246,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Whether all of the transaction's requests last ran in the same place: either all on snapshots
-   * with the same log index, or all on the write connection.
+   * Returns whether all of the transaction's requests ran on the write connection, or all ran on
+   * snapshots of the same log index. For a replayed request, only its latest run counts.
    */
   boolean haveRunTogether() {
     List<ExecutedStep> all = steps;
@@ -313,8 +313,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Records that a query has locked rows. The transaction must then commit through the log, as if
-   * it had written.
+   * Records that a query such as SELECT FOR UPDATE has locked rows. The transaction then no longer
+   * counts as read-only, and its commit must go through the Raft log.
    */
   void noteLocking() {
     onlyPlainReads = false;
@@ -356,8 +356,10 @@ final class ExecutedSteps {
 
   /**
    * Returns the greatest primary key that the leader has generated for this transaction's inserts
-   * into the table. Returns 0 if the transaction has not written to the table. Returns -1 if it has
-   * written to the table in any other way.
+   * into the table.
+   *
+   * @return the key; 0 if the transaction has not written to the table; -1 if any of its writes to
+   *     the table was not an insert with leader-generated keys
    */
   long greatestDrawnKey(String table) {
     long greatest = 0;

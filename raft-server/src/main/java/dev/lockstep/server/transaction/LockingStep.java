@@ -45,8 +45,10 @@ final class LockingStep {
   private static final int ROW_RANGES_MAX = 128;
 
   /**
-   * The outcome of the FOR UPDATE query: either its result, or the conflict with another
-   * transaction's row lock.
+   * The outcome of the FOR UPDATE query.
+   *
+   * @param result the query's result, unless there was a lock conflict
+   * @param taken the conflict if another transaction has locked one of the rows, otherwise null
    */
   record End(StepResult result, RowLockedException taken) {}
 
@@ -194,15 +196,15 @@ final class LockingStep {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The key range refers to columns of an older schema and cannot be queried. Assume that it
-      // covers the whole table.
+      // The query failed because the key range names columns from before a schema change. Use the
+      // keys of the whole table instead.
       return range.toTable().select(key.unqualified(), ROWS_MAX, writer());
     }
   }
 
   /**
-   * Returns a lock for each row in the result, whose last columns hold the row keys. Returns null
-   * if there are too many rows.
+   * Returns the locks needed for the rows of a query result, or null if more than {@code ROWS_MAX}
+   * are needed. The result's last columns must hold the keys of the rows to lock.
    */
   private List<Lock> rowsOf(StatementResult.RowSet set) throws SQLException {
 
@@ -230,10 +232,12 @@ final class LockingStep {
   }
 
   /**
-   * Adds the locks for the row with the given key value to {@code rows}.
+   * Adds the locks needed for one row to {@code rows}.
    *
-   * @param committed a reader that sees only committed rows; null if the transaction has appended
-   *     no rows to the queried tables
+   * @param identity the value of the row's key
+   * @param committed a reader that sees only committed rows, used to recognize rows that this
+   *     transaction inserted; null if it inserted no rows with SQLite-assigned rowids into the
+   *     queried tables
    */
   private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
       throws SQLException {
@@ -251,8 +255,8 @@ final class LockingStep {
             key, List.of(identity), steps.hasAppendedTo(table) ? committed.connection() : writer());
     hasOwnRows |= found.isEmpty();
     if (found.isEmpty() && identity instanceof String) {
-      // SQLite's quote() truncates a text key at a NUL character, and the truncated key matches no
-      // row. Lock just the key value, with an empty range.
+      // The row may not have been found because its key contains a NUL character, at which SQLite's
+      // quote() cuts a string off. Lock the row by its key alone, with an empty key range.
       rows.add(new Lock(LockMode.ROW, KeyRange.nothingOf(table), identity));
     }
     found.forEach(

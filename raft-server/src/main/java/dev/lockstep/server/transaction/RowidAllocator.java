@@ -7,21 +7,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Allocates generated keys, so that concurrent transactions get different ones. A lone transaction
- * gets the key that SQLite would choose. Thread-safe.
+ * Allocates auto-generated primary keys (rowids), so that concurrent transactions do not insert the
+ * same key. Without concurrent writers, a transaction gets the key that SQLite would choose.
+ * Thread-safe.
  */
 public final class RowidAllocator {
   /**
-   * The maximum number of bits in a primary key that this class generates. The key must fit in a
-   * fixed-size field of the INSERT's response, which the client sends back after a failover. Larger
-   * keys are left to SQLite.
+   * The maximum number of bits in a primary key that this class generates; SQLite assigns larger
+   * keys itself. The limit comes from a fixed-size field in the INSERT's response. The client sends
+   * that field back when it replays the INSERT after a failover.
    */
   public static final int KEY_BITS = 40;
 
   /**
-   * While an open transaction holds keys of a table, autocommit inserts into that table also get
-   * their keys from this allocator instead of from SQLite. They keep doing so for this long after
-   * the last such insert.
+   * How long a table's autocommit inserts keep getting their primary keys from this allocator
+   * instead of from SQLite. The time counts from the last autocommit insert that ran while an open
+   * transaction had keys allocated in that table.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -29,12 +30,15 @@ public final class RowidAllocator {
     /** The greatest primary key allocated to each open transaction in this table. */
     final Map<Object, Long> open = new HashMap<>();
 
-    /** The greatest key of autocommit inserts, which may not be applied yet; 0 if none. */
+    /**
+     * The greatest primary key allocated to an autocommit insert, or 0 if none. That insert may not
+     * be applied yet, so the table may not contain the key.
+     */
     long proposed;
 
     /**
-     * The time of the latest autocommit insert that ran while an open transaction held keys of this
-     * table.
+     * When an autocommit insert last ran concurrently with an open transaction that had primary
+     * keys allocated in this table. {@code LINGER_NANOS} counts from this time.
      */
     long metNanos;
 
@@ -68,7 +72,8 @@ public final class RowidAllocator {
   }
 
   /**
-   * Allocates {@code count} consecutive keys for an INSERT in a transaction.
+   * Allocates {@code count} consecutive primary keys for the rows that a transaction is about to
+   * insert. The keys are greater than all stored keys and all keys allocated to other writers.
    *
    * @param stored the greatest key in the table, including the transaction's earlier inserts
    * @return the first key, or 0 if SQLite should assign the keys

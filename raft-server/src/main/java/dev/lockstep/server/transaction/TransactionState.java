@@ -30,7 +30,10 @@ final class TransactionState {
   private volatile boolean cancelled;
   private volatile TransactionLostException endReason;
 
-  /** The kind of wait that the transaction is in, not counting lock waits; null if none. */
+  /**
+   * A label for what the transaction is currently waiting for, or null. Waits for locks are not
+   * recorded here.
+   */
   private volatile String waitType;
 
   /**
@@ -115,7 +118,10 @@ final class TransactionState {
     cancelled = true;
   }
 
-  /** Whether the request was cancelled or the transaction has ended. */
+  /**
+   * Returns whether work on the current request should stop, because the request was cancelled or
+   * the transaction has ended.
+   */
   boolean isUnwanted() {
     return cancelled || isOver();
   }

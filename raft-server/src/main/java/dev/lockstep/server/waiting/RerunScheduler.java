@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class RerunScheduler {
   /**
-   * Divides one processor's time to get the CPU budget for rerunning WAIT queries: 4 means a
-   * quarter. The budget covers reruns after which the query still has to wait.
+   * Limits the CPU time for rerunning queries with a WAIT clause to 1/n of one processor, where n
+   * is this value. Only reruns that leave the query still waiting count towards the limit.
    */
   private static final int PROCESSOR_PARTS = 4;
 

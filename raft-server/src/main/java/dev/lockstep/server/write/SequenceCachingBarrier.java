@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A write barrier that keeps sequences usable while a long transaction blocks other writes. One log
- * entry at the start reserves values for a {@link SequenceCache}, and one at the end gives back the
- * unused values. Only the long transaction's commit, which does not touch these sequences, can come
- * between the two entries. Thread-safe.
+ * Blocks other writes during a long transaction, but lets other clients keep taking sequence
+ * values. Taking a value is normally a write, so one log entry reserves values in advance for a
+ * {@link SequenceCache}. A second entry at the end returns the unused values. That is safe because
+ * only the long transaction's commit, which does not touch these sequences, can come between the
+ * two entries. Thread-safe.
  */
 final class SequenceCachingBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceCachingBarrier.class);
@@ -101,33 +102,35 @@ final class SequenceCachingBarrier implements LogHold.Source {
   }
 
   /**
-   * A {@link LogHold} that also fills the sequence cache, and owns the cache until the unused
-   * values are given back.
+   * Blocks other writes on behalf of one long transaction, like any {@link LogHold}, and also
+   * reserves sequence values for the sequence cache. It owns that cache until it has returned the
+   * unused values.
    */
   private final class Stocked implements LogHold {
     private final WriteBarrier.Hold hold;
 
     /**
-     * The Raft term in which sequence values are both reserved and given back. Using one term
-     * ensures that no other leader's log entries come between the two.
+     * The Raft term for two log entries: the one that reserves sequence values, and the one that
+     * returns the unused values. Requiring the same term ensures that no other leader has written
+     * in between.
      */
     private final long term;
 
     /**
-     * Whether this object still owns the sequence cache, that is, has not yet given back the unused
-     * values. Guarded by the monitor of {@code hold}.
+     * True until this object closes the sequence cache and returns the unused values to their
+     * sequences. Access only while synchronized on {@code hold}.
      */
     private boolean hasStock = true;
 
     /**
-     * Completes when the unused reserved values have been given back to their sequences. Guarded by
-     * the monitor of {@code hold}.
+     * Completes when the sequence values that were reserved but not used have been returned to
+     * their sequences. Access only while synchronized on {@code hold}.
      */
     private CompletableFuture<?> givenBack = CompletableFuture.completedFuture(null);
 
     /**
-     * The sequences from which values were reserved and not yet given back. Confined to the thread
-     * that runs the long transaction.
+     * The names of the sequences that were advanced to reserve values for the cache, and whose
+     * unused values have not been returned yet. Only the long transaction's thread uses this field.
      */
     private Set<String> moved = Set.of();
 
@@ -178,8 +181,9 @@ final class SequenceCachingBarrier implements LogHold.Source {
     }
 
     /**
-     * Gives the reserved but unused values back to their sequences. The caller must be synchronized
-     * on {@code hold}, and must be the thread that may write while others are blocked. Idempotent.
+     * Closes the sequence cache and returns its unused values to their sequences. Idempotent. The
+     * caller must be synchronized on {@code hold}, and must be the one thread whose writes the
+     * barrier lets through.
      */
     private CompletableFuture<?> giveBack() {
       List<NumberRange> unused = hasStock ? stock.close() : List.of();

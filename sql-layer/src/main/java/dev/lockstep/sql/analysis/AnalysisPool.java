@@ -24,7 +24,10 @@ final class AnalysisPool {
   /** The maximum number of connections that may analyse long SQL strings at the same time. */
   private static final int LONG_MAX = 2;
 
-  /** SQL strings with more characters than this count as long; see {@link #LONG_MAX}. */
+  /**
+   * The maximum length of an SQL string that may use any free connection. Longer strings together
+   * may occupy at most {@link #LONG_MAX} connections.
+   */
   private static final int SHORT_CHARACTERS_MAX = 16 << 10;
 
   /** The timeout for acquiring a connection. */

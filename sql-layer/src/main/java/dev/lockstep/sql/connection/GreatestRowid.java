@@ -22,11 +22,12 @@ import java.util.Optional;
  * indistinguishable from a full disk. Confined to the writer's thread.
  */
 public final class GreatestRowid {
-  /** The greatest rowid. */
+  /** The largest rowid that SQLite allows. */
   public static final long VALUE = Long.MAX_VALUE;
 
   /**
-   * A rowid so far below the maximum that one statement cannot insert enough rows to close the gap.
+   * Half of the maximum rowid. While a table's rowids are at most this value, no single statement
+   * can insert enough rows to count up to the maximum.
    */
   public static final long FAR_FROM_IT = VALUE >> 1;
 
@@ -70,8 +71,8 @@ public final class GreatestRowid {
   }
 
   /**
-   * Returns how an INSERT, UPDATE or DELETE could assign the maximum rowid. A statement that does
-   * not compile has no risk.
+   * Determines whether, and in which tables, an INSERT, UPDATE or DELETE could assign the maximum
+   * rowid. The result is cached. A statement that does not compile is reported as safe.
    */
   public RowidRisk of(String sql) throws SQLException {
     if (foreignKeys != writer.enforcesForeignKeys()) {
@@ -92,8 +93,9 @@ public final class GreatestRowid {
   }
 
   /**
-   * Returns the risk that the statement assigns the maximum rowid. Simple statements are judged by
-   * their SQL alone, since compiling them again costs more than running them.
+   * Estimates whether the statement could assign the maximum rowid. For a simple INSERT or UPDATE,
+   * looks only at the SQL string, because analysing the bytecode would cost more than running the
+   * statement.
    */
   private RowidRisk ofPlain(String sql) throws SQLException {
     if (plainSchema == null) {
@@ -110,7 +112,10 @@ public final class GreatestRowid {
     return place.isEmpty() ? analyze(sql) : RowidRisk.ofUpdate(place.get());
   }
 
-  /** Returns the name of a table in which the statement stored the maximum rowid, or null. */
+  /**
+   * Checks whether the executed statement left a row with the largest possible rowid. Returns the
+   * name of that row's table, or null if there is no such row.
+   */
   public String holder(String sql, RowidRisk risk) throws SQLException {
     RowidRisk analyzed = risk;
     if (!risk.analyzed() && risk.places().isEmpty()) {
@@ -131,8 +136,9 @@ public final class GreatestRowid {
   }
 
   /**
-   * Whether the statement could make SQLite pick a random rowid, given the current rows. Call
-   * before the statement runs or after it is rolled back.
+   * Returns whether the statement must run with temporary triggers that detect the maximum rowid.
+   * They are needed if, given the current rows, the statement could reach that rowid, after which
+   * SQLite picks rowids at random. Call before the statement runs or after it is rolled back.
    */
   public boolean needsWatch(RowidRisk risk) throws SQLException {
     if (!risk.isDoubtful() || risk.chosen()) {
@@ -298,8 +304,10 @@ public final class GreatestRowid {
   }
 
   /**
-   * Returns the table together with a column name that refers to its rowid, or empty if there is no
-   * such name.
+   * Finds a column name, such as {@code rowid} or {@code oid}, by which SQL can read the table's
+   * rowid. Returns empty if there is none.
+   *
+   * @param shown the table name to use in error messages
    */
   private Optional<RowidRisk.Place> find(String table, String shown) throws SQLException {
     List<String> names = new ArrayList<>(List.of("rowid", "_rowid_", "oid"));
@@ -344,7 +352,10 @@ public final class GreatestRowid {
     }
   }
 
-  /** Returns the shadow tables that hold the rowids of virtual tables. */
+  /**
+   * Returns the internal tables in which virtual tables, such as full-text indexes, store their
+   * rowids. SQLite calls them shadow tables.
+   */
   private List<RowidRisk.Place> shadows() throws SQLException {
     if (shadows == null) {
       List<RowidRisk.Place> found = new ArrayList<>();

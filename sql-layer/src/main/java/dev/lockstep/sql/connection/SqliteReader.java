@@ -65,8 +65,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private int schemaVersion;
 
   /**
-   * The schema version for which the cached statements and the random key were loaded; initially
-   * none.
+   * The schema version of the previous snapshot, or {@code Long.MIN_VALUE} before the first. When
+   * the version changes, the reader clears its statement cache and reloads the database's secret
+   * key for {@code random()}.
    */
   private long loadedSchemaVersion = Long.MIN_VALUE;
 
@@ -129,9 +130,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Takes a snapshot like {@link #begin}, but without a transaction, which saves two statements. A
-   * query is left open to hold the snapshot instead. While that query is open, {@link #resume}
-   * cannot clear an {@link #interrupt}; only {@link #end} can.
+   * Opens a snapshot for a single request. Unlike {@link #begin}, it holds the snapshot by leaving
+   * a query unfinished, which saves the two statements that start and end a transaction. The
+   * drawback is that an {@link #interrupt} stays in effect until {@link #end}, even after {@link
+   * #resume}.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {
@@ -143,7 +145,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     schemaVersion = version;
     if (version != loadedSchemaVersion) {
       statements.clear();
-      // This query also makes SQLite load the new schema, before any statement is prepared with it.
+      // Reading the key runs a query. As a side effect, SQLite loads the new schema, which must
+      // happen before other statements are prepared.
       context.setRandomKey(RandomKey.read(connection));
       loadedSchemaVersion = version;
     }
@@ -164,9 +167,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Attaches the {@code lockstep} schema and fills the given tables unless already filled. Call
-   * within a snapshot. The reader must afterwards be closed rather than reused, even if this call
-   * fails.
+   * Makes the given system tables available to queries: attaches the {@code lockstep} schema and
+   * fills the tables that are not filled yet. A snapshot must be open. Even if this call fails, the
+   * reader must be closed after the request instead of being reused.
    */
   public void showSystem(Set<SystemTable> tables, SystemContent content) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -196,14 +199,18 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return statements.prepare(sql);
   }
 
-  /** A retryable execution of queries, which leaves no side effects if it fails. */
+  /**
+   * Runs queries for {@code within}, which calls it again if they need more memory. A failed run
+   * must therefore leave no side effects.
+   */
   public interface Attempt<T, E extends Exception> {
     T run() throws SQLException, E;
   }
 
   /**
-   * Runs queries within a memory budget, and retries with a larger budget if a value is too big.
-   * Call within a snapshot. Rows fetched after this method returns are not limited.
+   * Runs {@code attempt} under the memory budget {@code room}. If a query meets a value that is too
+   * big, enlarges the budget and runs {@code attempt} again. A snapshot must be open. The budget
+   * does not cover rows fetched after this method returns.
    *
    * @param texts the SQL of the queries
    * @throws SQLException SQLITE_INTERRUPT if the budget aborts the queries
@@ -273,7 +280,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     context.begin(clockMillis, seed, statementNumber);
   }
 
-  /** Sets the time zone. Call within a snapshot, each time the reader serves another client. */
+  /**
+   * Sets the client's time zone for the following queries. Clients share readers, so call this for
+   * each new client, after opening the snapshot.
+   */
   @Override
   public void setZone(LongToIntFunction offsets) throws SQLException {
     context.setZone(
@@ -324,7 +334,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return wasInterrupted;
   }
 
-  /** Clears an {@link #interrupt}. Call before other threads can interrupt the next request. */
+  /**
+   * Lets statements run again after an {@link #interrupt}. Call this before the next request
+   * becomes cancellable, or it could erase an interrupt meant for that request.
+   */
   public void resume() {
     progress.setInterrupted(false);
   }

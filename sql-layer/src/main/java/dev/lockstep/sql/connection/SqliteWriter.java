@@ -34,14 +34,18 @@ import org.sqlite.SQLiteLimits;
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
 public final class SqliteWriter implements ScriptConnection, AutoCloseable {
-  /** The first log format in which replicas may call {@link #reusePlans}. */
+  /**
+   * The first log format version in which replicas may keep the query plans of cached statements
+   * instead of recompiling them ({@link #reusePlans}).
+   */
   public static final int PLAN_REUSE_FORMAT = 3;
 
   /** The maximum number of cached prepared statements. Each uses a few KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
 
   /**
-   * An always-empty table, written only to set {@code last_insert_rowid()} and {@code changes()}.
+   * The name of an internal table in which dummy rows are inserted and at once deleted. This makes
+   * SQLite's {@code last_insert_rowid()} and {@code changes()} return chosen values.
    */
   private static final String ROWID_TABLE = "sqlite_lockstep_rowid";
 
@@ -184,8 +188,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Lowers the size limit for texts, blobs and rows. Use only for a query whose failure will be
-   * discarded. Call {@link #allowAllValues} before running anything else, even if this call fails.
+   * Temporarily lowers SQLite's size limit for strings, blobs and rows. Use only if the caller will
+   * discard a query's failure instead of treating it as the result. Restore the limit with {@link
+   * #allowAllValues} before running other statements, even if this call fails.
    */
   public void limitValues(int bytesMax, List<String> queries) throws SQLException {
     // Load the schema before lowering the size limit. Otherwise SQLite would skip planner
@@ -216,8 +221,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Runs a transaction or savepoint statement, which neither {@link #requestStop} nor a limit
-   * interrupts.
+   * Runs a transaction control statement, such as BEGIN, SAVEPOINT or ROLLBACK. The statement is
+   * exempt from {@link #requestStop} and from the time and operation limits.
    */
   public void control(String sql) throws SQLException {
     operations.setPaused(true);
@@ -293,15 +298,19 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Stores the random key unless the database already has one, and starts using the stored key. If
-   * the transaction is rolled back, call {@link #readRandomKey} again.
+   * Stores the secret key from which {@code random()} derives its values, unless the database
+   * already has one. This connection then uses the stored key. If the transaction is rolled back,
+   * call {@link #readRandomKey} to reload the key.
    */
   public void storeRandomKey(RandomKey key) throws SQLException {
     key.store(this);
     readRandomKey();
   }
 
-  /** Loads the database's random key, if any, for generating random numbers. */
+  /**
+   * Loads the secret key from which {@code random()} derives its values, if the database stores
+   * one.
+   */
   public void readRandomKey() throws SQLException {
     context.setRandomKey(RandomKey.read(connection));
   }
@@ -323,9 +332,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /**
    * Registers the SQL function {@code nextval()}. Idempotent.
    *
-   * <p>Call only once the log's format version has reached {@link NextValueFunction#FORMAT}. An
-   * older transaction may have received the error "no such function". It can commit only if its
-   * replay gives the same error.
+   * <p>Do not call before the log's format version has reached {@link NextValueFunction#FORMAT}. A
+   * transaction in an older log entry may have called {@code nextval()} and received "no such
+   * function". Replicas replay that transaction, and commit it only if they get the same error.
    */
   public void offerSequences() throws SQLException {
     if (!offersSequences) {
@@ -335,8 +344,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Registers the {@link ValueFunctions}. Call once the log has reached the format version that
-   * introduced these functions. Idempotent.
+   * Makes the SQL functions of {@link ValueFunctions} available on this connection. Do not call
+   * before the cluster has switched to the log format version that introduced them. Idempotent.
    */
   public void offerValueFunctions() throws SQLException {
     if (!offersValueFunctions) {
@@ -346,20 +355,25 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Lets cached statements keep a valid query plan instead of being recompiled. Must not be called
-   * while replicas limit a command's number of SQLite operations, because compiling adds to that
-   * number.
+   * Lets cached statements keep a valid query plan instead of being recompiled.
+   *
+   * <p>Do not call while the log format limits the number of SQLite bytecode operations per
+   * command. Compiling counts towards that limit, so replicas with different cached plans could
+   * disagree on whether a command exceeded it.
    */
   public void reusePlans() {
     statements.reusePlans();
   }
 
-  /** Registers the {@link FeedFunctions}. */
+  /** Registers the SQL functions that the triggers of change feeds call ({@link FeedFunctions}). */
   public void offerFeedFunctions() throws SQLException {
     FeedFunctions.register(connection, context);
   }
 
-  /** Discards the compiled statements. Call before running DDL directly on {@link #connection}. */
+  /**
+   * Prepares for a schema change by discarding the cached statements. Call before running DDL
+   * directly on {@link #connection}.
+   */
   public void expectDefinition() {
     statements.expectDefinition();
   }
@@ -376,8 +390,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Supplies sequence values that were reserved in advance. {@code nextval()} uses them up before
-   * it updates a sequence's table. Initially there are none.
+   * Sets the source of sequence values that were reserved in advance. {@code nextval()} returns
+   * these values first, and updates the sequence's table only when none is left. By default no
+   * values are reserved.
    */
   public void setNumbers(ReservedNumbers numbers) {
     context.setNumbers(numbers);
@@ -412,7 +427,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Sets {@code last_insert_rowid()} with a dummy INSERT and {@code changes()} with a dummy DELETE.
+   * Makes SQLite's {@code last_insert_rowid()} and {@code changes()} return the given values, by
+   * inserting and deleting dummy rows.
    */
   private void prime(long rowid, long changes) throws SQLException {
     if (changes > 1) {
@@ -514,10 +530,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Aborts statements with SQLITE_INTERRUPT on timeout. Must not be used while applying a log
-   * entry.
+   * Makes running statements fail with SQLITE_INTERRUPT once {@code isOver} returns true. Must not
+   * be used while applying a log entry, whose result must not depend on timing.
    *
-   * @param isOver reports the timeout; null for no limit
+   * @param isOver tells whether the time is up; null for no limit
    */
   public void limitTime(BooleanSupplier isOver) {
     operations.setTimeLimit(isOver);
@@ -556,9 +572,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Discards all compiled statements and reopens virtual tables. Must be called outside a
-   * transaction. SQLite carries a statement's operation count over from earlier runs, so only a
-   * fresh statement counts the same on every node.
+   * Discards all compiled statements and reopens virtual tables, so that every node counts the same
+   * number of bytecode operations for the next command. SQLite's count for a cached statement would
+   * depend on its earlier runs. Must be called outside a transaction.
    */
   public void forgetStatements() throws SQLException {
     forgetSchema();

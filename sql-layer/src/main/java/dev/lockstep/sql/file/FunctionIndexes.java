@@ -25,7 +25,10 @@ final class FunctionIndexes {
 
   private FunctionIndexes() {}
 
-  /** Rebuilds the indexes on math functions with the connection's implementations. */
+  /**
+   * Runs REINDEX on each index whose definition calls a math function. The indexed values then
+   * match what this connection's implementation of the function returns.
+   */
   static void rebuild(Connection connection) throws SQLException {
     List<String> names = new ArrayList<>();
     try (Statement statement = connection.createStatement()) {

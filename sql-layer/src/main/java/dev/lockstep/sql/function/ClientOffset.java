@@ -47,8 +47,10 @@ final class ClientOffset {
   }
 
   /**
-   * Returns the seconds to add to local time to get UTC, or null if the modifiers give no valid
-   * time. Daylight-saving overlaps and gaps are resolved as in SQLite.
+   * Returns the seconds to add to local time to get UTC, or null if the time is invalid. A local
+   * time that daylight saving repeats or skips is resolved as in SQLite.
+   *
+   * @param modifiers the date function's modifiers, such as '+1 day', to apply to the time first
    */
   Long toUtc(List<Object> modifiers) throws SQLException {
     Long local = millis(modifiers);
@@ -76,7 +78,8 @@ final class ClientOffset {
   private int offset(long millis) {
     long second = Math.floorDiv(millis, 1_000L);
     if (millis < 0 || millis > LAST_MILLIS) {
-      // Outside the C library's range, SQLite substitutes an equivalent year.
+      // SQLite looks up time zone offsets only between 1970 and 2038. Like SQLite, map any other
+      // year to a year near 2000 with the same place in the leap year cycle.
       LocalDateTime other = LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC);
       second = other.withYear(2000 + other.getYear() % 4).toEpochSecond(ZoneOffset.UTC);
     }

@@ -28,7 +28,10 @@ import org.sqlite.Function;
 public final class NextValueFunction extends JavaFunction {
   public static final String NAME = "nextval";
 
-  /** The first log format in which replicas have this function. */
+  /**
+   * The first version of the Raft log format in which replicated statements may call {@code
+   * nextval()}.
+   */
   public static final int FORMAT = 2;
 
   /**
@@ -170,8 +173,8 @@ public final class NextValueFunction extends JavaFunction {
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);
       if (failure.error().message().contains(CALLED_BY_TRIGGER)) {
-        // Rethrow instead of calling error(). A trigger has called nextval() recursively, and when
-        // that inner call ended, sqlite-jdbc marked this outer call as finished too.
+        // A trigger called nextval() from inside this call. When the inner call ended, sqlite-jdbc
+        // marked this call as finished too, so error() can no longer be used. Throw instead.
         throw e;
       }
       if (!failure.isStatementError()) {
@@ -184,15 +187,16 @@ public final class NextValueFunction extends JavaFunction {
   }
 
   /**
-   * Takes the sequence's next value by updating the sequence's table. The UPDATE is prepared afresh
-   * each time, so that SQLite counts the same number of VM operations on every node.
+   * Returns the sequence's next value by updating the sequence's table. The UPDATE is deliberately
+   * not cached: every node must count the same number of bytecode operations, and SQLite's count
+   * for a cached statement depends on its earlier runs.
    */
   private Long next(String sequence) throws SQLException {
     try (PreparedStatement statement = writer.prepareStatement(SequenceUpdate.ofOne(sequence));
         ResultSet row = statement.executeQuery()) {
       Long next = row.next() ? row.getLong(1) : null;
       while (row.next()) {
-        // The UPDATE completes only when all rows have been read.
+        // Read to the end of the result: SQLite finishes the UPDATE only then.
       }
       return next;
     }

@@ -35,7 +35,7 @@ public enum RefusedFunction {
   FTS5_SOURCE_ID("fts5_source_id", Scope.OF_THE_VERSION, Replies.VERSION, 0),
   BM25("bm25", Scope.OVERLOADED_IN_WRITES, Replies.RANK, -1);
 
-  /** Where a function is refused, and how. */
+  /** Says why an SQL function is forbidden, and whether in all statements or only in writes. */
   public enum Scope {
     /**
      * Always refused, because the function has effects outside the database. SQLite itself forbids
@@ -43,19 +43,25 @@ public enum RefusedFunction {
      */
     OUTSIDE,
     /**
-     * The function is refused in all statements. A virtual table supplies its own implementation,
-     * so the function cannot be blocked by registering a replacement that fails.
+     * No statement may call the function. Registering a failing function of the same name does not
+     * block the call, because a virtual table overrides it with its own implementation.
      */
     OVERLOADED_EVERYWHERE,
     /** Always refused: some arguments crash the process or cause a node fault. */
     UNSAFE,
-    /** Refused in writes: the result may differ between nodes. */
+    /**
+     * Only queries may call the function. Its result may differ between nodes, so using it in a
+     * write could make replicas diverge.
+     */
     OF_THE_NODE,
-    /** Refused in writes: a virtual table's function whose result may differ between nodes. */
+    /**
+     * The function is implemented by a virtual table. Writes may not call it, because its result
+     * may differ between nodes.
+     */
     OVERLOADED_IN_WRITES,
     /**
-     * Refused in writes: the function returns SQLite's version. Log entries of older formats may
-     * still call the function.
+     * Writes may not call the function, because it returns SQLite's version, which may differ
+     * between nodes. Log entries in a format that predates this rule are exempt.
      */
     OF_THE_VERSION;
 

@@ -47,8 +47,9 @@ public final class ReplacedFunctions implements AutoCloseable {
      */
     OF_THE_CONNECTION,
     /**
-     * {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} return the client
-     * session's values, taken from the {@link StatementContext}.
+     * The mode of connections other than the writer. {@code last_insert_rowid()}, {@code changes()}
+     * and {@code total_changes()} return the client session's values from the {@link
+     * StatementContext}.
      */
     OF_THE_CLIENT
   }
@@ -84,8 +85,8 @@ public final class ReplacedFunctions implements AutoCloseable {
           function.sqlName(),
           new DateCall(function),
           function.argumentCount(),
-          // Declared deterministic as in SQLite, so that indexes and generated columns may use date
-          // functions.
+          // Declare the date functions deterministic, as SQLite does for its own. Otherwise indexes
+          // and generated columns could not use them.
           Function.FLAG_DETERMINISTIC);
     }
     create(connection, "current_date", new Call(call -> call.answer(context.currentDate())));
@@ -160,8 +161,8 @@ public final class ReplacedFunctions implements AutoCloseable {
   public static void refuseVersions(Connection connection) throws SQLException {
     for (RefusedFunction function : RefusedFunction.values()) {
       if (function.scope() == RefusedFunction.Scope.OF_THE_VERSION) {
-        // Without FLAG_DETERMINISTIC, a schema with fts5_source_id() in an index would no longer
-        // load.
+        // Declare the replacement as deterministic. An existing index may call fts5_source_id(),
+        // and SQLite cannot load a schema in which an index calls a non-deterministic function.
         Function.create(
             connection,
             function.sqlName(),
@@ -185,7 +186,10 @@ public final class ReplacedFunctions implements AutoCloseable {
     void to(Call call) throws SQLException;
   }
 
-  /** A function without arguments. */
+  /**
+   * An SQL function without arguments, such as {@code random()}, whose result is supplied by a
+   * callback.
+   */
   private static final class Call extends JavaFunction {
     private final Answer answer;
 

@@ -6,7 +6,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.sqlite.Function;
 
-/** Connects one of the {@link StandardFunctions} to SQLite. */
+/**
+ * An adapter that lets SQLite call one of the {@link StandardFunctions}, which are written in Java,
+ * as a user-defined SQL function.
+ */
 final class ScalarFunction extends JavaFunction {
   private final StandardFunctions.Body body;
 

@@ -4,13 +4,17 @@ package dev.lockstep.sql.program;
  * A statement's cost, estimated from its SQLite bytecode. The leader uses the estimate to decide
  * whether a write needs a trial run before being appended to the log.
  *
- * @param loops how the running time can grow
- * @param largeValues how many stored rows and computed texts or blobs the statement may hold at
- *     once; 0 if it handles only its parameters
- * @param pairwiseCalls the slow calls that cannot be interrupted, or null
+ * @param loops the most expensive kind of loop in the statement
+ * @param largeValues how many potentially large values (stored rows, computed strings and blobs)
+ *     the statement may hold in memory at once; 0 if it handles only its parameters
+ * @param pairwiseCalls the statement's calls of slow SQL functions that cannot be interrupted, or
+ *     null if there are none
  */
 public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwiseCalls) {
-  /** A negligible cost. */
+  /**
+   * The cost of a statement that touches only a few rows and has no large values or slow function
+   * calls.
+   */
   public static final StatementCost NONE = new StatementCost(Loops.NONE, 0, null);
 
   /** The cost assumed for a statement whose bytecode is not inspected, such as ANALYZE. */

@@ -19,7 +19,10 @@ import java.util.Set;
 public final class StatementCosts {
   private final Connection connection;
 
-  /** The root pages of the sequences and of {@code sqlite_sequence}. */
+  /**
+   * The tables that are known to be small: those that implement sequences, and {@code
+   * sqlite_sequence}. Each is identified by its b-tree root page, as in SQLite's bytecode.
+   */
   private final Set<Integer> smallRoots = new HashSet<>();
 
   public StatementCosts(Connection connection) throws SQLException {

@@ -58,7 +58,10 @@ record OperandType(
     IGNORES_CASE,
     /** The type is VARCHAR, not TEXT, so a comparison with a CHAR ignores trailing blanks. */
     VARYING,
-    /** The timestamp is computed from {@code now()} or from a TIMESTAMPTZ. */
+    /**
+     * The value counts as a timestamp with time zone, because it is computed from {@code now()} or
+     * from a TIMESTAMPTZ.
+     */
     ZONED
   }
 
@@ -151,7 +154,10 @@ record OperandType(
     return new OperandType(kind, size, scale, magnitude, changed, variant);
   }
 
-  /** Returns a copy that tells VARCHAR from TEXT by the type name as the user wrote it. */
+  /**
+   * Returns a copy of this type, marked as VARCHAR if it is a string type and the declared type
+   * name contains "VAR".
+   */
   OperandType declaredAs(String declaration) {
     return with(Trait.VARYING, is(Kind.TEXT) && SqlNames.upper(declaration).contains("VAR"));
   }
@@ -249,12 +255,18 @@ record OperandType(
     return one == UNLIMITED || other == UNLIMITED ? UNLIMITED : Math.max(one, other);
   }
 
-  /** Returns the number of digits of this decimal type's largest value. The scale must be known. */
+  /**
+   * Returns the total number of digits that a value of this decimal type can have: 5 if the largest
+   * value is 999.99. The scale must be known.
+   */
   int precision() {
     return Math.max(1, magnitude.precision() - magnitude.scale() + scale);
   }
 
-  /** Returns the type to which a literal or parameter beside this expression is converted. */
+  /**
+   * Returns the type to which a literal or parameter is converted when it is combined with an
+   * expression of this type, like the {@code ?} in {@code created = ?}.
+   */
   ColumnType toConversionTarget() {
     return hasZone()
         ? new ColumnType(ColumnType.Kind.TIMESTAMP, size, scale, Variant.WITH_ZONE)

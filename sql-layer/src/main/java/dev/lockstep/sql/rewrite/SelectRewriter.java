@@ -23,7 +23,12 @@ final class SelectRewriter {
   /** The result columns of one SELECT, with {@code *} expanded to individual columns. */
   private record Results(List<Operand> values, Relation relation) {}
 
-  /** The result columns of a query, and the names that its first SELECT can use. */
+  /**
+   * A query whose names have been resolved.
+   *
+   * @param result the query's result columns
+   * @param firstScope the tables and columns visible in its first SELECT (a UNION has several)
+   */
   private record ResolvedQuery(Relation result, NameScope firstScope) {}
 
   final ExpressionRewriter expressions;
@@ -51,7 +56,10 @@ final class SelectRewriter {
     return rewrite(query, outer, afterFirstSelect).result();
   }
 
-  /** Rewrites a subquery that stands for one value or row, and returns its result columns. */
+  /**
+   * Rewrites a subquery that is used as a value, as in {@code x = (SELECT …)}, and returns its
+   * result columns. Adds a run-time check unless the subquery is known to return at most one row.
+   */
   Relation scalarSubquery(QueryTree query, NameScope outer)
       throws StatementException, SQLException {
     ResolvedQuery resolved = rewrite(query, outer, first -> {});
@@ -215,7 +223,8 @@ final class SelectRewriter {
   }
 
   /**
-   * Returns the columns of a table or view, and records that the statement depends on their types.
+   * Returns the columns of a table or view. Also adds the table to those on whose column types the
+   * rewritten statement depends.
    */
   Relation table(String name) throws StatementException, SQLException {
     context.tables.add(SqlNames.lower(name));

@@ -152,8 +152,8 @@ final class DataFlow {
   }
 
   private static String prepend(char affinity, String later) {
-    // Treat the affinities INTEGER (D) and FLEXNUM (F) as NUMERIC, since the converted values
-    // compare the same.
+    // SQLite's bytecode names each type conversion (affinity) by a letter. Treat INTEGER (D) and
+    // FLEXNUM (F) as NUMERIC, since all three give values that compare the same.
     char first = affinity == 'D' || affinity == 'F' ? SqliteValues.NUMERIC : affinity;
     return first <= SqliteValues.BLOB || later.indexOf(first) == 0 ? later : first + later;
   }
@@ -243,16 +243,17 @@ final class DataFlow {
       boolean ifNull = test.is("NotNull") && test.p1() == register;
       for (Term given :
           ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.NULL)) {
-        // When a trigger uses the generated rowid of the row that fired it, that rowid is an
-        // ordinary value and undergoes the usual type conversions.
+        // A newly generated rowid normally needs no type conversion. But when a trigger reads it,
+        // as NEW.rowid, it is converted like any other value.
         boolean own = op.start() == user.start() && later.indexOf(SqliteValues.TEXT) < 0;
         add(new Term.NewRowid(given), own ? "" : prepend(SqliteValues.NUMERIC, later));
       }
     }
 
     /**
-     * Traces a trigger's argument back to the instruction that calls the trigger. EXPLAIN lists
-     * trigger programs without names, in order of first call, so they are matched by position.
+     * Traces a value that a trigger reads, such as {@code NEW.x}, back to the instruction that
+     * calls the trigger. EXPLAIN does not name the triggers' subprograms, but lists them in order
+     * of first call. The n-th call therefore belongs to the n-th subprogram.
      */
     private void argument(Instruction op, String later) {
       if (calls.size() == subprograms.size()) {
@@ -309,8 +310,10 @@ final class DataFlow {
   }
 
   /**
-   * Whether the list of possible values has exactly one element, which cannot change while the
-   * statement runs: a parameter, a literal, or a sum of those.
+   * Returns whether a register is known to be constant while the statement runs. That requires
+   * exactly one possible value, which is a parameter, a literal or a sum of those.
+   *
+   * @param terms the register's possible values
    */
   static boolean isConstant(List<Term> terms) {
     Term origin = terms.isEmpty() ? null : terms.get(0).origin();

@@ -14,7 +14,7 @@ final class InsertText {
       Set.of("select", "union", "intersect", "except", "rowid", "oid", "_rowid_");
 
   /**
-   * One value in a VALUES row.
+   * One of the comma-separated expressions in a row of the INSERT's VALUES clause.
    *
    * @param token the index of its first token
    * @param sequence the sequence name if the value is a {@code nextval()} call, otherwise null
@@ -44,8 +44,8 @@ final class InsertText {
   boolean resolvesConflicts;
 
   /**
-   * The index of the SQL token that ends the INSERT's column list. Likewise, {@code endOfRows} is
-   * the index of the token that ends the VALUES clause.
+   * The index in {@code tokens} at which the INSERT's column list ends. The next field does the
+   * same for the VALUES clause.
    */
   private int endOfColumns;
 

@@ -12,7 +12,7 @@ import java.util.Map;
  *     SQL and in column defaults are counted, so an execution may take more
  */
 public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, boolean returnsRows) {
-  /** The value for a statement that was not analysed. */
+  /** The placeholder for a statement whose use of generated keys and sequences was not analysed. */
   public static final RowAccess UNKNOWN = new RowAccess(null, Map.of(), true);
 
   public RowAccess {
@@ -20,9 +20,9 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, bool
   }
 
   /**
-   * Returns the INSERT rewritten to take its key as a parameter, for use in a transaction. Returns
-   * null if it cannot be rewritten, or could overwrite another writer's row, as an upsert or
-   * REPLACE can.
+   * Returns a version of the INSERT that takes the generated primary key as a parameter, for use in
+   * a transaction. Returns null if there is no such version. Also returns null for statements such
+   * as upserts and REPLACE, which could overwrite another writer's row with that key.
    */
   public KeyedInsert exactInsert() {
     return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;

@@ -20,14 +20,17 @@ final class Table {
   static final int EXPRESSION = -2;
 
   /**
-   * The bit for the pseudo-column "the row exists", which inserts and deletes change but updates do
-   * not.
+   * An extra bit in a bit set of columns, which stands for the existence of the row. Inserts and
+   * deletes count as changing this pseudo-column; updates do not.
    */
   static final long EXISTS = Long.MIN_VALUE;
 
   static final long ALL = -1;
 
-  /** An indexed column together with the collation that the index uses. */
+  /**
+   * An indexed column and the collation by which the index sorts it. It is called an axis because
+   * it is one dimension of a key range.
+   */
   record Axis(int column, String collation) {}
 
   final String name;
@@ -51,7 +54,7 @@ final class Table {
   boolean hasRowid;
   boolean rowidIsDeclared;
 
-  /** The columns on which the content of any index depends. */
+  /** The bit set of the columns that at least one of the table's indexes depends on. */
   long indexed;
 
   /**
@@ -60,7 +63,10 @@ final class Table {
    */
   long checked;
 
-  /** The generated columns that are not stored. */
+  /**
+   * The bit set of the VIRTUAL generated columns, whose values are computed on read instead of
+   * stored.
+   */
   long virtual;
 
   private String pointQuery;
@@ -103,7 +109,10 @@ final class Table {
     return isRowid(axis) ? column : column + " COLLATE " + quoted(axes.get(axis).collation());
   }
 
-  /** Returns a query for all indexed values of the row with a given rowid or primary key. */
+  /**
+   * Returns a SELECT that reads all indexed columns of one row. Its parameters are the row's rowid
+   * or primary key.
+   */
   String pointQuery() {
     String query = pointQuery;
     if (query == null) {
@@ -124,22 +133,22 @@ final class Table {
     return hasRowid && axis == 0;
   }
 
-  /** Whether the indexed column with the given axis number is in the bit set of columns. */
+  /** Returns whether the column {@code axes.get(axis)} is in {@code set}, a bit set of columns. */
   boolean isAmong(int axis, long set) {
     return (bit(axes.get(axis).column()) & set) != 0;
   }
 
   /**
-   * Whether both descriptions of the table have the same indexed columns. They can differ if an
-   * index was created or dropped in between.
+   * Returns whether {@code other} has the same indexed columns as this object. Two objects for the
+   * same table can differ if they were loaded before and after a CREATE INDEX or DROP INDEX.
    */
   boolean hasAxesOf(Table other) {
     return this == other || axesText().equals(other.axesText());
   }
 
   /**
-   * Returns the list of indexed columns as an interned string, so that lock checks can compare two
-   * lists quickly.
+   * Returns the list of indexed columns as one cached, interned string. Checks for lock conflicts
+   * must compare these lists, and comparing interned strings is faster.
    */
   private String axesText() {
     String text = axesText;
@@ -150,14 +159,20 @@ final class Table {
     return text;
   }
 
-  /** Whether the intervals give a value other than NULL to each column of a unique key. */
+  /**
+   * Returns whether at most one row can match, because the intervals restrict every column of a
+   * unique key to a single non-null value.
+   */
   boolean namesOneRow(Interval[] intervals) {
     return keyNamedBy(intervals) != null;
   }
 
   /**
-   * Returns the first unique key for which the intervals give every column a single non-null value,
-   * or null if there is none. The key is returned as indexes into {@link #axes}.
+   * Returns the first unique key whose columns are all restricted to a single non-null value, as by
+   * {@code WHERE id = 5}. Returns null if there is none. The key's columns are given as indexes
+   * into {@link #axes}.
+   *
+   * @param intervals the allowed values of each indexed column
    */
   int[] keyNamedBy(Interval[] intervals) {
     for (int[] key : uniqueKeys) {

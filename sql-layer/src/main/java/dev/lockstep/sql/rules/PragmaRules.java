@@ -64,7 +64,10 @@ public final class PragmaRules {
           "wal_autocheckpoint",
           "writable_schema");
 
-  /** PRAGMAs that set replicated state; defer_foreign_keys lasts until the transaction ends. */
+  /**
+   * The PRAGMAs that clients may set. Setting one is replicated like a write. The value of {@code
+   * defer_foreign_keys} lasts only until the transaction ends.
+   */
   private static final Set<String> WRITABLE =
       Set.of("user_version", "application_id", "defer_foreign_keys");
 
@@ -72,7 +75,8 @@ public final class PragmaRules {
   private static final Set<String> FALSE = Set.of("0", "off", "no", "false");
 
   /**
-   * The fixed settings of every node. Setting a PRAGMA to its fixed value is accepted as a no-op.
+   * Maps each PRAGMA that is fixed on all nodes to the spellings of its value. A client may set the
+   * PRAGMA to that value, which does nothing.
    */
   private static final Map<String, Set<String>> AS_IT_IS =
       Map.of(
@@ -89,7 +93,7 @@ public final class PragmaRules {
   private static final String DATABASE_LIST = "SELECT 0 AS seq, 'main' AS name, '' AS file";
 
   /**
-   * How to execute a PRAGMA.
+   * The result of classifying a permitted PRAGMA, which tells the caller how to execute it.
    *
    * @param kind PRAGMA_READ or PRAGMA_WRITE
    * @param sql the statement to execute

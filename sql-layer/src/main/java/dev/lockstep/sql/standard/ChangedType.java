@@ -109,8 +109,9 @@ final class ChangedType {
   }
 
   /**
-   * Wraps an expression so that it fails for strings such as '007'. In a column of a type unknown
-   * to SQLite, such as JSON or an enum, that string would become the number 7.
+   * Wraps the SQL expression {@code value} in a check that fails if the new column type would
+   * corrupt a string. SQLite treats unknown types, such as JSON or an enum, as numeric, and would
+   * store '007' as the number 7.
    */
   private String keepingTexts(String value) {
     String error =

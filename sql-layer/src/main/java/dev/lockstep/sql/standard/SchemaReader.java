@@ -26,7 +26,7 @@ public final class SchemaReader {
   public record TableColumn(
       String name, String declaredType, int primaryKey, boolean generated, String defaultText) {}
 
-  /** An index or a trigger, and the statement that makes it. */
+  /** An index or trigger. {@code sql} is its CREATE statement. */
   record SchemaObject(String type, String name, String sql) {
     String drop() {
       return "DROP " + type + " " + Words.name(name);

@@ -17,7 +17,8 @@ public final class StandardSql {
   private static final int SQLITE_ERROR = 1;
 
   /**
-   * Longer statements are not translated: Calcite takes quadratic time in an expression's terms.
+   * The maximum number of tokens in a statement to be translated. The limit exists because
+   * Calcite's running time grows quadratically with the length of an expression.
    */
   private static final int TOKENS_MAX = 32_768;
 
@@ -29,7 +30,10 @@ public final class StandardSql {
 
   private StandardSql() {}
 
-  /** Whether queries can be translated as well as DDL. */
+  /**
+   * Returns whether a translator for queries is on the class path. Without one, only DDL is
+   * translated.
+   */
   public static boolean hasQueries() {
     return QUERIES != null;
   }
@@ -181,8 +185,8 @@ public final class StandardSql {
   }
 
   /**
-   * Splits a compound DDL statement into statements that must be analysed in order. Returns null if
-   * it is not compound.
+   * Splits a DDL statement that makes several schema changes into separate statements, which must
+   * be analysed in order. Returns null if the statement needs no splitting.
    */
   public static List<String> parts(String sql, Connection connection)
       throws StatementException, SQLException {

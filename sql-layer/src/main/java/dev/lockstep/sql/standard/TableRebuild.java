@@ -178,8 +178,9 @@ final class TableRebuild {
   }
 
   /**
-   * Returns statements that keep the greater of the old and new AUTOINCREMENT counters, and delete
-   * the table's outdated statistics.
+   * Returns the statements that update SQLite's internal tables after the rebuild. They set the
+   * AUTOINCREMENT counter to the greater of the old and new table's counters, and delete the
+   * outdated planner statistics.
    */
   private List<String> updateSqliteTables(String newTable) throws SQLException {
     String table = Words.string(present.name());

@@ -22,8 +22,8 @@ public record Expression(
     QueryTree query) {
 
   /**
-   * The kinds of expression node. A node's name has keywords in upper case and function names in
-   * lower case.
+   * The kinds of expression. The kind determines what the expression's {@code name} holds. Keywords
+   * are stored there in upper case, and function names in lower case.
    */
   public enum Form {
     NULL,
@@ -45,12 +45,15 @@ public record Expression(
     STAR,
     /** Parentheses around one expression. */
     GROUP,
-    /** The place of a condition, as after WHERE or beside AND. The operand is the condition. */
+    /**
+     * A wrapper that marks its single operand as being used as a boolean, such as {@code x} in
+     * {@code WHERE x} or {@code x AND y}.
+     */
     CONDITION,
     /** Parentheses around several expressions. */
     ROW,
     COLLATE,
-    /** A prefix {@code +} or {@code -}. */
+    /** A unary plus or minus, as in {@code -x}. */
     SIGN,
     /** An arithmetic operator: {@code + - * / %}. */
     ARITHMETIC,
@@ -64,9 +67,12 @@ public record Expression(
      * IN.
      */
     COMPARISON,
-    /** LIKE or NOT LIKE, with text, pattern and perhaps an escape character. */
+    /**
+     * A LIKE or NOT LIKE test. The operands are the tested string, the pattern and the optional
+     * ESCAPE character.
+     */
     LIKE,
-    /** AND, OR, NOT, tests for NULL, GLOB, MATCH and REGEXP. */
+    /** A boolean operator: AND, OR, NOT, GLOB, MATCH, REGEXP, ISNULL, NOTNULL or NOT NULL. */
     PREDICATE,
     /**
      * {@code CASE WHEN …}. The operands are the WHEN and THEN pairs, followed by the optional ELSE.
@@ -86,8 +92,8 @@ public record Expression(
      */
     WINDOW,
     /**
-     * An entry of ORDER BY. The node's name is NULLS if the entry says where NULL sorts, and
-     * otherwise ASC or DESC.
+     * One key of an ORDER BY clause. The expression's {@code name} is "NULLS" if the key has NULLS
+     * FIRST or NULLS LAST, and otherwise "ASC" or "DESC".
      */
     SORT_KEY,
     SUBQUERY,

@@ -109,7 +109,8 @@ final class ExpressionParser {
   }
 
   private static Expression asCondition(Expression value) {
-    // A predicate is always a boolean. Wrapping it would double the depth of a chain of ANDs.
+    // A predicate such as AND is already a boolean, so it needs no CONDITION wrapper. Wrappers
+    // would double the tree's depth for a long chain of ANDs.
     return value.form() == Form.PREDICATE
         ? value
         : Expression.of(Form.CONDITION, value.span(), "", List.of(value));
@@ -239,7 +240,10 @@ final class ExpressionParser {
     };
   }
 
-  /** Numbers parameters as SQLite does (sqlite.org/lang_expr.html, section 4). */
+  /**
+   * Returns the 1-based number of a parameter such as {@code ?}, {@code ?3} or {@code :name},
+   * following SQLite's rules (sqlite.org/lang_expr.html, section 4).
+   */
   private int numberOf(String parameter) {
     if (parameter.equals("?")) {
       return ++lastParameter;
@@ -351,7 +355,8 @@ final class ExpressionParser {
   }
 
   /**
-   * Parses a parenthesized window definition. The frame offsets become the node's {@code clauses}.
+   * Parses a window definition, the parenthesized part after OVER. Frame offsets, such as the 3 in
+   * {@code ROWS 3 PRECEDING}, are stored in the returned expression's {@code clauses}.
    */
   Expression window() throws StatementException {
     int start = tokens.start();

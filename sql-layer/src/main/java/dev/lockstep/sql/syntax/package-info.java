@@ -1,4 +1,5 @@
 /**
- * Parses statements that SQLite has accepted into trees whose nodes know their place in the text.
+ * Parses SQL statements into syntax trees. Each tree node records its position in the SQL string.
+ * The statements must already have passed SQLite's syntax check.
  */
 package dev.lockstep.sql.syntax;

@@ -96,7 +96,11 @@ public final class TypedQueries {
     return verb;
   }
 
-  /** Parses {@code [main.]table [AS alias]}, and returns the index of the next token. */
+  /**
+   * Parses the table that the statement writes to, {@code [main.]table [AS alias]}, beginning at
+   * token {@code start}. Stores the table in this object, and returns the index of the following
+   * token.
+   */
   private int table(int start) throws SQLException {
     int name = sql.is(start + 1, '.') ? start + 2 : start;
     if (!sql.isName(name)) {
@@ -167,7 +171,8 @@ public final class TypedQueries {
     if (set < to) {
       int where = sql.find(set, to, "WHERE");
       assignments(set + 1, where);
-      // Drop the "excluded." qualifier: the table's own columns have the same types.
+      // In an upsert, "excluded.x" has the same type as the table's column x, so drop the qualifier
+      // for type inference.
       String condition = where < to ? withoutExcluded(where, to) : "";
       assigned(condition);
     }

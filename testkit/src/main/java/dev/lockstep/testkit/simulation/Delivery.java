@@ -15,8 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The queue of a member's callbacks to its state machine: committed entries, interleaved with
- * leadership changes and snapshots. Delivers them in order, each after a random delay.
+ * Delivers events to a simulated Raft member's state machine: committed entries, leadership changes
+ * and snapshots. The events arrive in order, each after a random delay.
  */
 final class Delivery {
   /** A callback to run once the entry at {@code index} has been applied. */
@@ -122,8 +122,9 @@ final class Delivery {
   }
 
   /**
-   * With a small probability, notifies the state machine of a pending loss of leadership right now.
-   * This simulates a notification that arrives while another thread is using the state machine.
+   * Simulates a race in which the state machine learns of a lost leadership while another thread is
+   * using it. If that notification is next in the queue, delivers it immediately with a probability
+   * of 2%.
    */
   void meanwhile() {
     Marker marker = markers.peek();

@@ -36,7 +36,10 @@ final class Ticket {
     move(State.QUEUED, State.APPENDED);
   }
 
-  /** Records that the proposal was passed to the state machine, which completes it. */
+  /**
+   * Records that the proposal was passed to the state machine. From now on the state machine, not
+   * the log, must report the proposal's result.
+   */
   void delivered() {
     move(State.APPENDED, State.DELIVERED);
     checkUnchanged();

@@ -42,11 +42,11 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
     READ_ONLY,
     /**
-     * The statement is an INSERT with a VALUES clause. It therefore generates at most one key per
-     * listed row.
+     * The statement has the form {@code INSERT … VALUES}. Unlike {@code INSERT … SELECT}, it cannot
+     * generate more primary keys than the SQL lists rows.
      */
     VALUES,
-    /** An INSERT that may update rows instead. */
+    /** The statement is an INSERT that updates the existing row if there is a conflict. */
     UPSERT,
     /** A query with the clause {@code WAIT n SECONDS}, in any unit. */
     WAIT,
@@ -153,7 +153,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       return token.isSymbol(sql, '*') || token.isWord(sql, "ALL") || token.isWord(sql, "DISTINCT");
     }
 
-    /** Reads {@code INTO [schema.]name}. */
+    /**
+     * Processes the next token while looking for an INSERT's {@code INTO [schema.]name}, and stores
+     * the table name in {@code target}.
+     */
     private void takeTarget(SqlToken token) {
       if (!inTarget) {
         inTarget = token.isWord(sql, "INTO");

@@ -141,8 +141,8 @@ final class StreamExecutor {
   }
 
   /**
-   * Sends up to {@code rowsMax} rows to the sink. Returns the total row count, including rows that
-   * were not sent.
+   * Reads the whole result, but passes only its first {@code rowsMax} rows to {@code sink}. Returns
+   * the number of rows read.
    */
   private long deliverRows(StatementText text, RawResult result, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
@@ -173,8 +173,9 @@ final class StreamExecutor {
   }
 
   /**
-   * Returns the last generated key if it is a single INTEGER column, or else null. Querying {@code
-   * last_insert_rowid()} instead would make concurrent inserts conflict.
+   * Returns the last inserted rowid, taken from an INSERT's generated keys. Returns null unless the
+   * keys consist of a single INTEGER column. This avoids querying {@code last_insert_rowid()},
+   * which would make concurrent inserts conflict.
    */
   private static Long lastRowid(RawResult keys) throws SQLException {
     List<RawResult.Column> columns = keys.columns();

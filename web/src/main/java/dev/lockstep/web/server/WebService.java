@@ -1,14 +1,23 @@
 package dev.lockstep.web.server;
 
-/** A group of routes with their state. Handlers of a service run on many threads at once. */
+/**
+ * A part of the web server that handles a group of HTTP routes and owns the state that they share.
+ * Its handlers run on many threads at once.
+ */
 public interface WebService extends AutoCloseable {
   /** Registers this service's routes. Called once, before the first request. */
   void addRoutes(Routes routes);
 
-  /** Releases what has been idle for too long. Called every second by a single thread. */
+  /**
+   * Releases this service's resources whose idle timeout has expired. A single thread calls this
+   * method every second.
+   */
   default void expire(long nanoTime) {}
 
-  /** Ends requests that never finish by themselves, before the server waits for all requests. */
+  /**
+   * Ends open-ended requests, such as event streams. Called at the start of shutdown, because the
+   * server then waits for all requests to finish.
+   */
   default void beginShutdown() {}
 
   @Override

@@ -23,9 +23,12 @@ public final class ImportBatch {
 
   /** What happens to the data already imported when an import fails. */
   public enum After {
-    /** Earlier batches stay, and the user can resume at a line. */
+    /**
+     * The batches imported before the failure stay in the database. The user can resume the import
+     * with {@code --from-line}.
+     */
     GOES_ON,
-    /** The caller removes all imported data and tells the user about the removal. */
+    /** The failed import is undone: the caller deletes all imported data and tells the user so. */
     TAKEN_BACK
   }
 

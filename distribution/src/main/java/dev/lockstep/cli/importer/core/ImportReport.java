@@ -28,7 +28,13 @@ public final class ImportReport {
     this.line = line;
   }
 
-  /** Notes that a table or column keeps its values, but has another name or behaviour. */
+  /**
+   * Records that the import changed the name or behaviour of a table or column, without losing
+   * data.
+   *
+   * @param how a description of the change
+   * @param subject the name of the affected table or column
+   */
   public void changed(String how, String subject) {
     changes.computeIfAbsent(how, any -> new TreeSet<>()).add(subject);
   }

@@ -171,7 +171,10 @@ final class CsvTable {
     }
   }
 
-  /** Whether a row holds only units, such as currencies. */
+  /**
+   * Returns whether the row gives the columns' units, such as currencies, instead of data. Every
+   * non-blank field must be a unit, and there must be at least one.
+   */
   private boolean hasUnits(CsvRow row) {
     List<Position> filled =
         positions.stream().filter(p -> !row.fields().get(p.index).isBlank()).toList();
@@ -227,7 +230,10 @@ final class CsvTable {
     return positions.stream().map(position -> position.column.name()).toList();
   }
 
-  /** How the values of each of the {@link #columns} are read. */
+  /**
+   * Returns the data type as which each column's CSV fields are parsed, in the order of {@link
+   * #columns}.
+   */
   List<ColumnKind> kinds() {
     return positions.stream().map(position -> position.meaning.kind()).toList();
   }

@@ -48,7 +48,8 @@ public final class RowImport implements Import {
     ImportReport report = new ImportReport();
     CsvParameters parameters = new CsvParameters(connection, table, rows, report);
     if (TargetSettings.of(connection).isStandardMode() && !options.acceptDataLoss()) {
-      // A dry run finds the values that the declared types would round or refuse.
+      // Before inserting anything, convert all rows once to find values that the column types would
+      // round or reject.
       rows.read((place, values, chars) -> parameters.of(values, place));
       report.refuseLosses(file.toString());
     }

@@ -4,9 +4,9 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.sql.text.SqlNames;
 
 /**
- * A token of PostgreSQL's or MySQL's dialect.
+ * A token of the SQL in a PostgreSQL or MySQL dump.
  *
- * @param text without quotes, and with escape sequences resolved
+ * @param text the token's text, with quotes removed and escape sequences resolved
  * @param followsSpace whether white space or a comment precedes the token
  */
 public record DumpToken(Type type, String text, boolean followsSpace) {
@@ -20,7 +20,7 @@ public record DumpToken(Type type, String text, boolean followsSpace) {
     WORD,
     QUOTED_NAME,
     STRING,
-    /** A binary string, whose text is hexadecimal. */
+    /** A binary string literal. The token's text holds the bytes as hexadecimal digits. */
     BYTES,
     /** A bit string, such as {@code B'010'}. */
     BITS,

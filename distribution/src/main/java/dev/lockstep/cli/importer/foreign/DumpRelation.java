@@ -12,7 +12,10 @@ abstract sealed class DumpRelation permits DumpTable, DumpSequence {
   /** The name in the target database, which has no schemas. */
   String targetName;
 
-  /** Whether the target database has the relation already, and the dump does not create it. */
+  /**
+   * Whether this table or sequence already exists in the target database, as opposed to being
+   * created by the dump.
+   */
   boolean isExisting;
 
   /**

@@ -77,8 +77,8 @@ final class ExpressionTranslator {
   }
 
   /**
-   * Translates a series of operands and operators. The result has the widest type among the
-   * operands.
+   * Translates all remaining tokens as one expression, such as {@code a + b * 2}. The expression
+   * gets the widest of its operands' types.
    */
   private Term sequence(DumpTokens in) {
     List<Term> terms = new ArrayList<>();

@@ -48,18 +48,19 @@ final class Identities {
                 sequence.name.toString());
       }
     } else if (sequence.identityOf != null || context.isMySql() && !sequence.isDeclared) {
-      // The column loses its automatic numbering, because a nextval() default cannot provide it.
-      // Either the sequence has become another table's AUTOINCREMENT counter, or the column uses
-      // MySQL's AUTO_INCREMENT, which, unlike a default, also replaces NULL and advances past
-      // explicit values.
+      // Import the column without automatic numbering. A nextval() default would not work, for one
+      // of two reasons. The sequence may have been replaced by another table's AUTOINCREMENT. Or
+      // the column uses MySQL's AUTO_INCREMENT, which does more than a default can: it replaces
+      // NULL and advances past explicit values.
       context.report().leftOut("the numbering of " + table.nameOf(column));
       sequence.isDropped = !sequence.isExisting;
       column.sequence = null;
       return;
     }
     if (isKey) {
-      // Make the key a BIGINT. An AUTOINCREMENT key has 64 bits anyway. A key with a nextval()
-      // default must not be an INTEGER PRIMARY KEY, because SQLite would ignore the default.
+      // Declare the primary key as BIGINT. If it becomes AUTOINCREMENT, it has 64 bits anyway. If
+      // it gets a nextval() default, INTEGER would not work: SQLite ignores the default of an
+      // INTEGER PRIMARY KEY.
       column.type = DumpType.of("BIGINT");
     }
   }

@@ -80,7 +80,9 @@ public final class StatementImport implements Import {
   private boolean leavesForeignKeys;
 
   /**
-   * @param fromLine the first line whose statement is executed
+   * Prepares the import of an SQL file.
+   *
+   * @param fromLine the line at which to start; earlier statements are skipped
    */
   public StatementImport(Path file, ImportOptions options, DumpFlags flags, long fromLine) {
     this.file = file;
@@ -120,8 +122,9 @@ public final class StatementImport implements Import {
     if (!options.acceptDataLoss()) {
       report.refuseLosses(file.toString());
     }
-    // The local scratch database uses SQLite's semantics. In the standard SQL mode, expressions and
-    // CHECK constraints must be evaluated by the target database instead.
+    // New tables are normally built in a temporary local SQLite database and then copied. That
+    // database lacks the standard SQL mode, so if the target uses that mode, the target must
+    // evaluate the expressions and CHECK constraints.
     boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
     if (plan.isNew() && !(isStandardMode && plan.computesRows())) {
       try (ScratchDatabase scratch = new ScratchDatabase()) {
@@ -137,9 +140,10 @@ public final class StatementImport implements Import {
   }
 
   /**
-   * Executes the file in the scratch database.
+   * Executes the SQL file in a temporary local database.
    *
-   * @return false if the file needs a table of the cluster, for example in a trigger
+   * @return true on success; false if the file uses a table that exists only in the target
+   *     database, for example in a trigger
    */
   private boolean isRead(ScratchDatabase scratch, DumpFile dump, DumpPlan plan, Progress progress)
       throws IOException, SQLException, ImportException {

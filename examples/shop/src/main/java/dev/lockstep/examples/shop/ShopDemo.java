@@ -79,7 +79,7 @@ public final class ShopDemo implements Callable<Integer> {
               + " themselves those 10 higher. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @SuppressWarnings("unused") // Read by picocli.
+  @SuppressWarnings("unused") // Picocli uses this field through reflection.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

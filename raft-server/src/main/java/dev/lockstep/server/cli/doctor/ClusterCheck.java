@@ -8,8 +8,9 @@ import java.util.TreeMap;
 /** Checks a cluster by comparing the statuses of its nodes. */
 final class ClusterCheck {
   /**
-   * The clock skew that causes a warning, because it is noticeable in timestamps. A skew of {@link
-   * #CLOCK_BAD_MILLIS} makes sessions expire early.
+   * The difference between the nodes' clocks at which a warning is reported, because users would
+   * notice it in timestamps. The larger difference {@link #CLOCK_BAD_MILLIS} also makes sessions
+   * expire early.
    */
   private static final long CLOCK_WARNING_MILLIS = 500;
 

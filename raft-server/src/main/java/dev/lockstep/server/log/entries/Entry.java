@@ -10,7 +10,7 @@ import java.util.List;
  *     modified
  */
 public record Entry(long index, long term, Type type, ByteBuffer data) {
-  /** What an entry holds. */
+  /** The kinds of Raft log entry. */
   public enum Type {
     DATA(1),
     NO_OP(2),

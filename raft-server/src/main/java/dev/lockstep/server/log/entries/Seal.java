@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The footer of a full segment file. It consists of the offset table, stored after the last batch,
- * and a block at the end of the file that points to the table. The seal is written once the next
- * segment exists, and fsynced before any batch is written to the next segment.
+ * The footer that marks a log segment file as complete. It has two parts: a table of the entries'
+ * file offsets, stored after the last batch of entries, and a block at the end of the file that
+ * points to that table. The seal is written after the next segment is created, and fsynced before
+ * that segment receives entries.
  *
  * @param end the file offset at which the last batch ends
  * @param nextGeneration the generation (random id) in the next segment's header

@@ -79,7 +79,10 @@ record Segment(SegmentHeader header, Disk.Handle file, OffsetTable table) {
     return seal;
   }
 
-  /** Reads a sealed segment whole, and compares all checksums. */
+  /**
+   * Checks a completed (sealed) segment file for corruption, by reading all of it and verifying
+   * every checksum.
+   */
   void verify() throws IOException {
     BatchHeader last = SegmentScan.run(this, new OffsetTable());
     int end = last == null ? Blocks.BYTES : last.end();

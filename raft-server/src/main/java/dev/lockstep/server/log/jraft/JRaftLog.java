@@ -78,8 +78,8 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long DRAIN_MILLIS = 1_000;
 
   /**
-   * The maximum delay before voters are removed. After the delay, the leader checks that a majority
-   * of the remaining voters is alive. The value is below the timeouts for membership changes.
+   * Before removing voters, the leader waits to see whether a majority of the remaining voters is
+   * alive. This is the longest such wait. It is shorter than the timeouts for membership changes.
    */
   private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
 
@@ -87,9 +87,8 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long FAILED_START_WAIT_MILLIS = 500;
 
   /**
-   * The election timeout is divided by this number to get the delay between candidates. When the
-   * leader's process dies, the followers start elections one after another, separated by that
-   * delay.
+   * When the leader's process dies, the followers take turns at starting an election. This many
+   * turns fit into one election timeout.
    */
   private static final int TURNS_IN_ELECTION_TIMEOUT = 3;
 
@@ -108,8 +107,8 @@ public final class JRaftLog implements ReplicatedLog {
   private final RaftNode node;
 
   /**
-   * Tracks unresponsive followers. Like {@link #stalled}, it is used only by the thread that runs
-   * {@link #sweep}.
+   * Tracks which followers have stopped responding, in order to log warnings. Only the thread that
+   * runs {@link #sweep} uses this field and {@link #stalled}.
    */
   private final SilentMembers silent = new SilentMembers();
 
@@ -318,7 +317,10 @@ public final class JRaftLog implements ReplicatedLog {
     return node;
   }
 
-  /** Returns SOFAJRaft's replicators, which exist while this member leads. */
+  /**
+   * Returns the handles of SOFAJRaft's replicators, each of which sends log entries to one
+   * follower. Only a leader has replicators.
+   */
   List<ThreadId> replicators() {
     return connections.replicators().listReplicators();
   }
@@ -342,10 +344,10 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Starts an election by sending TimeoutNow (Raft thesis, 3.10) to this member, if it is a
-   * follower in the given term.
+   * Makes this member start an election at once, provided that it is a follower in the given term.
+   * It does so by sending itself a TimeoutNow message (Raft thesis, 3.10).
    *
-   * @return the member's term, if that differs; otherwise the given term
+   * @return the member's current term if it rejected the message, otherwise {@code term}
    */
   private long stand(long term) {
     if (refusing || !callbacks.hasRoom()) {
@@ -386,7 +388,10 @@ public final class JRaftLog implements ReplicatedLog {
     append(term, proposal);
   }
 
-  /** Proposes without checking leadership first; SOFAJRaft does that check. */
+  /**
+   * Submits a proposal to the Raft log. This method does not check that this member is the leader,
+   * because SOFAJRaft does.
+   */
   public void append(long term, Proposal proposal) {
     PendingProposal open = proposals.add(term, proposal);
     if (open == null) {
@@ -475,7 +480,8 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public void snapshot(Completion completion) {
-    // Run in the background: SOFAJRaft takes locks and blocks if its queue is full.
+    // Request the snapshot on the background thread, because the call may block on SOFAJRaft's
+    // locks or on its full queue.
     inBackground(completion, () -> node.snapshot(status -> end(completion, status)));
   }
 
@@ -589,7 +595,8 @@ public final class JRaftLog implements ReplicatedLog {
               .count();
       return answering <= next.getPeers().size() / 2;
     } catch (IllegalStateException e) {
-      // This member no longer leads, which SOFAJRaft will report.
+      // This member is no longer the leader. Skip the check, since SOFAJRaft will report that error
+      // itself.
       return false;
     }
   }
@@ -671,7 +678,8 @@ public final class JRaftLog implements ReplicatedLog {
         node.join();
         break;
       } catch (InterruptedException e) {
-        // SOFAJRaft uses its files until it ends, so keep waiting and restore the interrupt later.
+        // Keep waiting: the storage must not be closed while SOFAJRaft still uses it. The interrupt
+        // flag is restored below.
         interrupted = true;
       }
     }

@@ -167,7 +167,8 @@ public final class Members implements ReplicaListener {
           members.stream().filter(member -> member.id().equals(config.node())).findFirst();
       String former = own.map(ClusterMember::incarnation).orElse("");
       if (own.isEmpty() && belonged) {
-        // The node still has its data, and will learn from its peers that it was removed.
+        // This node was removed from the cluster but has not lost its data, so report nothing. Its
+        // peers will tell it about the removal.
         return Optional.empty();
       }
       if (own.isEmpty()) {
@@ -195,8 +196,8 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the cluster may need this removed node's vote to complete the removal. The node then
-   * starts, but serves no clients.
+   * Returns whether this node, which is being removed, may still be needed to elect a leader that
+   * completes the removal. If so, the node starts in order to vote, but serves no clients.
    */
   private boolean mayBeNeeded() {
     return rowIn(list).isPresent()
@@ -287,9 +288,9 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the new member list has a different data directory id (incarnation) under this node's
-   * name, which shows that this node has lost its data. Applies only while the current list has no
-   * directory id for this node.
+   * Returns whether {@code changed} lists this node with another data directory's id (incarnation),
+   * which means that the node has lost its data. Always false if the current member list already
+   * records a directory id for this node.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -359,7 +360,10 @@ public final class Members implements ReplicaListener {
     settled = new Settled(term, version);
   }
 
-  /** Whether the Raft configuration was found to match the current member list in this term. */
+  /**
+   * Returns whether this node, as leader of the given term, has already verified that the Raft
+   * configuration matches the current member list.
+   */
   boolean isSettled(long term) {
     return list.version() > 0 && settled.equals(new Settled(term, list.version()));
   }
@@ -488,7 +492,10 @@ public final class Members implements ReplicaListener {
     return identity().joined() ? Beginning.ADDED : Beginning.TOGETHER;
   }
 
-  /** Whether this node is the only member and has changed its address. */
+  /**
+   * Returns whether this node is the cluster's only member and is now configured with a different
+   * Raft address than the member list records.
+   */
   private boolean isSoleAndMoved() {
     Optional<ClusterMember> row = rowIn(list);
     return list.members().size() == 1
@@ -498,7 +505,10 @@ public final class Members implements ReplicaListener {
             && row.get().raftPort() == config.self().raftPort());
   }
 
-  /** Ends a quorum loss recovery, once the log has recorded the one-node configuration. */
+  /**
+   * Clears the data directory's flag that makes this node start as a one-node cluster after a loss
+   * of quorum. Call once the Raft log has recorded the one-node configuration.
+   */
   void settleAlone() throws IOException {
     if (identity().alone()) {
       directory.become(identity().settled());

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Checks that there is disk space for a rebuild. The new state is stored twice: as the log's
- * snapshot, and as the database file that replaces the old one.
+ * Checks that there is enough disk space to replace this node's database with a copy from another
+ * node (a rebuild). The copy is stored twice: as the Raft snapshot and as the new database file.
  */
 final class RebuildSpaceCheck {
   private final Path received;

@@ -42,8 +42,8 @@ public final class ReadIndexBatcher {
   private static final long LOOK_MILLIS = 1;
 
   /**
-   * Used in place of an {@link #era} number to mark reads in a cluster with only one voter. Such
-   * reads need no heartbeats and are not batched.
+   * A special {@link #era} value for the reads of a cluster with only one voter. The leader of such
+   * a cluster need not confirm its leadership with heartbeats, so these reads are not batched.
    */
   private static final int ALONE = -1;
 
@@ -93,7 +93,10 @@ public final class ReadIndexBatcher {
      */
     boolean ask(RpcResponseClosure<ReadIndexResponse> answer);
 
-    /** Queues a single read-index request in SOFAJRaft, to be handled as soon as possible. */
+    /**
+     * Passes one read to SOFAJRaft's own queue of read-index requests, which handles it as soon as
+     * possible.
+     */
     void askInTurn(OpenRead read);
 
     /**

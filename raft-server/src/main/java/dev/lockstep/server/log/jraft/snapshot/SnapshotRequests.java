@@ -9,7 +9,10 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/** Serves snapshot chunks to other members, unless this member's state is known to be wrong. */
+/**
+ * Handles other members' requests to download parts of this member's Raft snapshot. Rejects the
+ * requests if this member's database is known to be incorrect.
+ */
 public final class SnapshotRequests extends GetFileRequestProcessor {
   public SnapshotRequests(Executor executor) {
     super(executor);

@@ -22,7 +22,10 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
     super(null, AppendEntriesResponse.getDefaultInstance());
   }
 
-  /** Responds with EBUSY. The leader retries later, and continues with the other members. */
+  /**
+   * Rejects an AppendEntries request with EBUSY because no thread is free to handle it. The leader
+   * retries later, and meanwhile keeps replicating to the other members.
+   */
   void refuse(PeerAnswer answer) {
     answer.sendResponse(busy("all threads for members are busy"));
   }
@@ -31,7 +34,8 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
   protected Message processRequest0(
       RaftServerService member, AppendEntriesRequest request, RpcRequestClosure done) {
     if (request.getEntriesCount() > 0 && !hasRoom(member)) {
-      // Only entries are rejected; heartbeats still succeed.
+      // The disk is full, so reject the new log entries. Heartbeats carry no entries and still
+      // succeed.
       return busy(request.getPeerId() + " of " + request.getGroupId() + " has no room on its disk");
     }
     return member.handleAppendEntriesRequest(request, done);
