@@ -22,7 +22,7 @@ final class StatelessMachine implements StateMachine {
     return new SnapshotWriter() {
       @Override
       public void write(Path directory) {
-        // There is no state.
+        // This state machine has no data to save.
       }
 
       @Override
@@ -34,7 +34,7 @@ final class StatelessMachine implements StateMachine {
 
   @Override
   public void loadSnapshot(Path directory, long index, long term) {
-    // There is no state.
+    // This state machine has no data to load.
   }
 
   @Override
@@ -49,7 +49,7 @@ final class StatelessMachine implements StateMachine {
 
   @Override
   public void leaderChanged(String leader, long term) {
-    // Only this member's own leadership matters.
+    // The benchmark does not need to know which other member is the leader.
   }
 
   @Override

@@ -100,7 +100,7 @@ final class ConnectionSettings {
     }
   }
 
-  @SuppressWarnings("unchecked") // safe: the value was produced by this property's parser
+  @SuppressWarnings("unchecked") // The value came from this property's parser, so it is a T.
   <T> T get(ConnectionProperty<T> property) {
     Object value = values.get(property.name());
     return value == null ? property.parse(property.defaultText()) : (T) value;

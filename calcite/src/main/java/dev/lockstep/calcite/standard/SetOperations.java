@@ -26,7 +26,10 @@ final class SetOperations {
     this.rewriter = rewriter;
   }
 
-  /** Translates a set operation whose operands are already rewritten. */
+  /**
+   * Translates a UNION, EXCEPT or INTERSECT to SQLite's dialect. The caller must already have
+   * translated the queries on both sides.
+   */
   SqlNode rewrite(SqlCall call) throws UntranslatableException, SQLException {
     boolean all = ((SqlSetOperator) call.getOperator()).isAll();
     if (all && call.getKind() != SqlKind.UNION) {

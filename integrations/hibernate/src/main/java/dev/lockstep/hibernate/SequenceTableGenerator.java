@@ -34,7 +34,10 @@ final class SequenceTableGenerator
 
   private final transient SequenceStyleGenerator hibernates;
 
-  /** The name of the counter column; null until found, or if the table has other columns too. */
+  /**
+   * The name of the sequence table's only column, which holds the counter. Null before the column
+   * is looked up, or if the table has several columns.
+   */
   private transient String column;
 
   /** The SQL that reserves a block of ids, built on first use. */

@@ -8,10 +8,11 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * A Kafka record that still lacks its offset.
+ * The content of a Kafka record, before its Kafka Connect source offset is attached.
  *
- * @param key null for a table without a primary key, and for a truncation
- * @param value null for a tombstone
+ * @param key the row's primary key; null if the table has none, or if the record reports a
+ *     truncation
+ * @param value the payload; null for a tombstone, Kafka's marker for a deleted key
  */
 record TopicMessage(String topic, Struct key, Struct value) {
   private static final Schema NOTICE_KEY =

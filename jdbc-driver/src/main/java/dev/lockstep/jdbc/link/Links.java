@@ -95,9 +95,10 @@ public final class Links {
   }
 
   /**
-   * Returns a connection to the leader, or empty if no leader was found before the deadline.
+   * Returns the open connection to the leader, or else searches for the leader and connects to it.
+   * Returns empty if no leader is found before the deadline.
    *
-   * @param unwanted polled during the search, which stops early if it returns true
+   * @param unwanted returns true when the caller wants to cancel the search
    */
   public Optional<Link> toLeader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {

@@ -134,7 +134,10 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     return new DeclaredType(Types.BIGINT, name, 0, 0);
   }
 
-  /** Largest number of characters or digits that a value is expected to have (COLUMN_SIZE). */
+  /**
+   * Returns JDBC's COLUMN_SIZE: the maximum number of characters or digits expected in a value.
+   * This is the declared precision, or else a default for the type.
+   */
   public int size() {
     if (precision > 0) {
       return precision;

@@ -113,7 +113,10 @@ public final class LockstepLockService implements LockService {
     }
   }
 
-  /** Does nothing, because the lock belongs to the connection rather than to this service. */
+  /**
+   * Does nothing. This service has no lock state to reset, because the database connection owns the
+   * lock.
+   */
   @Override
   public void reset() {}
 

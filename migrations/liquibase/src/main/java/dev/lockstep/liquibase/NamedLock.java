@@ -26,7 +26,8 @@ final class NamedLock {
   }
 
   /**
-   * Acquires the lock until {@link #releaseAll}. Idempotent.
+   * Acquires the lock and keeps it until {@link #releaseAll} is called. Further calls before then
+   * do nothing.
    *
    * @return whether the connection now holds the lock
    */
@@ -49,7 +50,8 @@ final class NamedLock {
   }
 
   /**
-   * Rolls back pending work and acquires one hold on the lock.
+   * Rolls back the connection's open transaction and acquires the lock. The lock is reentrant, so
+   * each successful call needs a matching release.
    *
    * @param waitSeconds how long to wait for another holder
    * @return whether the lock was acquired

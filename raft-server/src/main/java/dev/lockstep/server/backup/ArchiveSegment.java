@@ -38,7 +38,10 @@ final class ArchiveSegment {
   static final int END = -1;
   static final int RECORD_HEAD_BYTES = 8;
 
-  /** The size of an entry's previous index, index, term and digest. */
+  /**
+   * The total size of an archived entry's fixed fields: its predecessor's log index, its own index,
+   * its term and the digest of results.
+   */
   static final int NUMBERS_BYTES = 3 * Long.BYTES + Digest.BYTES;
 
   static final int RECORD_BYTES_MAX = NUMBERS_BYTES + Command.BYTES_MAX;

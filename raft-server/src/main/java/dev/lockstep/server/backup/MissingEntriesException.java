@@ -2,18 +2,21 @@ package dev.lockstep.server.backup;
 
 import java.io.IOException;
 
-/** Signals a gap in an archive, caused by a full or missing disk. */
+/**
+ * Signals that a range of log entries is missing from the backup archive, because the archive's
+ * disk was full or unavailable when they were due to be written.
+ */
 final class MissingEntriesException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final long firstThere;
 
   /**
-   * Creates the exception for one gap.
+   * Creates the exception for a gap in the archived log entries.
    *
-   * @param how the evidence for the gap
-   * @param last the last index before the gap
-   * @param firstThere the index after which the entries resume
+   * @param how how the gap was detected, for the error message
+   * @param last the log index of the last entry before the gap
+   * @param firstThere the log index at which the gap ends; the archive has the entries after it
    */
   MissingEntriesException(String how, long last, long firstThere) {
     super(

@@ -25,7 +25,10 @@ final class Conversations implements OpenConnections {
    */
   private static final int CONNECTIONS_CHARACTERS = 1 << 20;
 
-  /** The estimated size of a listed connection's address and numeric fields, in characters. */
+  /**
+   * The estimated number of characters that a connection's address and numeric fields add to a
+   * response that lists connections.
+   */
   private static final int CONNECTION_CHARACTERS = 100;
 
   private final Map<Long, DatabaseConversation> conversations = new ConcurrentHashMap<>();

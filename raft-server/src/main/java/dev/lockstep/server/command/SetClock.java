@@ -8,7 +8,7 @@ import dev.lockstep.protocol.WireWriter;
  * write was stamped with a time in the future.
  */
 public record SetClock(String database, long clockMillis) implements Command {
-  /** The first log format with this command. */
+  /** The version of the Raft log format that introduced this command. */
   public static final int FORMAT = 2;
 
   @Override

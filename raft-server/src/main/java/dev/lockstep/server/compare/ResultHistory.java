@@ -14,12 +14,13 @@ import java.util.TreeMap;
  */
 public final class ResultHistory {
   /**
-   * The number of commands that the history holds, which takes 1 MiB. At default settings, replicas
-   * compare their results about three times within this many commands.
+   * The maximum number of commands in the history; a full history takes 1 MiB. With default
+   * settings, it reaches back over about three comparisons of the replicas.
    */
   static final int COMMANDS_MAX = 1 << 15;
 
-  // This constant and the next three are the offsets of a command's four values in the ring buffer.
+  // Each command takes four consecutive longs in the ring buffer. These constants are their
+  // offsets.
   private static final int INDEX = 0;
   private static final int TERM = 1;
   private static final int DIGEST_HIGH = 2;
@@ -29,7 +30,9 @@ public final class ResultHistory {
   /** The ring buffer, which doubles in size until it holds {@link #COMMANDS_MAX} commands. */
   private long[] ring = new long[64 * WIDTH];
 
-  /** Commands added since the history began, including those that were overwritten. */
+  /**
+   * The total number of commands added, including those that the ring buffer has since overwritten.
+   */
   private long count;
 
   /**
@@ -66,7 +69,10 @@ public final class ResultHistory {
         : Optional.empty();
   }
 
-  /** The term of the first command at or after this index; 0 if it is outside of the history. */
+  /**
+   * Returns the Raft term of the first command at or after the given log index. Returns 0 if the
+   * index lies outside the range that this history covers.
+   */
   public synchronized long termFrom(long index) {
     long position = firstFrom(index);
     return position < count && get(oldest(), INDEX) <= index ? get(position, TERM) : 0;
@@ -81,7 +87,10 @@ public final class ResultHistory {
     return digests;
   }
 
-  /** The position of the first command with at least this index, or {@link #count}. */
+  /**
+   * Searches the history for the first command whose log index is at least {@code index}. Returns
+   * its position, or {@link #count} if there is no such command.
+   */
   private long firstFrom(long index) {
     long low = oldest();
     long high = count;

@@ -24,7 +24,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** The number of bytes between checks for free space. */
+  /** Free disk space is checked each time the temporary file has grown by this many bytes. */
   private static final int LOOK_BYTES = 4 << 20;
 
   private final Path directory;
@@ -136,7 +136,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
     return columns;
   }
 
-  /** Whether all rows were read. */
+  /** Returns whether all rows have been read back from the temporary file. */
   public boolean exhausted() {
     return rowsLeft == 0;
   }

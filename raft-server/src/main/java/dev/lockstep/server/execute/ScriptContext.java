@@ -17,7 +17,10 @@ public final class ScriptContext {
   private int statementsRun;
   private SessionValues values;
 
-  /** The check for table rebuilds that lose rows; null until the first DDL statement. */
+  /**
+   * Detects when the statements recreate a table in a way that loses rows. Null until the first DDL
+   * statement runs.
+   */
   private RebuildGuard rebuilds;
 
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
@@ -72,7 +75,10 @@ public final class ScriptContext {
     return rebuilds;
   }
 
-  /** Returns the session values before the first statement. */
+  /**
+   * Returns the client's {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()}
+   * as they were before the first statement ran.
+   */
   public SessionValues valuesBefore() {
     return valuesBefore;
   }

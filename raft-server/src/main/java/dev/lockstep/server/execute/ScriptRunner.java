@@ -41,9 +41,7 @@ import java.util.function.Predicate;
  * and the replay of those requests when a commit is applied.
  */
 public final class ScriptRunner {
-  /**
-   * An empty set of reserved sequence values, used until statements with their own reservation run.
-   */
+  /** The initial value of {@code numbers}: no sequence values are reserved. */
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
 
   private final StateConnection connection;
@@ -52,18 +50,21 @@ public final class ScriptRunner {
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
 
-  /** The sequence values reserved for the statements that are running or ran last. */
+  /**
+   * The values that were reserved for the {@code nextval()} calls of the current request. They stay
+   * here until the next request starts.
+   */
   private StepNumbers numbers = NO_NUMBERS;
 
   /**
-   * Tests, by name, whether the transaction's next request may advance a sequence directly once the
-   * reserved values are used up. Null allows this for all sequences.
+   * Accepts the names of the sequences from which the transaction's next request may take more
+   * values than were reserved for it. Null stands for all sequences.
    */
   private Predicate<String> nextMayTake;
 
   /**
-   * Adapts the change feeds after the running DDL statement. For that purpose it remembers how
-   * their tables looked before the statement. Null if no feed is affected.
+   * Holds the table definitions from before the running DDL statement, and updates the change feeds
+   * once that statement is done. Null if no feed is affected.
    */
   private FeedReconciliation reconciliation;
 
@@ -101,8 +102,8 @@ public final class ScriptRunner {
   }
 
   /**
-   * Runs the statements of one client request within a transaction; otherwise like {@link
-   * #runCommand}.
+   * Atomically runs the statements of one client request within a transaction, with the default
+   * limit on the result size. Throws the same exceptions as {@link #runCommand}.
    */
   public CommandResult runStep(List<StatementCommand> list, ScriptContext script)
       throws TransactionAbortedException, Interrupted {
@@ -146,9 +147,9 @@ public final class ScriptRunner {
   }
 
   /**
-   * Restricts the transaction's next request to the sequence values that were reserved for it. The
-   * request fails if it needs more. The caller must then leave it out of the transaction's log
-   * entry, because replicas would not reproduce the failure.
+   * Makes the transaction's next request fail if its {@code nextval()} calls need more values than
+   * were reserved for it. Replicas do not apply this restriction, so the caller must leave a
+   * request that fails this way out of the commit's log entry.
    *
    * @param sequences accepts the names of the sequences that are exempt from the restriction
    */
@@ -221,8 +222,9 @@ public final class ScriptRunner {
   }
 
   /**
-   * Returns the serialization failure for a transaction that has exceeded its budget of SQLite
-   * operations.
+   * Returns the error for a transaction whose replay needs more SQLite bytecode operations than
+   * allowed. The cause is data that others have written meanwhile, so it is reported as a
+   * serialization failure.
    */
   public static Failed takesTooLong() {
     return new Failed(
@@ -231,7 +233,10 @@ public final class ScriptRunner {
         "could not serialize access: the transaction takes too long on what others have written");
   }
 
-  /** Returns a failure if the list has a statement that must run alone, otherwise null. */
+  /**
+   * Returns an error if the list contains VACUUM or a statement of the kind {@code refused}, which
+   * must be sent on their own. Otherwise returns null.
+   */
   private static Failed refuse(List<StatementCommand> list, Kind refused) {
     for (int i = 0; i < list.size(); i++) {
       Kind kind = list.get(i).kind();
@@ -287,8 +292,8 @@ public final class ScriptRunner {
   /**
    * Makes one attempt to run the statements atomically.
    *
-   * @throws RowidDoubt if the statements were rolled back and must be rerun with checks for the
-   *     maximum rowid
+   * @throws RowidDoubt if a statement may have used the largest possible rowid, which is forbidden.
+   *     The statements were rolled back, and must be rerun with a slower, exact check
    */
   private CommandResult runOnce(
       List<StatementCommand> list,
@@ -379,8 +384,8 @@ public final class ScriptRunner {
   }
 
   /**
-   * Runs a write, and ensures that change feeds also record the rows that REPLACE conflict
-   * resolution deletes.
+   * Runs a write statement. If it deletes conflicting rows, as INSERT OR REPLACE does, makes sure
+   * that the change feeds record those deletions too.
    */
   private StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidDoubt {
@@ -416,8 +421,8 @@ public final class ScriptRunner {
       try {
         connection.feeds().checkSequenceTriggers();
       } catch (StatementException e) {
-        // Convert the exception here. The caller's handler for StatementException would advance the
-        // statement index a second time, and blame the wrong statement.
+        // Throw StatementRefused instead. On a StatementException the caller advances the statement
+        // index, which has already been advanced here, so the error would name the wrong statement.
         throw new StatementRefused(e.error());
       }
     }

@@ -33,14 +33,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongToIntFunction;
 
-/** Runs one statement with its rows of parameters, and encodes what it returns. */
+/** Executes one SQL statement, once for each set of parameter values, and encodes its result. */
 public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
   /**
-   * Up to this value, a session's {@code changes()} count is restored without first checking
-   * whether the schema uses it. Restoring a count of n means changing n rows, which for small n
-   * costs no more than the check.
+   * Restoring a client's {@code changes()} value of n takes a dummy write of n rows. Above this
+   * value, the runner first checks whether the schema needs {@code changes()} at all. Up to this
+   * value, the dummy write costs no more than that check.
    */
   private static final int FEW_CHANGES = 200;
 
@@ -67,7 +67,10 @@ public final class StatementRunner {
 
   private final InsertedRowids inserted;
 
-  /** Loads the settings of full-text tables before writes; null on a read-only connection. */
+  /**
+   * The helper that makes SQLite load the configuration of its full-text search tables before a
+   * write runs. Null on a read-only connection.
+   */
   private final FullTextSettings fullText;
 
   private RowSink sink = RowSink.NOWHERE;
@@ -173,8 +176,9 @@ public final class StatementRunner {
   }
 
   /**
-   * Begins a slower run in which temporary triggers detect any use of the maximum rowid. Used after
-   * a {@link RowidDoubt}.
+   * Begins a slower run in which temporary triggers detect any use of the largest possible rowid,
+   * which is forbidden. Used when a normal run could not rule that out and threw {@link
+   * RowidDoubt}.
    */
   Run beginCarefully(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
@@ -214,12 +218,12 @@ public final class StatementRunner {
   }
 
   /**
-   * Restores the client session's {@code last_insert_rowid()}, {@code changes()} and {@code
-   * total_changes()} on the SQLite connection. Does so only if the statement may read them, because
-   * setting {@code changes()} requires changing that many rows.
+   * Makes {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} return this
+   * client's values on the shared SQLite connection. This is skipped if the statement cannot call
+   * them, because setting {@code changes()} to n takes a dummy write of n rows.
    *
-   * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, even if the statement
-   *     does not set it
+   * @param needsRowid whether the caller will read {@code last_insert_rowid()} after the statement,
+   *     so that it must be restored in any case
    */
   private void giveSession(StatementCommand command, boolean needsRowid, Run run)
       throws SQLException {
@@ -348,8 +352,8 @@ public final class StatementRunner {
   }
 
   /**
-   * Whether a data-changing statement may be an insert, judged by its first letter. UPDATE and
-   * DELETE never change {@code last_insert_rowid()}, even if their triggers insert.
+   * Returns whether a write may change {@code last_insert_rowid()}. It cannot if it starts with U
+   * or D: UPDATE and DELETE leave that value unchanged, even if their triggers insert rows.
    */
   public static boolean mayInsert(String sql) {
     char first = sql.isEmpty() ? ' ' : sql.charAt(0);
@@ -400,7 +404,10 @@ public final class StatementRunner {
     return new Column(info.label(), info.table(), info.declaredType());
   }
 
-  /** The rows that a statement returns, for all its rows of parameters. */
+  /**
+   * Collects the rows that a statement returns. If the statement runs as a batch with several sets
+   * of parameters, the rows of all executions form one result.
+   */
   private final class ReturnedRows {
     private final StatementCommand command;
     private final Run run;

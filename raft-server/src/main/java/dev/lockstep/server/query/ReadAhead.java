@@ -22,8 +22,8 @@ final class ReadAhead {
   private static final int BATCHES_MIN = 2;
 
   /**
-   * The number of row batches to prefetch for a long result if memory is plentiful. This constant
-   * also defines "long": the client has already fetched at least this many batches.
+   * The maximum number of row batches to prefetch. Prefetching goes this far ahead only if memory
+   * is plentiful and the client has already fetched at least this many batches.
    */
   static final int BATCHES_MAX = 8;
 
@@ -143,7 +143,10 @@ final class ReadAhead {
     return reading && batches.isEmpty() ? changed.copy() : CompletableFuture.completedFuture(null);
   }
 
-  /** Whether no batch or failure is queued, and no read is running. */
+  /**
+   * Returns whether there is nothing to fetch: no rows are queued, no error is pending, and
+   * prefetching is not running.
+   */
   synchronized boolean isEmpty() {
     return !reading && failure == null && batches.isEmpty();
   }

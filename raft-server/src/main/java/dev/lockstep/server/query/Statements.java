@@ -35,8 +35,9 @@ public final class Statements {
   }
 
   /**
-   * Returns a plan built from cached analyses, or null if planning needs SQLite or the request
-   * might be rejected.
+   * Plans a request from cached analyses, without calling SQLite. Returns null if something is not
+   * cached or the request might be rejected; the caller must then plan it in the normal, blocking
+   * way.
    */
   public Plan knownPlan(Execute execute) {
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
@@ -63,8 +64,9 @@ public final class Statements {
   }
 
   /**
-   * Returns the plan's single INSERT if the leader may have to choose its primary keys, to avoid
-   * keys that open transactions have reserved. Returns null otherwise.
+   * Returns the plan's INSERT if the leader, instead of SQLite, may have to generate its primary
+   * keys. That is the case if the plan is a single INSERT and keys are currently reserved for other
+   * writers. Otherwise returns null.
    */
   private Plan.Statement drawingInsert(Plan plan) {
     return database.transactions().keys().isEmpty() ? null : plan.soleInsert();
@@ -107,9 +109,9 @@ public final class Statements {
   }
 
   /**
-   * Throws if the plan applies EXPLAIN LOCKSTEP to an invalid statement. The statement may only
-   * seem invalid because this node's schema is stale. The exception makes the caller catch up with
-   * the log and analyze the statement again.
+   * Throws if an EXPLAIN LOCKSTEP in the plan would report its statement as invalid. That verdict
+   * may be due to a stale schema on this node. Throwing makes the caller catch up with the log and
+   * analyze the statement again.
    */
   private static void checkExplained(Plan plan) throws RefusedException {
     for (Plan.Statement statement : plan.statements()) {
@@ -121,8 +123,9 @@ public final class Statements {
   }
 
   /**
-   * Runs {@code work}. If the request is rejected, catches up with the log and retries once,
-   * because this node may not yet know a table that was just created through another node.
+   * Runs {@code work}. If it rejects the request, waits until this node has applied all committed
+   * log entries, and runs it once more. The first run may have failed only because this node did
+   * not yet know a newly created table.
    */
   private <T> T confirmed(Request request, Work<T> work) throws RefusedException {
     for (boolean fresh = false; ; fresh = true) {

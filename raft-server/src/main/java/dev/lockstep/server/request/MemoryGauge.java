@@ -6,23 +6,23 @@ package dev.lockstep.server.request;
  */
 final class MemoryGauge {
   /**
-   * How much of the memory available to queries is in use. Half counts as exhausted, which leaves
-   * headroom while queries are being stopped.
+   * The levels of memory use by queries. The highest level begins at only half of the available
+   * memory, to leave headroom for the time that it takes to stop queries.
    */
   enum Level {
     AMPLE,
-    /** More than a quarter of the query memory is in use. */
+    /** Queries use between a quarter and half of the memory available to them. */
     CROWDED,
-    /** More than half of the query memory is in use. */
+    /** Queries use more than half of the memory available to them. */
     EXHAUSTED
   }
 
   private final long limitBytes;
 
   /**
-   * The node's estimated memory use without queries, assuming a full heap because the heap may grow
-   * at any time. The estimate is capped below the process's limit, so that the gauge reacts before
-   * the process is killed.
+   * An estimate of the memory that the node needs when no queries run. It includes the maximum Java
+   * heap, because the heap may grow at any time. It is capped below {@code limitBytes}, so that a
+   * shortage is reported before the process reaches that limit and is killed.
    */
   private final long nodeBytes;
 
@@ -48,7 +48,7 @@ final class MemoryGauge {
   }
 
   /**
-   * Records the resident size.
+   * Records a measurement of the process's resident memory (RSS).
    *
    * @param quiet whether no running or recently finished query contributes to the measured size
    */
@@ -68,7 +68,10 @@ final class MemoryGauge {
     return taken <= 2 * quarter ? Level.CROWDED : Level.EXHAUSTED;
   }
 
-  /** Returns whether the resident size exceeds the node's baseline without queries. */
+  /**
+   * Returns whether the process uses more resident memory than the node is estimated to need when
+   * no queries run.
+   */
   boolean isSwollen() {
     return residentBytes > nodeBytes;
   }
@@ -79,8 +82,8 @@ final class MemoryGauge {
   }
 
   /**
-   * Returns the sum of all increases in resident size. Decreases are ignored, so that memory freed
-   * by one query does not hide another query's growth.
+   * Returns the total growth of the process's resident memory over all measurements. Decreases are
+   * not subtracted, so that one query freeing memory cannot hide that another query is growing.
    */
   long grownBytes() {
     return grownBytes;

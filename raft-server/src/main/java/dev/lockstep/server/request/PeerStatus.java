@@ -31,7 +31,7 @@ public record PeerStatus(
     String fault,
     Map<String, String> values) {
 
-  /** The status of a node that does not answer. */
+  /** The placeholder that is used when a node does not answer a status request. */
   public static final PeerStatus UNKNOWN = parse(Map.of());
 
   /**

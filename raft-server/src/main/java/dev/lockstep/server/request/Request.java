@@ -18,8 +18,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   private static final Runnable NO_INTERRUPT = () -> {};
 
   /**
-   * The abort reason given to the executing thread when another thread is responsible for answering
-   * the request. It only stops the execution, and never reaches the client.
+   * A dummy failure that tells the executing thread to stop, because another thread will answer the
+   * request. The client never sees it.
    */
   private static final Failure OVER = Failures.unavailable("the request is over");
 
@@ -38,7 +38,10 @@ public abstract class Request implements RequestOutcome.Recipient {
    */
   private Failure ended;
 
-  /** The executing thread. Not volatile, so other threads may see null. */
+  /**
+   * The thread that executes this request and may send its answer directly. The field need not be
+   * volatile, because a thread only checks whether it refers to that thread itself.
+   */
   private Thread carrier;
 
   private volatile UnaryOperator<ServerMessage> decorator = UnaryOperator.identity();
@@ -74,7 +77,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome.answer(answer);
   }
 
-  /** The answer, or null before it was given. */
+  /** Returns the response to this request, or null if the request has not been answered yet. */
   public final ServerMessage given() {
     return outcome.given();
   }
@@ -98,8 +101,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   }
 
   /**
-   * Leaves it to the event loop to send this request's answer. Call when the executing thread,
-   * which would otherwise send it, has more work to do.
+   * Makes the event loop send this request's answer. Normally the executing thread sends it; call
+   * this if that thread has other work waiting.
    */
   public final void leaveSending() {
     carrier = null;
@@ -147,7 +150,10 @@ public abstract class Request implements RequestOutcome.Recipient {
     require(ended == null && outcome.claim());
   }
 
-  /** Suspends the request without blocking a thread. The given handler is called on an abort. */
+  /**
+   * Marks the request as waiting, with no thread executing it. If the request is aborted meanwhile,
+   * for example by a timeout, {@code waiting} is called.
+   */
   public final void park(RequestOutcome.Waiting waiting) throws RefusedException {
     require(ended == null && outcome.await(waiting));
   }
@@ -206,7 +212,10 @@ public abstract class Request implements RequestOutcome.Recipient {
     begun(arrivedNanos);
   }
 
-  /** Records when execution started after queueing. The last call before the answer counts. */
+  /**
+   * Records the time at which the request left the queue and started executing. A later call
+   * overwrites the time.
+   */
   public final void begun(long nanoTime) {
     begunNanos = nanoTime;
     committedNanos = nanoTime;

@@ -51,7 +51,10 @@ public final class Workers {
 
   private boolean lookScheduled;
 
-  /** Whether a task has had to wait because of {@link #quickMax} since the last periodic check. */
+  /**
+   * Whether a task has had to wait, since the last periodic check, because {@link #quickMax}
+   * workers were already running short tasks. If so, the check schedules itself again.
+   */
   private boolean keptWaiting;
 
   /**
@@ -173,8 +176,8 @@ public final class Workers {
   }
 
   /**
-   * Returns whether so many workers are running short tasks that no further worker is needed. A
-   * worker counts only if neither its current nor its previous task was slow.
+   * Returns whether at least {@code quickMax} workers are running short tasks, in which case no
+   * further worker is needed. Workers whose current or previous task was slow are not counted.
    */
   private boolean areEnoughQuick(long now) {
     int quick = 0;
@@ -191,14 +194,15 @@ public final class Workers {
         lookScheduled = true;
       }
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      // The check for slow workers could not be scheduled. That is harmless, because it also runs
+      // Ignore the failure to start the timer. Whether another worker is needed is also checked
       // whenever a task arrives or ends.
     }
   }
 
   /**
-   * Wakes another worker if queued tasks are waiting for slow tasks to finish. Under load, this
-   * check reschedules itself. Threads that submit tasks then do not have to wake the timer thread.
+   * The timer task that wakes another worker if queued tasks are stuck behind slow ones. Under load
+   * it reschedules itself, which saves the threads that submit tasks the cost of waking the timer
+   * thread.
    */
   private void look() {
     synchronized (this) {
@@ -226,7 +230,8 @@ public final class Workers {
       }
     } finally {
       if (task != null) {
-        // The task has thrown, which ends this thread.
+        // The task threw an exception, which will end this thread. Stop counting it as a running
+        // worker.
         leave();
       }
     }

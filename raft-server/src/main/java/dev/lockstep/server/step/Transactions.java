@@ -94,7 +94,10 @@ public final class Transactions {
     return readOnly.isPast(number) || writing.isPast(number);
   }
 
-  /** Describes a statement under the schema that the connection sees. */
+  /**
+   * Describes a statement's parameters and result columns. Uses the schema that the open
+   * transaction sees, which may be an older snapshot or include uncommitted DDL.
+   */
   public ServerMessage describe(Request request, Describe describe) throws RefusedException {
     if (readOnly.isPinned()) {
       return readOnly.describe(request, describe);
@@ -168,7 +171,10 @@ public final class Transactions {
     return readOnly.view(nanoTime);
   }
 
-  /** The {@code transaction_id} of the latest transaction that may write. */
+  /**
+   * Returns the id of this connection's most recent read-write transaction, as shown in the {@code
+   * transaction_id} column of the system tables.
+   */
   public OptionalLong latestId() {
     return writing.latestId();
   }

@@ -43,8 +43,8 @@ import java.util.function.Supplier;
  */
 public final class ActiveTransaction {
   /**
-   * The error for a step (one request of a transaction) that does not fit in the memory budget of
-   * all open transactions. The client may retry the step.
+   * The error for a request whose statements do not fit in the memory budget that all open
+   * transactions share. The client may retry the request.
    */
   public static final Failed NO_ROOM = ExecutedSteps.NO_ROOM;
 
@@ -92,7 +92,8 @@ public final class ActiveTransaction {
   private volatile boolean inRequest;
 
   /**
-   * The callbacks through which a transaction reserves memory in the registry and reports its end.
+   * The registry of open transactions, as seen by one transaction. The transaction calls it to
+   * reserve memory and to report that it has ended.
    */
   interface Host {
     /**
@@ -163,8 +164,8 @@ public final class ActiveTransaction {
     inRequest = false;
     if (state.isOver()) {
       steps.drop();
-      // Release the generated keys again: if another thread ended the transaction during this
-      // request, the request may have allocated more keys since.
+      // Another thread may have ended the transaction and released its reserved primary keys while
+      // this request was still reserving more. Release those too.
       context.keys.release(locks.owner());
     }
   }
@@ -207,9 +208,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Makes sure that the transaction's first query sees all earlier commits, by waiting until this
-   * node has applied them. Call before each request. Does nothing after the first request, or if
-   * the request contains anything but queries.
+   * Waits until this node has applied all committed log entries, so that the transaction's first
+   * query sees all earlier commits. Call before each request. The method waits only if this is the
+   * transaction's first request and it consists of queries only.
    */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
@@ -237,8 +238,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Raises the time for which this transaction may block other writes to {@code millis}, the
-   * client's query timeout.
+   * Lets this transaction block other writes for up to {@code millis}, if that is longer than its
+   * current limit. The value is the client's query timeout.
    */
   public void allow(int millis) {
     longWork.budget().allow(millis);
@@ -259,7 +260,10 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Sets the memory limits for queries on a snapshot. */
+  /**
+   * Sets the memory budget for those of the transaction's queries that run on a read-only snapshot
+   * instead of the write connection.
+   */
   public void setRoom(QueryMemory newRoom) {
     room = newRoom;
   }
@@ -398,10 +402,10 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Returns whether the transaction still counts as short, after reclassifying it if necessary. The
-   * class decides how much is rerun when another thread has rolled back the shared write
-   * connection. A short transaction reruns only the earlier requests that its new request depends
-   * on. A long one reruns all of them.
+   * Reclassifies the transaction as long if necessary, and returns whether it is still short. The
+   * difference matters after another thread has rolled back this transaction's work on the shared
+   * write connection. A short transaction then reruns only the earlier requests that its new
+   * request depends on; a long one reruns all of them.
    */
   private boolean isShort() {
     session.becomeLongIfCostly();
@@ -423,8 +427,8 @@ public final class ActiveTransaction {
       return session.run(step.statements(), work);
     } catch (TransactionLostException e) {
       if (step.ranges().writes() && e.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
-        // Record which rows the write tried to change. When the client retries the transaction, it
-        // will then lock those rows as soon as it reads them.
+        // The write conflicted with another transaction. Record which rows it tried to change, so
+        // that the client's retry locks those rows as soon as it reads them.
         locks.learnFromLoss(step.ranges().coarseChanges());
       }
       throw e;
@@ -436,8 +440,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Runs a query whose result may differ between nodes, such as page numbers. The query sees the
-   * transaction's writes, but is not recorded and not validated at commit.
+   * Runs a query whose result may differ between nodes, for example because it shows SQLite's page
+   * numbers. The query sees the transaction's writes. It does not become part of the transaction,
+   * so the commit does not validate its result.
    */
   public CommandResult ask(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
@@ -498,9 +503,10 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether the transaction is classified as long. This matters when another thread has rolled back
-   * the shared write connection. A long transaction then reruns all its earlier statements. A short
-   * one reruns only the statements that its next request depends on.
+   * Returns whether the transaction is classified as long. Transactions share one write connection,
+   * so another thread may roll back this transaction's uncommitted work. To restore that work, a
+   * long transaction reruns all its earlier statements, whereas a short one reruns only those that
+   * its next request depends on.
    */
   public boolean isLong() {
     return session.isLong();
@@ -608,8 +614,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Records that the commit was rejected with a serialization failure when its log entry was
-   * applied. Call before {@link #committed}.
+   * Reports that the replicas rejected this transaction's commit with a serialization failure, so
+   * that the contention statistics are updated. Call before {@link #committed}, which must be
+   * called even for a failed commit.
    */
   public void refused() {
     committer.refused();

@@ -27,11 +27,11 @@ final class AppliedChanges {
   private static final List<KeyRange> EVERYTHING = List.of(KeyRange.EVERYTHING);
 
   /**
-   * The key ranges that a transaction read and changed on the leader before its commit was
-   * proposed.
+   * The key ranges that a transaction read and changed when it ran on the leader, before its commit
+   * was proposed.
    *
-   * @param changes the changed ranges. The actual commit may change other rows if a log entry after
-   *     index {@code validAt} modifies {@code reads}
+   * @param validAt the log index at which the ranges were known to be correct. If a later entry
+   *     modifies {@code reads}, the commit may change other rows than {@code changes}
    */
   record Captured(List<KeyRange> reads, List<KeyRange> changes, long validAt) {}
 
@@ -104,7 +104,10 @@ final class AppliedChanges {
     return writes;
   }
 
-  /** Discards all entries, and treats the changes up to this index as unknown. */
+  /**
+   * Discards all recorded changes. The log entries up to {@code index} are from now on assumed to
+   * have changed every row.
+   */
   synchronized void forget(long index) {
     entries.clear();
     bytes = 0;

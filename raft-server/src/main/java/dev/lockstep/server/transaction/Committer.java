@@ -58,8 +58,8 @@ final class Committer {
   private final LeaderSteps leaderSteps = new LeaderSteps();
 
   /**
-   * Whether other writes must be kept out of the log, by a single {@link LogHold}, from validation
-   * until the commit is proposed.
+   * Whether no other write may enter the log between this transaction's validation and its commit.
+   * If so, the same {@link LogHold} must block other writes for that whole time.
    */
   private boolean needsHold;
 
@@ -76,8 +76,8 @@ final class Committer {
 
   /**
    * Whether the leader ran one of the transaction's statements with a reduced size limit for
-   * strings and blobs. Replicas use the normal limit. The leader must therefore rerun the
-   * statements when it applies the commit, instead of keeping the first run.
+   * strings and blobs. Replicas use the normal limit and might get another result. The leader must
+   * therefore rerun the statements like a replica, instead of committing its first run.
    */
   private boolean limitedValues;
 
@@ -85,8 +85,8 @@ final class Committer {
   private volatile byte[] proposed;
 
   /**
-   * The key ranges that the transaction read and wrote. Null until the commit starts, and for a
-   * transaction classified as long.
+   * The key ranges that the transaction read and wrote, recorded when its commit starts. Null
+   * before that. They are never recorded for a long transaction.
    */
   private volatile AppliedChanges.Captured captured;
 
@@ -117,8 +117,8 @@ final class Committer {
   }
 
   /**
-   * Returns the read and write sets if this entry is the transaction's commit, else null.
-   * Thread-safe.
+   * Returns the key ranges that this transaction read and wrote, provided that {@code entry} is the
+   * log entry of its commit. Otherwise returns null. Thread-safe.
    */
   AppliedChanges.Captured capturedOf(byte[] entry) {
     return Arrays.equals(entry, proposed) ? captured : null;
@@ -185,8 +185,9 @@ final class Committer {
   }
 
   /**
-   * Keeps other writes out of the log, and validates all of the transaction's statements by
-   * replaying them. They thus see exactly the data to which the commit will be applied.
+   * Blocks other writes, and then validates the transaction by replaying all its statements. Since
+   * nothing else can be written, the replay sees exactly the data to which the commit will be
+   * applied.
    */
   private void validateUnderHold() throws TransactionLostException, LockWaitException, Interrupted {
     session.becomeLong();
@@ -208,9 +209,10 @@ final class Committer {
   }
 
   /**
-   * Prepares for the leader's trial run of an autocommit write, by remembering the {@link LogHold}
-   * that now keeps other writes out of the log. A write with a recursive query may be proposed only
-   * while that same hold lasts, because on changed data the query might never finish.
+   * Prepares the leader's trial run of an autocommit write. A write with a recursive query may
+   * finish in the trial but loop forever on different data. This method therefore remembers the
+   * {@link LogHold} that now blocks other writes, and such a write is proposed only if that hold is
+   * still in force.
    */
   void beginTrial() {
     needsHold = needsExactState && context.holds != null;
@@ -275,8 +277,9 @@ final class Committer {
   }
 
   /**
-   * Proposes the commit if other writes have been kept out of the log ever since the transaction
-   * was validated. Otherwise throws a serialization failure.
+   * Proposes the commit to the Raft log, provided that the barrier that blocked other writes during
+   * validation is still in force. If it is not, the data may have changed, and a serialization
+   * failure is thrown.
    */
   private boolean proposeUnderHold(BooleanSupplier proposal) throws TransactionLostException {
     return longWork
@@ -294,7 +297,8 @@ final class Committer {
     access.lock().lock();
     try {
       // Keep the SQLite transaction open, so that applying the log entry only has to commit it.
-      // Skip this if the connection has run DDL that is not part of the commit.
+      // That requires that it contains all of this transaction's requests, and no schema change
+      // from outside them.
       if (session.holdsAllSteps()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();
@@ -307,8 +311,8 @@ final class Committer {
 
   /**
    * Updates the contention statistics after the commit was rejected with a serialization failure.
-   * If nobody changed the key ranges recorded as the transaction's reads, those ranges must have
-   * been incomplete, which is noted too. Thread-safe.
+   * If none of the transaction's recorded reads was overwritten, the conflict must involve a read
+   * that was not recorded. That case is reported as a missed dependency. Thread-safe.
    */
   void refused() {
     locks.learnIfDeadlockVictim();

@@ -44,17 +44,17 @@ final class LeaderSteps {
     for (int i = 0; i < taken.size(); i++) {
       int end = i + 1 < taken.size() ? taken.get(i + 1).firstStatement : steps.nextStatement();
       int executions = end - taken.get(i).firstStatement;
-      // No executions means that the query failed to compile. It stays in the log as it is, because
-      // it fails identically on all nodes.
+      // A query that was executed zero times failed to compile. It needs no placeholder, because it
+      // fails in the same way on all nodes.
       script.add(numbers.get(i) && executions > 0 ? placeholder(executions) : taken.get(i).step);
     }
     return script;
   }
 
   /**
-   * Returns a {@code SELECT 1} that runs {@code executions} times, to stand in for a query that is
-   * left out of the log. This keeps later statements at their positions in the transaction, on
-   * which the values of {@code random()} depend.
+   * Returns a {@code SELECT 1} that runs {@code executions} times, to replace a query that is left
+   * out of the log. A statement's {@code random()} values depend on how many statements ran before
+   * it, so replicas must run as many statements as the leader did.
    */
   private static Step placeholder(int executions) {
     StatementCall call =

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 
 /** Counts transaction events and waits on this node since startup. Thread-safe. */
 final class TransactionCounters {
-  /** The events, with their keys in a node's status. */
+  /**
+   * The transaction events that are counted. Each has the name under which the node's status shows
+   * its count.
+   */
   enum Event {
     BEGUN("transactions.begun"),
     READER_STEP("transactions.readerSteps"),
@@ -34,8 +37,9 @@ final class TransactionCounters {
   }
 
   /**
-   * The wait type that monitoring shows while a transaction waits for this node to catch up with
-   * the log (a Raft read index). All other wait types, except {@link #LOG_HOLD}, stand for locks.
+   * The label that monitoring shows while a transaction waits for this node to apply all committed
+   * log entries (a Raft read index). Only this label and {@link #LOG_HOLD} describe waits that are
+   * not for a lock.
    */
   static final String READ_INDEX = "snapshot";
 

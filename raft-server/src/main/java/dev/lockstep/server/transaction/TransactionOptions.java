@@ -8,11 +8,12 @@ import dev.lockstep.server.execute.TransactionLimits;
  * result depends on them.
  *
  * @param limits the time and size limits of each transaction
- * @param lendAfterMillis how long a transaction may be idle before others revoke its locks
- * @param turnMillis replaces {@code lendAfterMillis} if other transactions have begun with the same
- *     SQL
+ * @param lendAfterMillis how long a transaction may be idle before other transactions may take its
+ *     locks away
+ * @param turnMillis the idle limit that applies instead of {@code lendAfterMillis} if other
+ *     transactions have begun with the same SQL
  * @param stepMillisMax the total time for which a transaction may keep log entries from being
- *     applied, not counting the short initial runs that are interrupted
+ *     applied. A request's short first attempt does not count if it is interrupted
  * @param proposedMax ignored; still accepted for compatibility
  * @param proposedBytesMax ignored; still accepted for compatibility
  */

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class WaitingQueries implements ReplicaListener {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingQueries.class);
 
-  /** The parts of a client's connection that run its queries. */
+  /** The objects that authorize, plan and execute the queries of one client connection. */
   public record Client(Permissions permissions, Statements statements, Reads reads) {}
 
   private final ServedDatabase database;
@@ -53,8 +53,8 @@ public final class WaitingQueries implements ReplicaListener {
   private final List<Command> batch = new ArrayList<>();
 
   /**
-   * Whether this listener has seen the current batch of log entries from its start. Accessed only
-   * by the apply thread.
+   * Whether {@code batch} is complete, because this listener was already receiving events when the
+   * current batch of log entries began. Accessed only by the apply thread.
    */
   private boolean seesWholeBatch;
 
@@ -169,8 +169,8 @@ public final class WaitingQueries implements ReplicaListener {
    */
   public void sweep() {
     if (!queries.isEmpty()) {
-      // Count the waiting queries as read activity, because a follower delays applying writes while
-      // nobody reads from it.
+      // Tell the replica that it has readers. A follower without readers delays applying writes,
+      // which would wake the waiting queries late.
       database.replica().reading();
       abortIfUnavailable();
     }

@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 final class WaitingQuery {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingQuery.class);
 
-  /** A query cycles through the first three states, and can end in each of them. */
+  /**
+   * The life cycle of a waiting query. It goes from RUNNING to PARKED (waiting for a write), to
+   * WOKEN (waiting to be rerun), and back to RUNNING. Any state can lead to ENDED.
+   */
   private enum State {
     RUNNING,
     PARKED,
@@ -49,9 +52,9 @@ final class WaitingQuery {
   private boolean wokenWhileRunning;
 
   /**
-   * Whether this node must catch up before the query's next run, as far as the client's read
-   * consistency requires. The first run always catches up. Most reruns need not, because they see
-   * newer data than the first run did.
+   * Whether the next run must first wait until this node's data is as recent as the client's read
+   * consistency requires. The first run always does. Most reruns need not, because their data is at
+   * least as recent as the first run's.
    */
   private boolean needsFreshness = true;
 
@@ -231,7 +234,10 @@ final class WaitingQuery {
     request.outcome().end(why);
   }
 
-  /** Handles a cancel, a timeout or a disconnect while no thread runs the query. */
+  /**
+   * Fails the request when it is cancelled, times out or loses its client between two runs of the
+   * query.
+   */
   private void aborted(Failure why) {
     end();
     request.restartTimings();

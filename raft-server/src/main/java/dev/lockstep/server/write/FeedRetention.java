@@ -28,8 +28,8 @@ public final class FeedRetention {
   private static final long YIELD_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * The maximum number of feeds listed in the node's status. The protocol limits how many values a
-   * status may contain.
+   * The maximum number of change feeds that the node's status describes. Each feed adds entries to
+   * the status message, and the protocol limits their number.
    */
   private static final int DESCRIBED_FEEDS_MAX = 100;
 
@@ -41,15 +41,15 @@ public final class FeedRetention {
   private volatile long nextRoundNanos = System.nanoTime();
 
   /**
-   * The last time that this class was free to delete expired changes from the feeds. Used to limit
-   * how long open transactions can postpone the deletion.
+   * When {@code mayTrim()} last decided not to postpone the deletion of expired changes. Open
+   * transactions can postpone the deletion only for a limited time after that.
    */
   private volatile long proceededNanos = System.nanoTime();
 
   /**
-   * The log index above which a change is assumed to be a client's write. It is set to the applied
-   * index before expired changes are deleted. If that deletion is the very next log entry, this
-   * index advances to include it.
+   * Used to detect whether a client has written since expired feed changes were last deleted: any
+   * write above this log index counts as a client's. It is the applied index before that deletion,
+   * or the deletion's own index if no other entry came in between.
    */
   private volatile long knownChangeIndex;
 
@@ -118,9 +118,9 @@ public final class FeedRetention {
     if (index == 0) {
       inRound.set(false);
     } else {
-      // Advance past this class's own log entry, so that mayTrim() does not mistake it for a
-      // client's write. If other entries came first, keep the old index so that mayTrim() notices
-      // them.
+      // The deletion is itself a log entry. Mark it as seen, or mayTrim() would mistake it for a
+      // client's write. Do so only if no other entry came before it, since mayTrim() must notice
+      // those.
       if (index == knownChangeIndex + 1) {
         knownChangeIndex = index;
       }
@@ -176,12 +176,13 @@ public final class FeedRetention {
   }
 
   /**
-   * Returns whether expired changes may be deleted from the feeds now. Deletion is postponed, for a
-   * limited time, while transactions are open and nothing else is written.
+   * Returns whether this node may delete expired changes from the change feeds now. If transactions
+   * are open and no client has written since the last deletion, the deletion is postponed for a
+   * limited time.
    *
-   * <p>Each deletion is a log entry, and every log entry forces a long transaction to re-execute
-   * its statements. Without the postponement, deletions alone could make a long migration use up
-   * the time for which it may block other writes.
+   * <p>The reason is that each deletion is a log entry, which forces a long transaction to rerun
+   * its statements. Such a transaction may block other writes only for a limited total time, so the
+   * reruns alone could abort a long migration.
    */
   private boolean mayTrim() {
     long now = System.nanoTime();

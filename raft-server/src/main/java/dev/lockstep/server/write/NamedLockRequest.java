@@ -34,7 +34,10 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   /** The callback that answers the request if its command could not be appended to the log. */
   private final PendingWrite.Proposer refusals;
 
-  /** Encodes the command, given whether it should wait for the lock. */
+  /**
+   * Builds the log entry for one attempt. The argument says whether the request should keep waiting
+   * if another session holds the lock.
+   */
   private final Function<Boolean, byte[]> command;
 
   private final long begun = System.nanoTime();
@@ -123,9 +126,9 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   }
 
   /**
-   * Handles an attempt that passed through the log without effect. If another session holds the
-   * lock, queues the request for a retry. If the statement exceeded its limit on SQLite operations,
-   * fails the request.
+   * Called when an attempt's log entry was applied but had no effect. If the reason is that another
+   * session holds the lock, queues the request for a retry. Otherwise the statement was too
+   * expensive to run, and the request fails.
    */
   @Override
   public void returned(Request tried, CommandResult why) {
@@ -164,7 +167,8 @@ final class NamedLockRequest implements PendingWrite.Proposer {
         deadline = timer;
       }
     } catch (RejectedExecutionException stopped) {
-      // The node has stopped; its connections are closed.
+      // The timer rejects tasks because the node has stopped. The client is disconnected, so no
+      // timeout is needed.
     }
   }
 
@@ -180,7 +184,10 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     request.outcome().decide(why);
   }
 
-  /** Cancels the timeout and leaves the wait queue. */
+  /**
+   * Cleans up when the request ends: cancels its timeout, and removes it from the lock's queue of
+   * waiters.
+   */
   private void over() {
     String waitedFor;
     synchronized (this) {

@@ -43,9 +43,9 @@ import java.util.function.Consumer;
  */
 public final class SequenceAllocator {
   /**
-   * A trigger hash that matches any schema. Normally a write carries a hash of the schema's
-   * triggers, so that replicas can detect changed triggers. This value is used only for sequences
-   * without triggers, and only while other writes are blocked.
+   * The trigger hash that turns off the check for changed triggers. Normally replicas reject a
+   * write if the triggers no longer match the hash that it carries. The check is skipped only if
+   * the sequences have no triggers and other writes, which could add some, are blocked.
    */
   private static final int ANY_TRIGGERS = 0;
 
@@ -58,9 +58,9 @@ public final class SequenceAllocator {
   }
 
   /**
-   * The result of an allocation.
+   * The result of an attempt to allocate sequence values.
    *
-   * @param failure null unless the log has failed
+   * @param failure the Raft log's error if the proposal failed, otherwise null
    */
   private record Outcome(List<NumberRange> ranges, LogFailure failure) {}
 
@@ -94,8 +94,8 @@ public final class SequenceAllocator {
     if (outcome.failure() == null) {
       return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
     }
-    // An allocation with an unknown outcome leaves the transaction unaffected, so report an error
-    // that makes the client retry.
+    // If it is unknown whether the values were allocated, report "not leader", which makes the
+    // client retry. A retry is safe: at worst the sequence has a gap.
     throw new RefusedException(
         outcome.failure().kind().outcomeUnknown()
             ? Failures.notLeader(database.topology())
@@ -139,9 +139,10 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Reserves values of several sequences before a long transaction runs. The future completes only
-   * after all log entries of the reservation are applied. An entry left unapplied would have to
-   * wait for the long transaction, and would block reads meanwhile.
+   * Reserves values of several sequences before a long transaction runs. The reservation takes
+   * several log entries, and the future completes only when all are applied. If the transaction
+   * started earlier, it would delay the remaining entries, and with them all reads that wait for
+   * those entries.
    */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
@@ -207,9 +208,10 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Runs the updates in a temporary session, by proposing three log entries: open, update and
-   * close. The returned future waits for both the update and the close, because the close may be
-   * rejected while the update is still pending.
+   * Runs the updates in a temporary session, by proposing three log entries: open the session,
+   * update, and close the session. The returned future waits for both of the last two. Waiting for
+   * the close alone would not suffice, because the log may reject it while the update is still
+   * pending.
    */
   private CompletableFuture<?> write(
       long term,

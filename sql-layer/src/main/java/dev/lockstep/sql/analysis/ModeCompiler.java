@@ -89,7 +89,11 @@ final class ModeCompiler {
         : DatabaseSettings.isSwitch(statement.sql());
   }
 
-  /** Applies the SQL mode's textual rewrites that precede compilation and translation. */
+  /**
+   * Preprocesses a statement before it is compiled or translated. In the standard SQL mode, this
+   * normalizes column declarations and replaces syntax that SQLite cannot parse, such as {@code
+   * x::date}.
+   */
   StatementShape prepare(StatementShape shape) throws StatementException {
     if (shape.word(1).equals("VIEW")
         && SqlNames.same(SqlMode.MARKER_VIEW, TextRules.definedName(shape))) {
@@ -110,8 +114,9 @@ final class ModeCompiler {
   }
 
   /**
-   * Returns the statements to run for a change of users or settings. A switch to the standard mode
-   * is preceded by the statements that convert the database.
+   * Returns the statements to run for {@code change}, a statement that changes users or settings.
+   * Normally that is only {@code change} itself. If it enables the standard SQL mode, the
+   * statements that convert the database come first.
    */
   List<AnalyzedStatement> withSwitch(AnalyzedStatement change)
       throws StatementException, SQLException {

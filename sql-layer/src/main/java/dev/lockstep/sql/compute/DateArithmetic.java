@@ -101,10 +101,11 @@ final class DateArithmetic {
   }
 
   /**
-   * Subtracts an interval, a number of days, a date or a time.
+   * Computes {@code left - right}, where {@code right} is an interval, a number of days, a date or
+   * a time. Two dates give a difference in days; two times or timestamps give microseconds.
    *
-   * @param dynamic whether the result type is not known statically. A difference in microseconds is
-   *     then rejected, because it could be mistaken for days
+   * @param dynamic whether the result's type is known only at run time. A result in microseconds is
+   *     then an error, because the caller could not tell it from days
    */
   private static Object minus(Object left, Object right, boolean dynamic)
       throws InvalidValueException {

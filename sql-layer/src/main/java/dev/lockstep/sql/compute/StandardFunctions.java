@@ -21,7 +21,10 @@ public final class StandardFunctions {
 
   private static final int SCALE_MAX = 1000;
 
-  /** Computes a result from SQLite's values: null, Long, Double, String and byte[]. */
+  /**
+   * The Java implementation of an SQL function. Each argument is null, a Long, a Double, a String
+   * or a byte array.
+   */
   public interface Body {
     Object apply(Object[] arguments) throws InvalidValueException;
   }
@@ -61,8 +64,8 @@ public final class StandardFunctions {
     strict.add("lockstep_json_quoted", 1, a -> quotedScalar(text(a[0])));
     strict.add("lockstep_glob", 2, a -> LikePattern.toGlob(text(a[0]), text(a[1])));
 
-    // Placeholders: SQLite must be able to compile calls of these functions before the rewriter
-    // replaces the calls.
+    // The following functions are stubs. SQLite first compiles a statement, which requires them to
+    // exist, and the rewriter then replaces their calls.
     scalars.add("lockstep_ilike", 0, StandardFunctions::notRewritten);
     scalars.add("lockstep_interval", 1, StandardFunctions::notRewritten);
     scalars.add("lockstep_extract", 2, StandardFunctions::notRewritten);

@@ -34,16 +34,23 @@ final class PlanReuse {
   private static final String HAS_PARTIAL_INDEX = "type = 'index' AND sql LIKE '%where%'";
 
   /**
-   * A condition for the indexes that have planner samples in {@code sqlite_stat4}. Like SQLite, it
-   * matches samples by index name; a WITHOUT ROWID table counts as its own index.
+   * An SQL condition on {@code sqlite_schema} that selects the indexes for which ANALYZE has stored
+   * sample keys in {@code sqlite_stat4}. Like SQLite, it matches by index name. The samples of a
+   * WITHOUT ROWID table are stored under the table's name.
    */
   private static final String HAS_SAMPLES =
       "name COLLATE NOCASE IN (SELECT idx FROM main.sqlite_stat4)";
 
-  /** The keywords whose parameter SQLite may compile into the plan as a constant. */
+  /**
+   * The keywords after which SQLite may compile a parameter's value into the query plan as a
+   * constant, as in {@code LIMIT ?}.
+   */
   private static final Set<String> INLINING = Set.of("limit", "like", "glob");
 
-  /** SQLite keeps a single note for all parameters from this number on. */
+  /**
+   * SQLite records for each parameter whether its value influenced the query plan. All parameters
+   * with this number or higher share a single flag.
+   */
   private static final int FIRST_SHARED_NUMBER = 32;
 
   private final Connection connection;
@@ -75,7 +82,8 @@ final class PlanReuse {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // Do not let this error become the statement's result, which would differ between replicas.
+      // The schema lookup failed, so just treat the plan as not reusable. Only nodes that have
+      // cached the statement run this lookup, so failing the statement would make replicas diverge.
       return false;
     }
   }
@@ -98,7 +106,11 @@ final class PlanReuse {
     return false;
   }
 
-  /** Whether two placeholders may share one of SQLite's notes. Named ones are assumed to. */
+  /**
+   * Returns whether two placeholders in the SQL may share the flag with which SQLite records that a
+   * parameter influenced the plan. They do if they have the same number, or if both numbers are 32
+   * or higher. Any named parameter is assumed to share a flag.
+   */
   private static boolean sharesParameterNotes(String sql) {
     Set<Integer> notes = new HashSet<>();
     int greatest = 0;
@@ -136,7 +148,10 @@ final class PlanReuse {
     return names;
   }
 
-  /** Whether any token is one of the names. Strings count, because SQLite accepts them as names. */
+  /**
+   * Returns whether the SQL contains one of the given lower-case names as a token. String literals
+   * are included, because SQLite accepts {@code 'orders'} as a table name.
+   */
   private static boolean mentions(String sql, Set<String> names) {
     SqlTokens tokens = new SqlTokens(sql);
     for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
@@ -147,7 +162,10 @@ final class PlanReuse {
     return false;
   }
 
-  /** Returns the SQL of matching schema objects, by the lower-case name of their table or view. */
+  /**
+   * Reads the rows of {@code sqlite_schema} that match an SQL condition. Returns their CREATE
+   * statements, keyed by the lower-case name of the table or view to which they belong.
+   */
   private Map<String, String> definitions(String condition) throws SQLException {
     String sql = "SELECT tbl_name, sql FROM main.sqlite_schema WHERE " + condition;
     Map<String, String> definitions = new HashMap<>();

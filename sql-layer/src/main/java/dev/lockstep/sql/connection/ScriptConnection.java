@@ -11,8 +11,9 @@ import java.util.function.LongToIntFunction;
  */
 public interface ScriptConnection {
   /**
-   * A placeholder time zone for {@link #setZone} that throws when asked for a UTC offset. It is
-   * used when the client is not in UTC, but the statement is not expected to use {@code localtime}.
+   * A placeholder for {@link #setZone}, used for a client outside UTC whose statement is not
+   * expected to need the time zone. If the statement uses {@code localtime} after all, because the
+   * schema has just changed, this function throws an error that asks for a retry.
    */
   LongToIntFunction UNKNOWN_ZONE =
       second -> {
@@ -61,7 +62,10 @@ public interface ScriptConnection {
    */
   default void deferCaptureErrors(boolean defer) {}
 
-  /** Returns the deferred error of a feed's trigger, or null. The caller must undo the write. */
+  /**
+   * Returns the error that a change feed's trigger saved instead of raising it, or null if there is
+   * none. If there is an error, the caller must roll back the write.
+   */
   default InvalidValueException captureError() {
     return null;
   }

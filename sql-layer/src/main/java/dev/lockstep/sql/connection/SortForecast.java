@@ -14,26 +14,26 @@ import java.util.concurrent.TimeUnit;
  */
 final class SortForecast {
   /**
-   * The number of SQLite VM operations between progress callbacks. It is chosen so that a sort
-   * cannot add two rows without a callback.
+   * The number of bytecode operations that SQLite executes between two calls of {@code look()}. It
+   * is small enough that at most one row is added to a sort in between.
    */
   static final int OPERATIONS_BETWEEN_LOOKS = 8;
 
   /**
-   * How often the thread's write counter is sampled. Writing one sorted batch of rows to disk takes
-   * longer than this, so each batch is seen separately.
+   * The minimum interval between reads of Linux's count of this thread's write calls. SQLite needs
+   * longer than this to write one sorted batch of rows, so two batches are not mistaken for one.
    */
   private static final long COUNT_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   /**
-   * The maximum size of a sorted batch that holds more than one row: the page cache size plus room
-   * for row headers.
+   * The most bytes of rows that SQLite sorts in memory before writing them to disk as one batch:
+   * the page cache size plus room for row headers. A larger batch must consist of a single row.
    */
   private static final long RUN_BYTES_MAX = Connections.READER_CACHE_KIB * 1_024L * 5 / 4;
 
   /**
-   * The number of progress callbacks that adding one row to a sort is assumed to take. If a row
-   * takes more callbacks, its size is underestimated.
+   * How many calls of {@code look()} are assumed to occur while SQLite adds one row to a sort. If
+   * there are more, the forecast counts too many rows, and so underestimates the size of each.
    */
   private static final int LOOKS_OF_A_ROW = 2;
 
@@ -43,7 +43,10 @@ final class SortForecast {
   private long writes = writesOfThisThread();
   private long countedNanos = System.nanoTime();
 
-  /** The number of progress callbacks since SQLite last wrote a sorted batch of rows to disk. */
+  /**
+   * How often {@code look()} has been called since SQLite last wrote a sorted batch of rows to
+   * disk. This indicates how many rows the next batch holds.
+   */
   private long looks;
 
   private long bytes;
@@ -86,8 +89,9 @@ final class SortForecast {
   }
 
   /**
-   * Returns this thread's number of write system calls, or -1 if unavailable. A byte count would be
-   * distorted by Java's own large writes.
+   * Returns how many write system calls this thread has made according to Linux, or -1 if that is
+   * unavailable. SQLite writes one page per call. Counting bytes instead would be less accurate,
+   * because Java code on this thread also makes large writes.
    */
   private static long writesOfThisThread() {
     try (InputStream in = new FileInputStream("/proc/thread-self/io")) {

@@ -83,7 +83,10 @@ public final class Stepping {
     }
   }
 
-  /** Like {@link #queryLong}, but the caller must call {@link #reset}. */
+  /**
+   * Runs a query and returns the first value of its first row. The statement is left running, so
+   * the caller must call {@link #reset}.
+   */
   static long startLong(PreparedStatement statement) throws SQLException {
     if (!start(statement)) {
       throw new SQLException("a query for one number has found no row");

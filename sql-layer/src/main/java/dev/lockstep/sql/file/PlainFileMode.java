@@ -22,9 +22,10 @@ public final class PlainFileMode {
   private PlainFileMode() {}
 
   /**
-   * Adds the view that marks the file as being in the standard mode. Also recreates indexes with
-   * SQLite's {@code upper} and {@code lower} in place of Lockstep's, since other tools could
-   * otherwise neither check nor change the indexed tables.
+   * Adds a marker view to an exported file, to record that the database uses the standard SQL mode.
+   * Also recreates indexes that call {@code lockstep_upper} or {@code lockstep_lower} with SQLite's
+   * {@code upper} and {@code lower}. Other tools lack Lockstep's functions, and could neither check
+   * nor change the indexed tables.
    */
   static void mark(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -45,8 +46,8 @@ public final class PlainFileMode {
   }
 
   /**
-   * Recreates the index from the SQL in {@code plain}. Keeps the old index if plain SQLite cannot
-   * build the new index.
+   * Drops the index and recreates it with the CREATE INDEX statement {@code plain}. If SQLite
+   * rejects that statement, rolls back and keeps the old index.
    */
   private static void replace(Statement statement, StoredDefinition index, String plain)
       throws SQLException {

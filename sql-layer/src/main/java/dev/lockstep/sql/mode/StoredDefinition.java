@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A row of {@code sqlite_schema} that a user has created.
+ * A user-created table, index, view or trigger, as stored in {@code sqlite_schema}.
  *
- * @param type table, index, view or trigger
- * @param table the table or view that an index or trigger belongs to; otherwise the name again
+ * @param type "table", "index", "view" or "trigger"
+ * @param table the table or view that an index or trigger belongs to; for a table or view, its own
+ *     name
  */
 public record StoredDefinition(String type, String name, String table, String sql) {
   /** Returns the ordinary tables, excluding virtual tables and their shadow tables. */

@@ -10,16 +10,17 @@ import java.util.Set;
  */
 public record PairwiseCalls(Set<Call> calls) {
   /**
-   * A flag in the bit masks of a {@link Call}. It means that the function's argument comes from a
-   * table row, and may therefore be long.
+   * The bit that marks a function argument in a {@link Call} as coming from a table row. The length
+   * of such a value is not known in advance, so it is assumed to be long.
    */
   static final long OF_A_ROW = 1L << 63;
 
   static final long ANY_PARAMETER = Long.MAX_VALUE;
 
   /**
-   * The highest bit that stands for a statement parameter in the bit masks of a {@link Call}.
-   * Earlier parameters have one bit each; all remaining parameters share this bit.
+   * A {@link Call} has bit masks that say which statement parameters a function argument comes
+   * from. This is the highest bit used for that. Parameters 1 to 62 have a bit each, and all later
+   * ones share this bit.
    */
   private static final int LAST_BIT = 62;
 
@@ -32,9 +33,10 @@ public record PairwiseCalls(Set<Call> calls) {
   /**
    * One call to a function, such as {@code instr}, that is slow if both arguments are long.
    *
-   * @param first the sources of the first argument: {@link #OF_A_ROW}, a bit per {@link
-   *     #parameter}, or 0 for a short constant
-   * @param second the sources of the second argument
+   * @param first a bit mask of where the first argument's value may come from: {@link #OF_A_ROW}
+   *     for a table row, and one bit for each statement {@link #parameter}. It is 0 for a short
+   *     constant
+   * @param second the same mask for the second argument
    */
   public record Call(long first, long second) {}
 
@@ -52,7 +54,10 @@ public record PairwiseCalls(Set<Call> calls) {
     return new PairwiseCalls(all);
   }
 
-  /** Returns the bit that stands for a 1-based parameter number in a {@link Call}'s source mask. */
+  /**
+   * Returns the bit that marks a function argument in a {@link Call} as coming from the statement
+   * parameter with this 1-based number.
+   */
   static long parameter(int number) {
     return 1L << Math.min(number - 1, LAST_BIT);
   }

@@ -35,8 +35,9 @@ public final class VirtualTables {
           "user_version");
 
   /**
-   * The qualifier for SQLite's built-in virtual tables. TEMP is always empty, so no user table can
-   * shadow them.
+   * The schema prefix for querying SQLite's built-in virtual tables, as in {@code
+   * temp.pragma_table_list}. Without it, a user table of the same name would be read instead. The
+   * temp schema never has user tables.
    */
   public static final String BUILT_IN = "temp.";
 
@@ -46,7 +47,10 @@ public final class VirtualTables {
    */
   private static final String PAGES = "dbstat";
 
-  /** The query tail that lists the database's virtual tables in a stable order. */
+  /**
+   * The FROM, WHERE and ORDER BY clauses of a query that lists the database's virtual tables in a
+   * stable order.
+   */
   private static final String VIRTUAL_TABLES =
       " FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY rowid";
 

@@ -45,7 +45,8 @@ final class CommonTableType {
 
   /**
    * Returns the column types to assume where a recursive common table expression refers to itself.
-   * These are the types of its first SELECT, widened because values may grow with each iteration.
+   * They are the types of its first SELECT with wider bounds, because a value such as {@code n + 1}
+   * may grow with each iteration.
    */
   private Relation assumeForRecursion() throws StatementException {
     if (firstSelect == null) {

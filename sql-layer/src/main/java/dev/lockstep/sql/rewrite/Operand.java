@@ -65,7 +65,10 @@ record Operand(
     return type.is(kind);
   }
 
-  /** Whether this is a calculation with a division, whose result is rounded to 15 digits. */
+  /**
+   * Returns whether this operand is the result of decimal arithmetic that includes a division. Such
+   * a result has no fixed scale, and is rounded to 15 digits.
+   */
   boolean isQuotient() {
     return calculation != null
         && type.scale() < 0

@@ -29,7 +29,10 @@ public final class StoredZoneRules {
 
   private final Connection connection;
 
-  /** The schema version for which {@code known} was computed; initially none. */
+  /**
+   * The schema version that was last checked for expressions that may depend on the time zone, or
+   * {@code Long.MIN_VALUE} if none. {@code known} caches the result of that check.
+   */
   private long knownVersion = Long.MIN_VALUE;
 
   private boolean known;
@@ -39,12 +42,13 @@ public final class StoredZoneRules {
   }
 
   /**
-   * Returns the time zone that a client's statements may use. This is normally {@code offsets}, the
-   * client's own zone. If the schema allows only UTC, the returned function throws when called.
+   * Returns the time zone for a client's statements, as a function from an epoch second to its UTC
+   * offset. This is normally {@code offsets}, the client's own zone. If an index, constraint or
+   * generated column could depend on the zone, returns a function that throws instead.
    *
-   * @param version the schema version
-   * @param committed whether the schema is committed; uncommitted schemas can share a version
-   *     number
+   * @param version the schema version, under which the result of the check is cached
+   * @param committed whether the schema is committed. If not, the cache is bypassed, because
+   *     different uncommitted schemas can have the same version
    */
   public LongToIntFunction check(LongToIntFunction offsets, int version, boolean committed)
       throws SQLException {

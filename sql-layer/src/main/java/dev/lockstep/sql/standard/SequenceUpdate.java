@@ -87,8 +87,9 @@ public final class SequenceUpdate {
   }
 
   /**
-   * Returns an UPDATE that releases an allocated range, unless the sequence has changed since. Its
-   * parameters are the range's first value, the value after its last, and the increment.
+   * Returns an UPDATE that gives a range of unused values back to a sequence, by rewinding its
+   * counter. The UPDATE does nothing if the sequence has changed since the allocation. Its
+   * parameters are the range's first value, the first value after the range, and the increment.
    */
   public static String ofReturn(String sequence) {
     return "UPDATE "
@@ -97,9 +98,9 @@ public final class SequenceUpdate {
   }
 
   /**
-   * Returns the lower-case names of the tables that implement sequences. Omits tables with a
-   * trigger or several rows, because allocating values from such a table could not be undone by
-   * {@link #ofReturn}.
+   * Returns the lower-case names of up to {@code countMax} tables that implement sequences. Omits a
+   * table that has a trigger or more than one row, because {@link #ofReturn} could not undo a
+   * reservation of values from it.
    */
   public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
     try (PreparedStatement query =

@@ -4,15 +4,20 @@ import dev.lockstep.sql.mode.SqlMode;
 import java.util.List;
 
 /**
- * The analysis of all statements in an SQL text.
+ * The analysis of all statements in an SQL string.
  *
- * @param statements the statements in order; empty if the text has only comments and whitespace
- * @param schemaVersion the committed schema version that was analysed, or {@link #NO_VERSION}
- * @param schemaDigest see {@link SqlMode#schemaDigest}; 0 unless the text writes in the standard
- *     mode or switches to it
+ * @param statements the statements in order; empty if the string has only comments and whitespace
+ * @param schemaVersion the version of the committed schema that the analysis used, or {@link
+ *     #NO_VERSION}
+ * @param schemaDigest a checksum of that schema ({@link SqlMode#schemaDigest}), which keeps the
+ *     statements from running under another schema. It is set only for writes in the standard SQL
+ *     mode and for the switch to that mode, and is otherwise 0
  */
 public record Analysis(List<AnalyzedStatement> statements, int schemaVersion, int schemaDigest) {
-  /** The schema version of an analysis made against an uncommitted schema. */
+  /**
+   * The placeholder for {@code schemaVersion} when the statements were analysed against a schema
+   * with uncommitted changes.
+   */
   public static final int NO_VERSION = -1;
 
   public Analysis(List<AnalyzedStatement> statements) {

@@ -132,7 +132,8 @@ public final class StandardSyntax {
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
       case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
-      // Calcite would write CURRENT_TIMESTAMP, which has a time zone.
+      // Translate LOCALTIMESTAMP here, because it must have no time zone. Calcite would turn it
+      // into CURRENT_TIMESTAMP, which has one.
       case "LOCALTIMESTAMP" ->
           is(i + 1, "(") || is(i - 1, "DEFAULT")
               ? i
@@ -246,7 +247,8 @@ public final class StandardSyntax {
       String ago = is(first + 1, "-") ? " ago" : "";
       return replaceValue(first, last, intervalOf(withUnits(unquoted(value).strip(), unit) + ago));
     } else if (is(value, "(") || (isAtom(value) && !is(value, "AS"))) {
-      // In INTERVAL n DAY, replace only the keywords, because n may itself need desugaring.
+      // Turn INTERVAL n DAY into (n * lockstep_interval('1 DAY')). Leave the tokens of n in place,
+      // because they may need rewriting too.
       text.replace(span(first, first), "(");
       text.replace(span(valueEnd + 1, valueEnd + 1), "* " + intervalOf("1 " + unit) + ")");
       constructs.put(valueEnd + 1, first);

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.text;
 
-/** The categories of statements that are executed differently. */
+/** The category of an SQL statement, which determines how Lockstep executes it. */
 public enum StatementKind {
   /** A SELECT, VALUES or WITH … SELECT. */
   QUERY,
@@ -11,7 +11,7 @@ public enum StatementKind {
   /** A read-only PRAGMA. */
   PRAGMA_READ,
   /**
-   * {@code PRAGMA user_version = n}, {@code application_id = n} or {@code defer_foreign_keys = b}.
+   * A PRAGMA that sets {@code user_version}, {@code application_id} or {@code defer_foreign_keys}.
    */
   PRAGMA_WRITE,
   /** SAVEPOINT, RELEASE or ROLLBACK TO. */
@@ -22,6 +22,9 @@ public enum StatementKind {
   MAINTENANCE,
   /** EXPLAIN or EXPLAIN QUERY PLAN of any statement. */
   EXPLAIN,
-  /** CREATE, ALTER or DROP USER or ROLE, GRANT, REVOKE, ALTER DATABASE. */
+  /**
+   * An administrative statement: GRANT, REVOKE, ALTER DATABASE, or one that creates, alters or
+   * drops a user or role.
+   */
   ACCESS
 }

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads dates and times in the spellings of ISO 8601, and writes the one spelling that is stored:
- * {@code 2026-01-31 23:59:59.120}, in UTC, with as few groups of three digits as the fraction
- * needs. Such texts sort by time, and the driver writes the same.
+ * Parses ISO 8601 dates and times, and formats them for storage. A stored timestamp is in UTC and
+ * looks like {@code 2026-01-31 23:59:59.120}, with 0, 3, 6 or 9 fractional digits as needed. Such
+ * strings sort chronologically. The JDBC driver uses the same format.
  */
 public final class Timestamps {
   private static final String DATE = "(?<year>\\d{4})-(?<month>\\d\\d?)-(?<day>\\d\\d?)";

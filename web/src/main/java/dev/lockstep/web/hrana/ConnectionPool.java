@@ -38,7 +38,10 @@ final class ConnectionPool implements AutoCloseable {
   private final WebLimits limits;
   private final WaitingConnections waitingLimit;
 
-  /** One permit for each connection that is lent or being opened. */
+  /**
+   * Enforces the pool's size limit. A connection holds one permit while it is borrowed or being
+   * opened.
+   */
   private final Semaphore permits;
 
   /** The idle connections, most recently used first. */

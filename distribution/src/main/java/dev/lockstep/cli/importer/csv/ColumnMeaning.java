@@ -174,10 +174,10 @@ final class ColumnMeaning {
   }
 
   /**
-   * Whether an ambiguous number can be assumed to use a decimal point rather than a decimal comma.
-   * This is assumed for "1,234" in an integer column. It is also assumed for "1.234" in other
-   * numeric columns, unless the file looks like a spreadsheet export. Signs of such an export are a
-   * currency, or semicolons or tabs between fields.
+   * Returns whether an ambiguous number may be read in English notation, with a decimal point and
+   * commas between thousands. That holds for "1,234" in an integer column. It also holds for
+   * "1.234" in other numeric columns, unless the file looks like a spreadsheet export: it has
+   * currencies, or uses semicolons or tabs as separators.
    */
   private boolean isUsual(String text, char delimiter) {
     boolean hasComma = text.indexOf(',') >= 0;

@@ -14,8 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the dialect of an SQL file from its beginning: by the comment of the tool that wrote
- * it, or by a statement that SQLite would refuse. Words in string literals never count.
+ * Detects whether an SQL file is for PostgreSQL, MySQL or SQLite. Searches the start of the file
+ * for a dump tool's header comment, or else for syntax that SQLite does not have. String literals
+ * are ignored.
  */
 public final class DialectDetector {
   private static final int HEAD_BYTES = 1 << 18;
@@ -68,8 +69,8 @@ public final class DialectDetector {
     if (MYSQL_BANNER.matcher(banner).find()) {
       return DumpDialect.mysql;
     }
-    // If both dialects match, trust the earlier match: SQLite's tokenizer may misread the quoting
-    // of later data rows.
+    // If the file has both PostgreSQL and MySQL syntax, choose the dialect that appears first. A
+    // later match may be inside row data whose quoting SQLite's tokenizer has misread.
     int postgres = firstMatch(POSTGRESQL_SYNTAX, outline);
     int mySql = firstMatch(MYSQL_SYNTAX, outline);
     if (postgres == mySql) {

@@ -34,7 +34,7 @@ final class DumpTranslator implements StatementSource {
   private final ValueTranslator literals;
   private final Queue<String> pending = new ArrayDeque<>();
 
-  /** Translates the rows of the last COPY. */
+  /** The translator for the data rows that follow the dump's most recent COPY statement. */
   private RowTranslator copy;
 
   private boolean isAtEnd;

@@ -197,8 +197,9 @@ public final class RestoreCommand implements Callable<Integer> {
     progress.at("writing the node's data directory", "");
     try {
       NewCluster.create(config, target -> Files.copy(backup.file(), target));
-      // Report the log index at which the backup was taken. After restoring a plain SQLite file,
-      // the new log starts at index 1, which would look like data loss.
+      // Show the user the log index at which the backup was taken, not that of the new cluster. The
+      // new log starts at index 1 if the backup is a plain SQLite file, which would look like data
+      // loss.
       return made(config, backup.manifest().state());
     } catch (NewerFormatException e) {
       throw new BackupException(

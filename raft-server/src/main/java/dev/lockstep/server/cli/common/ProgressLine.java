@@ -38,7 +38,12 @@ public final class ProgressLine {
                 100 * done / total));
   }
 
-  /** Reports progress as free text. */
+  /**
+   * Shows a progress message. Updates for the same activity are rate-limited.
+   *
+   * @param doing the current activity, such as "checking the backup"
+   * @param how details to append to the activity
+   */
   public void at(String doing, String how) {
     long now = System.nanoTime();
     boolean changed = !doing.equals(last);

@@ -194,8 +194,8 @@ final class MachineCheck {
   }
 
   /**
-   * Whether a data directory that contains this file still counts as empty. Such files are created
-   * by ext4 or left by a failed start.
+   * Returns whether to ignore this file when checking that a data directory is empty. Ignored are
+   * ext4's {@code lost+found}, and the {@code node.*} files that a failed start leaves behind.
    */
   private static boolean mayBeInEmptyOnes(String name) {
     return name.equals("lost+found") || name.startsWith("node.");

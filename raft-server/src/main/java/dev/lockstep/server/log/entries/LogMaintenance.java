@@ -12,8 +12,8 @@ public final class LogMaintenance implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
 
   /**
-   * The number of ticks between the verifications of two old segments, which limits the rate to 16
-   * MiB/s.
+   * The maintenance loop verifies the checksums of one old log segment once in this many
+   * iterations. That limits its disk reads to 16 MiB/s.
    */
   private static final int TICKS_PER_SEGMENT = 5;
 
@@ -41,7 +41,8 @@ public final class LogMaintenance implements AutoCloseable {
           log.verifyNext();
         }
       } catch (OutOfMemoryError e) {
-        // Memory may be available again at the next tick.
+        // Keep the thread alive and retry in the next iteration, when memory may be available
+        // again.
       } catch (IOException | RuntimeException e) {
         whenFailed.accept(e);
         return;

@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Maps the log indexes of one segment to file offsets, using four bytes per entry. A later segment
- * may have superseded some of the entries. Thread-safe.
+ * Maps the log index of each entry in one segment file to the entry's file offset, using four bytes
+ * per entry. The table may include obsolete entries, whose indexes were written again in a later
+ * segment. Thread-safe.
  */
 final class OffsetTable {
   /**

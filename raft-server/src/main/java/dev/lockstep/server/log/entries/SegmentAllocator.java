@@ -110,8 +110,8 @@ final class SegmentAllocator {
       }
       file.setLength(bytes);
       file.write(0, header.encode());
-      // Allocate the file's last block (the footer) now, so that startup can overwrite it even on a
-      // full disk.
+      // Write an empty footer block now, to allocate its disk space. Startup can then write the
+      // real footer even if the disk is full.
       file.write(header.sealPosition(), Blocks.empty());
       file.sync();
     }
@@ -129,7 +129,10 @@ final class SegmentAllocator {
     }
   }
 
-  /** Marks a closed segment as reusable. All its entries must have been durably dropped. */
+  /**
+   * Makes a closed log segment's file available for reuse. The removal of all its entries from the
+   * log must already be durable.
+   */
   synchronized void recycle(long number) {
     free.addLast(number);
   }

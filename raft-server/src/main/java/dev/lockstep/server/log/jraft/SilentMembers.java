@@ -49,7 +49,7 @@ final class SilentMembers {
     return news;
   }
 
-  /** Clears the state when this member is not the leader. */
+  /** Forgets which followers were unresponsive. Call when this member is no longer the leader. */
   void forget() {
     silentSinceNanos.clear();
     told.clear();

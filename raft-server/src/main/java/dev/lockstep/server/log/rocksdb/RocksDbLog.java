@@ -34,7 +34,7 @@ public final class RocksDbLog implements AutoCloseable {
 
   private RocksDbLog() {}
 
-  /** Opens a log and compares all its checksums. No file is changed. */
+  /** Opens an existing log read-only, and verifies all its checksums. */
   public static RocksDbLog read(Path directory) throws IOException {
     WriteAheadLog.check(directory);
     return open(directory, false);
@@ -67,8 +67,9 @@ public final class RocksDbLog implements AutoCloseable {
       options.setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
       database = RocksDB.open(options, path, descriptors, families);
     } else {
-      // This recovery mode stops at the first broken record. WriteAheadLog has already verified
-      // that such a record is only a torn last write.
+      // Make RocksDB stop reading its write-ahead log at the first corrupt record. That is safe:
+      // WriteAheadLog.check() has verified that only the last record can be corrupt, from an
+      // incomplete write.
       options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
       database = RocksDB.openReadOnly(options, path, descriptors, families);
       database.verifyChecksum();
@@ -125,7 +126,10 @@ public final class RocksDbLog implements AutoCloseable {
     }
   }
 
-  /** Stores the first index, and syncs everything. */
+  /**
+   * Completes a newly written log: records the index of its first entry, and makes all entries
+   * durable.
+   */
   public void finish(long firstIndex) throws IOException {
     try (FlushOptions flush = new FlushOptions()) {
       database.put(families.get(0), FIRST_INDEX, keyOf(firstIndex));

@@ -36,7 +36,10 @@ public final class DivergenceDetector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
   private static final int LOOK_MILLIS = 100;
 
-  /** The poll interval while nothing is applied or being compared. */
+  /**
+   * The background thread's polling interval while the node is idle: no log entries are being
+   * applied, and no comparison of replicas is in progress.
+   */
   private static final int REST_MILLIS = 1_000;
 
   private static final int ANSWER_MILLIS = 2_000;
@@ -96,12 +99,15 @@ public final class DivergenceDetector implements AutoCloseable {
   private byte[] proposedPlace = new byte[0];
 
   /**
-   * The index of the last write before the current pass began. A pass is a series of checkpoints
-   * that together compare the whole database.
+   * The replicas' databases are compared in passes, one range of rows at a time. This is the log
+   * index of the last write before the current pass began.
    */
   private long passIndex = -1;
 
-  /** The index of the last write that a completed comparison of the whole database has covered. */
+  /**
+   * The replicas' entire databases have been compared at least once since the write with this log
+   * index; -1 before the first full comparison.
+   */
   private long coveredIndex = -1;
 
   private final PollBackoff pace =
@@ -137,7 +143,10 @@ public final class DivergenceDetector implements AutoCloseable {
     }
   }
 
-  /** Adds checkpoint values to the node's status. */
+  /**
+   * Adds the progress of the replica comparison to the node's status, including the digests that
+   * other nodes fetch and compare with their own.
+   */
   public void describe(Map<String, String> values) {
     values.put("checkpoint.settled", String.valueOf(settled));
     values.put("checkpoint.alike", String.valueOf(alike.get()));
@@ -210,8 +219,9 @@ public final class DivergenceDetector implements AutoCloseable {
       }
       case DIVERGED -> {
         replica.condemn(verdict.reason());
-        // Search for the log entry at which this replica diverged. condemn() has started replacing
-        // the database in the background, but the replacement waits for this thread to finish.
+        // Find the log entry at which this replica diverged. The incorrect database is still
+        // available for that: condemn() has started its replacement, but the replacement waits for
+        // this thread to end.
         search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
       }
       case NO_MAJORITY -> replica.suspend(verdict.reason());
@@ -309,10 +319,10 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * Whether to postpone a checkpoint, the log entry at which replicas compare a range of rows. Like
-   * any write, a checkpoint makes an open transaction rerun its requests, and uses up the time for
-   * which that transaction may block others. A large database needs many checkpoints, which could
-   * abort a long transaction even if no other client writes.
+   * Returns whether to postpone the next checkpoint (a log entry at which replicas compare a range
+   * of rows) in favour of open transactions. Each log entry forces an open transaction to rerun its
+   * requests, which counts towards its time limit for blocking other writes. The many checkpoints
+   * of a large database could thus abort a long transaction even if no other client writes.
    *
    * @param changed whether anything was written since the last checkpoint
    * @param millis the time since the last checkpoint

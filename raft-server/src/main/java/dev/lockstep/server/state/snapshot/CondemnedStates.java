@@ -104,7 +104,8 @@ public final class CondemnedStates {
   private void keep(Path generation, String reason) {
     long index = appliedIndexOf(generation.resolve(StateDirectory.FILE));
     if (index == 0) {
-      // Do not keep the empty database that a node uses while it waits for a copy from a peer.
+      // No log entry was ever applied to this database, so there is nothing to examine. It is the
+      // empty placeholder that a node uses while it waits for a copy from a peer.
       return;
     }
     note(
@@ -188,7 +189,8 @@ public final class CondemnedStates {
       values.put("condemned.bytes", String.valueOf(bytes));
       List<Path> generations = StateDirectory.numberedIn(state);
       if (!generations.isEmpty() && Files.exists(last(generations).resolve(NOTE))) {
-        // The database that is known to be wrong has not been replaced yet.
+        // The diagnostic note is still in the live database's directory, so the incorrect database
+        // has not been moved aside yet.
         values.putAll(noteOf(last(generations)));
       } else if (!kept.isEmpty()) {
         Path file = last(kept).resolve(StateDirectory.FILE);

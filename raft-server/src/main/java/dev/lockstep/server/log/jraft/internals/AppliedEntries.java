@@ -22,9 +22,9 @@ public final class AppliedEntries {
   private AppliedEntries() {}
 
   /**
-   * Advances SOFAJRaft's iterator to {@code appliedIndex}, but not beyond the iterator's last
-   * entry. No caller is waiting for the skipped entries, because they were applied before SOFAJRaft
-   * started.
+   * Skips log entries that were applied before the restart, by moving SOFAJRaft's iterator to
+   * {@code appliedIndex} or to its last entry, whichever comes first. The skipped entries have no
+   * callbacks to complete, because they predate the restart.
    */
   public static void skip(Iterator engine, long appliedIndex) {
     if (appliedIndex > engine.getIndex()) {

@@ -8,7 +8,10 @@ import java.util.List;
 public final class EngineFields {
   private EngineFields() {}
 
-  /** Resolves all fields eagerly, rather than during the first write. */
+  /**
+   * Looks up all the private SOFAJRaft fields that Lockstep uses, so that a missing field causes an
+   * error now instead of during the first write.
+   */
   public static void findAll() {
     try {
       for (Class<?> user : List.of(AppliedEntries.class, RaftNode.class, TaskQueue.class)) {

@@ -103,9 +103,9 @@ final class AcceptedPeer extends PeerFrames {
   }
 
   /**
-   * Makes the peer reconnect, so that a new handshake tells it this member's cluster identity
-   * (lineage). Does nothing if the peer already has the identity, or if the identity is still
-   * unknown. Thread-safe.
+   * Closes the connection if this member has learned its cluster identity (lineage) since the
+   * handshake. The peer then reconnects and receives the identity in the new handshake.
+   * Thread-safe.
    */
   void introduceAnew() {
     PeerGreeting known = caller;

@@ -27,8 +27,8 @@ final class AdaptiveTimeout {
   private final LongSupplier nanoTime;
 
   /**
-   * For each entry size in MiB, the time until which an entry of that size extends the Raft
-   * timeouts.
+   * Large log entries extend the Raft timeouts for a while, in proportion to their size. Element n
+   * is the time at which the extension for the latest entry of n MiB expires.
    */
   private final long[] untilNanos = new long[(PeerMessage.FRAME_BYTES_MAX >> 20) + 1];
 
@@ -60,7 +60,10 @@ final class AdaptiveTimeout {
     expect(-ping.getSendTimestamp());
   }
 
-  /** Extends the timeouts if a message or entry of this size is large. */
+  /**
+   * Notes that a message or log entry of this size is in transit. If it is large, the Raft timeouts
+   * are temporarily extended.
+   */
   void expect(long bytes) {
     if (isLarge(bytes)) {
       extend((int) Math.min(bytes >> 20, untilNanos.length - 1));
