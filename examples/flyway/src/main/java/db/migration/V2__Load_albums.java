@@ -14,8 +14,7 @@ import org.flywaydb.core.api.migration.Context;
  * A Java migration that loads albums from a file. Flyway finds the class by package and name, and
  * runs it in a transaction.
  */
-@SuppressWarnings(
-    "checkstyle:TypeName") // Flyway parses this class name for version and description.
+@SuppressWarnings("checkstyle:TypeName") // The name gives Flyway the version and description.
 public final class V2__Load_albums extends BaseJavaMigration {
   private static final String FILE = "/chinook/albums.tsv";
 

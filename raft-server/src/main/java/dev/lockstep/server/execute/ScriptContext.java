@@ -18,8 +18,8 @@ public final class ScriptContext {
   private SessionValues values;
 
   /**
-   * Detects when the statements recreate a table in a way that loses rows. Null until the first DDL
-   * statement runs.
+   * Detects when the statements recreate a table in a way that loses rows of the tables that
+   * reference it. Null until the first DDL statement runs.
    */
   private RebuildGuard rebuilds;
 
