@@ -107,7 +107,7 @@
   </build>
 
   <profiles>
-    <!-- The tests of Hibernate once more, with the other version that is supported. -->
+    <!-- The tests of Hibernate once more, with the other supported version and in the standard mode. -->
     <profile>
       <id>all</id>
       <build>
@@ -129,6 +129,7 @@
                   <summaryFile>${project.build.directory}/failsafe-reports-hibernate-7/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>
                     <hibernate.expected>${hibernate7.version}</hibernate.expected>
+                    <lockstep.test.sqlMode>standard</lockstep.test.sqlMode>
                   </systemPropertyVariables>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.hibernate.orm:hibernate-core</classpathDependencyExclude>

@@ -60,7 +60,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The tests of Flyway once more: the plug-in is one jar for four lines of it. -->
+    <!-- The tests of Flyway once more: the plug-in is one jar for four lines of it. Flyway 12 runs in the standard mode. -->
     <profile>
       <id>all</id>
       <build>
@@ -131,6 +131,7 @@
                   <summaryFile>${project.build.directory}/failsafe-reports-flyway-12/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>
                     <flyway.expected>${flyway12.version}</flyway.expected>
+                    <lockstep.test.sqlMode>standard</lockstep.test.sqlMode>
                   </systemPropertyVariables>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.flywaydb:flyway-core</classpathDependencyExclude>

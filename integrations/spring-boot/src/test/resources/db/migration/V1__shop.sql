@@ -14,7 +14,7 @@ CREATE TABLE album (
   recorded TIMESTAMP,
   length TIME,
   announced TIMESTAMP,
-  broadcast TIMESTAMP
+  broadcast ${broadcast}
 );
 CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER NOT NULL);
 INSERT INTO counter VALUES (1, 0);

@@ -3,12 +3,14 @@ package dev.lockstep.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangesMissedException;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -68,6 +70,7 @@ final class LockstepSourceTaskIT {
             .atMost(Duration.ofMinutes(5))
             .ignoreExceptions()
             .until(() -> DriverManager.getConnection(url, "admin", "a"), Objects::nonNull);
+    TestedMode.selected().applyTo(connection);
     execute("CREATE USER kafka PASSWORD 'k'");
   }
 
@@ -131,8 +134,9 @@ final class LockstepSourceTaskIT {
   @Test
   void copyAndFeedGiveTheSameTypedValues() throws Exception {
     createTable(
-        "a INT, b BOOLEAN, c DECIMAL(10,2), d NUMERIC, e REAL, f DATE, g TIME, h TIMESTAMP, i BLOB,"
-            + " j JSON, k INT, l DECIMAL(10,2), m bytea, n uuid");
+        TestedMode.selected().choose("a INT", "a BIGINT")
+            + ", b BOOLEAN, c DECIMAL(10,2), d NUMERIC, e REAL, f DATE, g TIME, h TIMESTAMP, i"
+            + " BLOB, j JSON, k INT, l DECIMAL(10,2), m bytea, n uuid");
     String insert =
         "INSERT INTO T VALUES (9223372036854775807, 1, 19.9, 0.125, 0.1, '1970-01-03',"
             + " '00:00:01.5', '9999-12-31 23:59:59.123456', x'00ff', '7', NULL, 0.3 - 0.1,"
@@ -178,6 +182,9 @@ final class LockstepSourceTaskIT {
       })
   void valueThatDoesNotFitStopsTheTaskUntilItsColumnIsExcluded(String type, String value)
       throws Exception {
+    assumeTrue(
+        TestedMode.selected() == TestedMode.SQLITE || type.equals("TEXT"),
+        "the standard mode never stores this value");
     createTable("id INTEGER PRIMARY KEY, odd " + type);
     SourceRecord ready = startAndRead(null, 1).get(0);
     execute("INSERT INTO T VALUES (1, " + value + ")");

@@ -7,6 +7,7 @@ import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.junit.LockstepExtension;
+import dev.lockstep.testkit.support.TestedMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,7 +30,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class JobLibrariesIT {
   private static final int JOBS = 40;
 
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo);
 
   private HikariDataSource pool;
 

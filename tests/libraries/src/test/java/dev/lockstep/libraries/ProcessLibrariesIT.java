@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.junit.LockstepExtension;
+import dev.lockstep.testkit.support.TestedMode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.builder.RouteBuilder;
@@ -31,7 +32,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Libraries that keep events, messages and processes in a database, while the leader is lost. */
 final class ProcessLibrariesIT {
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo);
 
   private HikariDataSource pool;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
+import dev.lockstep.testkit.support.TestedMode;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -53,7 +54,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class SpringLibrariesIT {
   @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes().keepingData();
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo).keepingData();
 
   private static ConfigurableApplicationContext application;
 

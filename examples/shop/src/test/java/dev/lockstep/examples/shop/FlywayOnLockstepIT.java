@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.testkit.support.TestedMode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ final class FlywayOnLockstepIT {
     cluster = new ShopCluster(directory, ShopPorts.first());
     cluster.start();
     cluster.awaitLeader(System.out::println);
+    TestedMode.selected().applyTo(cluster.url());
     HikariConfig config = new HikariConfig();
     config.setJdbcUrl(cluster.url());
     pool = new HikariDataSource(config);

@@ -3,6 +3,7 @@ package dev.lockstep.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
+import dev.lockstep.testkit.support.TestedMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +17,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Tables that Hibernate 7 makes of entities. */
 @Tag("slow")
 class JpaSchemaIT {
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.oneNode().withSchema(TestedMode.selected()::applyTo);
 
   private static final String TYPE_OF_ID =
       "SELECT type FROM pragma_table_info('artist') WHERE name = 'id'";

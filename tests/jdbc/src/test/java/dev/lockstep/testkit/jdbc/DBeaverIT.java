@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -104,6 +105,7 @@ final class DBeaverIT {
     definition = DBeaverDriver.read();
     nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(Duration.ofSeconds(60));
+    TestedMode.selected().applyTo(nodes.jdbcUrl());
     try (Connection connection = open(new Properties());
         Statement statement = connection.createStatement()) {
       statement.execute(Files.readString(MUSIC_SHOP));
@@ -475,8 +477,9 @@ final class DBeaverIT {
             new byte[] {1, 2, 3},
             row.getObject(1));
       }
+      String price = TestedMode.selected().choose("20.9", "20.90");
       assertThat(query("SELECT concat_ws('|', day, hour, at, price, hex(picture)) FROM Cell"))
-          .containsExactly("2024-02-28|23:59:57|2024-02-29 23:59:58|20.9|010203");
+          .containsExactly("2024-02-28|23:59:57|2024-02-29 23:59:58|" + price + "|010203");
       assertThatThrownBy(() -> change("UPDATE Cell SET price=? WHERE id=?", "99999999999999.99", 1))
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22003"));
@@ -504,7 +507,8 @@ final class DBeaverIT {
   /** It converts a typed number to the class of the cell's value, whatever bits that loses. */
   @Test
   void aSmallIntegerIsReplacedByALargeOne() throws Exception {
-    change("CREATE TABLE Tally(id INTEGER PRIMARY KEY, total INTEGER)");
+    String typeOf64Bits = TestedMode.selected().choose("INTEGER", "BIGINT");
+    change("CREATE TABLE Tally(id INTEGER PRIMARY KEY, total " + typeOf64Bits + ")");
     try {
       change("INSERT INTO Tally VALUES (1, 5)");
       try (Statement statement = main.createStatement();

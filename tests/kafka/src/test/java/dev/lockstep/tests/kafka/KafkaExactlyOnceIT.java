@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -51,6 +52,7 @@ final class KafkaExactlyOnceIT {
         Statement sql = connection.createStatement();
         ConnectWorker worker = new ConnectWorker(directory, broker);
         KafkaConsumer<String, String> consumer = broker.consumer(ORDERS, EVENTS)) {
+      TestedMode.selectedOr(TestedMode.STANDARD).applyTo(connection);
       createShop(sql);
       declareConnectors(worker, url(cluster));
       awaitDelivery(worker, consumer);
@@ -76,8 +78,7 @@ final class KafkaExactlyOnceIT {
   }
 
   private static String url(LocalCluster cluster) {
-    return cluster.jdbcUrl()
-        + "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+    return cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
   }
 
   private void createShop(Statement sql) throws SQLException {

@@ -3,6 +3,7 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.hibernate.HibernateEntities.Appointment;
+import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -49,6 +50,12 @@ class HibernateDatesIT extends HibernateOnNodes {
     sums();
     differences();
     conversions();
+  }
+
+  /** {@link HibernateStandardModeIT} repeats these tests in the other mode. */
+  @Override
+  TestedMode mode() {
+    return TestedMode.SQLITE;
   }
 
   private static void fields() {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.OptimisticLockException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Hibernate with Lockstep's dialect, and a pool, on three real nodes. What extends it is run with
- * Hibernate 6 and with Hibernate 7, each with the same classes.
+ * Hibernate with Lockstep's dialect, and a pool, on three real nodes. {@code .ci/run} runs the
+ * subclasses with Hibernate 6 in SQLite's mode, and with Hibernate 7 in the standard mode.
  */
 @Tag("hibernate")
 abstract class HibernateOnNodes {
@@ -49,9 +50,14 @@ abstract class HibernateOnNodes {
     nodes.close();
   }
 
-  /** With all tables made anew. */
+  TestedMode mode() {
+    return TestedMode.selected();
+  }
+
+  /** Creates all tables anew. */
   @BeforeEach
-  void open() {
+  void open() throws SQLException {
+    mode().applyTo(nodes.jdbcUrl());
     pool = pool("&transactionMode=queued");
     sessions = sessions("create", pool);
   }

@@ -2,13 +2,13 @@ package dev.lockstep.testkit.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.math.BigDecimal;
 import java.util.UUID;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,9 +23,9 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
     BigDecimal balance;
   }
 
-  @BeforeAll
-  static void switchMode() {
-    pool("&sqlMode=standard").close();
+  @Override
+  TestedMode mode() {
+    return TestedMode.STANDARD;
   }
 
   private SessionFactory wallets(String definitions) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,6 +48,7 @@ abstract class SqlLibraryContract {
   void start() throws Exception {
     nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(PATIENCE);
+    TestedMode.selected().applyTo(nodes.jdbcUrl());
     HikariConfig config = new HikariConfig();
     config.setJdbcUrl(nodes.jdbcUrl() + "?failoverTimeout=60s");
     pool = new HikariDataSource(config);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +55,7 @@ final class FlywayIT {
   static void startNodes() throws Exception {
     nodes = LocalCluster.start(nodesDirectory, 3);
     nodes.awaitLeader(PATIENCE);
+    TestedMode.selected().applyTo(nodes.jdbcUrl());
     HikariConfig config = new HikariConfig();
     config.setJdbcUrl(nodes.jdbcUrl());
     pool = new HikariDataSource(config);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.liquibase.LockstepDatabase;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.io.File;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -74,6 +75,7 @@ final class LiquibaseIT {
   static void startNodes() throws Exception {
     nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(PATIENCE);
+    TestedMode.selected().applyTo(nodes.jdbcUrl());
   }
 
   @AfterAll

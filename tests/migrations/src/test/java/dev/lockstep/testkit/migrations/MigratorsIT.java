@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.ProcessCluster;
+import dev.lockstep.testkit.support.TestedMode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,9 +69,10 @@ final class MigratorsIT {
   private final List<Process> migrators = new ArrayList<>();
 
   @BeforeEach
-  void startNodes() throws IOException {
+  void startNodes() throws Exception {
     cluster = ProcessCluster.start(Files.createDirectory(directory.resolve("nodes")), 3);
     cluster.awaitLeader(PATIENCE);
+    TestedMode.selected().applyTo(cluster.jdbcUrl());
   }
 
   @AfterEach
