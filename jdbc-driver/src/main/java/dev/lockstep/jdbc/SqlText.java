@@ -51,7 +51,7 @@ final class SqlText {
           addNumbered(names, sql.substring(i, end));
         }
         i = end;
-      } else if (sql.startsWith("::", i)) {
+      } else if (c == ':' && sql.startsWith("::", i)) {
         // Skip the cast operator, so that the type in x::type is not mistaken for a parameter
         // :type.
         i += 2;
@@ -97,10 +97,10 @@ final class SqlText {
     if (c == '[') {
       return after(sql, "]", start + 1);
     }
-    if (sql.startsWith("--", start)) {
+    if (c == '-' && sql.startsWith("--", start)) {
       return after(sql, "\n", start + 2);
     }
-    if (sql.startsWith("/*", start)) {
+    if (c == '/' && sql.startsWith("/*", start)) {
       return after(sql, "*/", start + 2);
     }
     return start;

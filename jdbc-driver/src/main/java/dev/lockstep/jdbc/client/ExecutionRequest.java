@@ -127,12 +127,17 @@ public record ExecutionRequest(
    * the end, since a second statement might follow.
    */
   private static boolean isSelect(String sql) {
-    String text = withoutLeadingComments(sql).toUpperCase(Locale.ROOT);
+    String text = withoutLeadingComments(sql);
     int semicolon = text.indexOf(';');
     boolean single = semicolon < 0 || semicolon == text.length() - 1;
     return single
-        && (text.startsWith("SELECT")
-            || text.startsWith("WITH") && WRITING.stream().noneMatch(text::contains));
+        && (isAt(text, 0, "SELECT")
+            || isAt(text, 0, "WITH")
+                && WRITING.stream().noneMatch(text.toUpperCase(Locale.ROOT)::contains));
+  }
+
+  private static boolean isAt(String sql, int index, String word) {
+    return sql.regionMatches(true, index, word, 0, word.length());
   }
 
   private static String withoutLeadingComments(String sql) {
@@ -209,7 +214,15 @@ public record ExecutionRequest(
 
   /** Returns whether a read-only transaction can certainly run this request. */
   boolean isPlainQuery() {
-    return onlyReads() && calls.stream().noneMatch(call -> needsWriter(call.sql()));
+    if (!onlyReads()) {
+      return false;
+    }
+    for (StatementCall call : calls) {
+      if (needsWriter(call.sql())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -217,8 +230,14 @@ public record ExecutionRequest(
    * usually avoids the slow regex {@link #NEEDS_WRITER}.
    */
   private static boolean needsWriter(String sql) {
-    String text = sql.toUpperCase(Locale.ROOT);
-    return (text.contains("FOR") || text.contains("VAL")) && NEEDS_WRITER.matcher(sql).find();
+    for (int i = 0; i < sql.length(); i++) {
+      char c = sql.charAt(i);
+      if (((c == 'F' || c == 'f') && isAt(sql, i, "FOR"))
+          || ((c == 'V' || c == 'v') && isAt(sql, i, "VAL"))) {
+        return NEEDS_WRITER.matcher(sql).find();
+      }
+    }
+    return false;
   }
 
   /**

@@ -35,7 +35,7 @@ final class TransactionScript {
           receipt.seen(),
           receipt.numbers(),
           receipt.lockedRows(),
-          cursors.stream().map(Cursor::fetched).toList());
+          cursors.isEmpty() ? List.of() : cursors.stream().map(Cursor::fetched).toList());
     }
   }
 
