@@ -4,7 +4,7 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
-import java.sql.Connection;
+import dev.lockstep.protocol.ServerMessage.Described;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,7 +30,7 @@ final class KeyRequests {
    *
    * @param sql the statement that names the table
    */
-  static GeneratedKeys of(Connection connection, String sql, int[] columnIndexes)
+  static GeneratedKeys of(LockstepConnection connection, String sql, int[] columnIndexes)
       throws SQLException {
     if (columnIndexes == null || columnIndexes.length == 0) {
       return GeneratedKeys.NONE;
@@ -41,14 +41,7 @@ final class KeyRequests {
       // returned.
       return GeneratedKeys.KEY;
     }
-    DatabaseMetaData metaData = connection.getMetaData();
-    List<String> columns = new ArrayList<>();
-    try (ResultSet rows =
-        metaData.getColumns(null, null, escaped(table, metaData.getSearchStringEscape()), "%")) {
-      while (rows.next()) {
-        columns.add(rows.getString("COLUMN_NAME"));
-      }
-    }
+    List<String> columns = columnsOf(connection, table);
     if (columns.isEmpty()) {
       // The table was not found. Executing the statement will report the error.
       return GeneratedKeys.KEY;
@@ -62,6 +55,28 @@ final class KeyRequests {
       names.add(columns.get(index - 1));
     }
     return new GeneratedKeys(true, names);
+  }
+
+  /**
+   * Returns a table's column names. Inside a transaction, a query of the catalog would be run again
+   * by every replica, so the leader is asked to describe {@code SELECT *} instead where possible.
+   */
+  private static List<String> columnsOf(LockstepConnection connection, String table)
+      throws SQLException {
+    Described all =
+        connection.client().describeInTransaction("SELECT * FROM " + SqlText.quotedName(table));
+    if (all != null) {
+      return all.columns().stream().map(each -> each.column().label()).toList();
+    }
+    DatabaseMetaData metaData = connection.getMetaData();
+    List<String> columns = new ArrayList<>();
+    try (ResultSet rows =
+        metaData.getColumns(null, null, escaped(table, metaData.getSearchStringEscape()), "%")) {
+      while (rows.next()) {
+        columns.add(rows.getString("COLUMN_NAME"));
+      }
+    }
+    return columns;
   }
 
   /** Returns the table name after the keyword INTO, or null if there is none. */

@@ -18,6 +18,7 @@ import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.SessionId;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -293,6 +294,30 @@ public final class ClusterClient implements AutoCloseable {
       return replicaReads != null && statement == 0
           ? replicaReads.describe(sql, readOnly)
           : describeAtNode(sql, statement, readOnly);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Describes a statement under the schema that the open read-write transaction sees. Returns null
+   * if the statement is invalid, or if no such transaction is running on the leader.
+   */
+  public Described describeInTransaction(String sql) throws SQLException {
+    lock.lock();
+    try {
+      checkOpen();
+      Transaction transaction = state.transaction;
+      if (transaction == null || transaction.isReadOnly() || transaction.link() == null) {
+        return null;
+      }
+      Exchange.Answer answer =
+          sender.exchange(new IdempotentRequest(new ClientMessage.Describe(sql, 0)), 0, false);
+      return transaction.livesAt(answer.link()) && answer.message() instanceof Described described
+          ? described
+          : null;
+    } catch (SQLSyntaxErrorException e) {
+      return null;
     } finally {
       lock.unlock();
     }

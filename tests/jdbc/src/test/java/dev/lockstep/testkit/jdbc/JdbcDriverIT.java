@@ -243,6 +243,25 @@ final class JdbcDriverIT {
   }
 
   @Test
+  void columnsOfGeneratedKeysAreFoundWithoutAStepOfTheTransaction() throws SQLException {
+    connection.setAutoCommit(false);
+    try (Statement insert = connection.createStatement()) {
+      insert.execute(
+          "CREATE TABLE \"a \"\"b\"(name TEXT, twice AS (id * 2), id INTEGER PRIMARY KEY)");
+      insert.executeUpdate("INSERT INTO \"a \"\"b\"(name) VALUES ('x')", new int[] {3, 2});
+      ResultSet keys = insert.getGeneratedKeys();
+      assertThat(keys.next()).isTrue();
+      assertThat(keys.getInt(1)).isEqualTo(1);
+      assertThat(keys.getInt(2)).isEqualTo(2);
+      assertThat(number("SELECT max(steps) FROM lockstep.transactions")).isEqualTo(2);
+      connection.prepareStatement("INSERT INTO not_yet VALUES (1)", new int[] {1}).close();
+    } finally {
+      connection.rollback();
+      connection.setAutoCommit(true);
+    }
+  }
+
+  @Test
   void generatedKeysComeBackByTheColumnsPlaces() throws SQLException {
     update("CREATE TABLE \"a_b\"(name TEXT, id INTEGER PRIMARY KEY)");
     update("CREATE TABLE axb(other TEXT)");
