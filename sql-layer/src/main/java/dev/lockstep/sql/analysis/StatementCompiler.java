@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Analyses single statements by compiling them, without executing them, on a connection that has
@@ -320,6 +321,14 @@ public final class StatementCompiler {
         || SqlNames.same("no such table: dual", error.message());
   }
 
+  /** Whether SQLite may have taken the column in {@code POSITION('a' IN name)} for a table. */
+  private static boolean isPositionInColumn(StatementShape shape, SqlError error) {
+    return error.sqlState().equals(SqlState.UNDEFINED_TABLE.code())
+        && IntStream.range(0, shape.tokens().size())
+            .dropWhile(i -> !shape.word(i).equals("POSITION") || !shape.isSymbol(i + 1, '('))
+            .anyMatch(i -> shape.word(i).equals("IN") && !shape.isSymbol(i + 1, '('));
+  }
+
   /** A callback that analyses a statement after its translation to SQLite's dialect. */
   private interface Translated {
     List<AnalyzedStatement> analyze(String translation) throws StatementException, SQLException;
@@ -331,7 +340,7 @@ public final class StatementCompiler {
    */
   private List<AnalyzedStatement> translate(StatementShape shape, SqlError error, Translated then)
       throws StatementException, SQLException {
-    if (translating || !isMaybeStandard(error)) {
+    if (translating || !(isMaybeStandard(error) || isPositionInColumn(shape, error))) {
       return null;
     }
     List<String> translation;

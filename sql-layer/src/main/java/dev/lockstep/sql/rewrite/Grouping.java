@@ -9,6 +9,7 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.ColumnType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -65,10 +66,22 @@ final class Grouping {
       }
     }
     for (Expression key : orderBy) {
-      if (selectedAs(key.operand(0).bare()) == null) {
+      if (!namesResultColumn(key.operand(0).bare())) {
         requireGrouped(key);
       }
     }
+  }
+
+  /** Returns whether a sort key is the name of a result column, which hides other columns. */
+  private boolean namesResultColumn(Expression key) {
+    if (key.form() != Form.COLUMN || key.qualifier() != null) {
+      return false;
+    }
+    return selectedAs(key) != null
+        || select.outputs().stream()
+            .map(Output::expression)
+            .filter(value -> value.form() == Form.STAR)
+            .anyMatch(star -> scope.relation(star.qualifier()).column(key.name()) != null);
   }
 
   /** Returns the expressions of the select list, with {@code *} expanded to columns. */
@@ -162,15 +175,33 @@ final class Grouping {
     if (one.form() != other.form() || one.operands().size() != other.operands().size()) {
       return false;
     }
+    if (isExtract(one) && isExtract(other)) {
+      // The field, such as YEAR, is a keyword that has been turned into a string.
+      return SqlNames.same(one.operand(0).name(), other.operand(0).name())
+          && isSame(one.operand(1), other.operand(1));
+    }
     return switch (one.form()) {
       case PARAMETER -> true;
       case STRING -> one.name().equals(other.name());
       case COLUMN -> scope.isColumn(one, sourceOf(other), other.name());
       default ->
-          SqlNames.same(one.name(), other.name())
+          SqlNames.same(canonicalName(one), canonicalName(other))
               && IntStream.range(0, one.operands().size())
                   .allMatch(i -> isSame(one.operand(i), other.operand(i)));
     };
+  }
+
+  private static boolean isExtract(Expression node) {
+    return node.isCallOf("lockstep_extract") && node.operands().size() == 2;
+  }
+
+  /** Returns one spelling for synonymous types and operators, such as INT and INTEGER. */
+  private static String canonicalName(Expression node) {
+    if (node.form() == Form.CAST) {
+      ColumnType type = ColumnType.of(node.name());
+      return type.kind() == ColumnType.Kind.ANY ? node.name() : type.sql();
+    }
+    return node.name().equals("!=") ? "<>" : node.name();
   }
 
   private NameScope.Entry sourceOf(Expression column) {

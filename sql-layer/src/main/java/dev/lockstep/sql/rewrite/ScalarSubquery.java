@@ -77,7 +77,15 @@ public final class ScalarSubquery {
     return test.form() == Form.COMPARISON
         && test.name().equals("=")
         && sides.stream().anyMatch(side -> scope.isColumn(side, scope.onlySource(), column))
-        && sides.stream().anyMatch(side -> isSameForAllRows(side, scope));
+        && sides.stream().anyMatch(side -> isSameForAllRows(side, scope))
+        && sides.stream().noneMatch(side -> ignoresCase(side, scope));
+  }
+
+  /** Returns whether the value is a NOCASE column, which can equal both keys 'a' and 'A'. */
+  private static boolean ignoresCase(Expression value, NameScope scope) {
+    Relation.Column column =
+        value.form() == Form.COLUMN ? scope.resolve(value.qualifier(), value.name()) : null;
+    return column != null && column.type().ignoresCase();
   }
 
   private static boolean isSameForAllRows(Expression value, NameScope scope) {

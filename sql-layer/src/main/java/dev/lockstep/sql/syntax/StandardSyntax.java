@@ -129,6 +129,7 @@ public final class StandardSyntax {
       case ":" -> is(i + 1, ":") ? postfixCast(i) : i;
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral(i);
+      case ")" -> is(partners[i] - 1, "POSITION") ? position(partners[i] - 1, i) : i;
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
       case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
@@ -147,6 +148,25 @@ public final class StandardSyntax {
       case "TRUNC", "TRUNCATE" -> is(i + 1, "(") ? replace(i, i, "lockstep_trunc") : i;
       default -> i;
     };
+  }
+
+  /**
+   * Replaces {@code POSITION(a IN b)} by {@code instr(b, a)} in a definition such as a view, where
+   * SQLite would take b for a table. Other statements are left to Calcite, because swapping the
+   * arguments would renumber their parameters.
+   */
+  private int position(int first, int last) {
+    if (!(is(0, "CREATE") || is(0, "ALTER")) || isIndexedTable(first)) {
+      return last;
+    }
+    for (int i = first + 2; i < last - 1; i = Math.max(i, partners[i]) + 1) {
+      if (is(i, "IN") && i > first + 2) {
+        String part = text.current(span(first + 2, i - 1));
+        String whole = text.current(span(i + 1, last - 1));
+        return replaceValue(first, last, "instr(" + whole + ", " + part + ")");
+      }
+    }
+    return last;
   }
 
   private boolean isIndexedTable(int i) {

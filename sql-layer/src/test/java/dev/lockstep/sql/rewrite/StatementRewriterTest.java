@@ -218,11 +218,36 @@ final class StatementRewriterTest {
           SELECT qty, t.* FROM log RIGHT JOIN t GROUP BY t.id                   => 3
           SELECT (T.QTY / 2) + 2 FROM t WHERE price > 0 GROUP BY qty / 2        => 3
           SELECT qty AS n, sum(price) AS price FROM t GROUP BY n ORDER BY price => 3
+          SELECT extract(day FROM due) FROM t GROUP BY EXTRACT(DAY FROM due)    => 31
+          SELECT extract(day FROM due) FROM t GROUP BY EXTRACT(YEAR FROM due)   => 42803
+          SELECT price::numeric(5, 1) FROM t GROUP BY price::decimal(5,1)       => 0.3
+          SELECT price::numeric(5,2) FROM t GROUP BY price::numeric(5,1)        => 42803
+          SELECT qty != 3 FROM t GROUP BY qty <> 3                              => 0
+          SELECT b.* FROM t a, t b GROUP BY b.id ORDER BY name                  => 1
           SELECT qty, sum(price) OVER w FROM t WINDOW w AS ()                   => 3
           SELECT qty, (SELECT qty + count(*) FROM log) FROM t GROUP BY 1        => 3
           """)
   void columnsMustBeGroupedOrAggregated(String sql, String expected) {
     assertThat(answer(sql)).isEqualTo(expected);
+  }
+
+  @Test
+  void lookupByKeyThatIgnoresCaseIsCheckedForSeveralRows() throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.executeUpdate(
+          "CREATE TABLE word (id TEXT PRIMARY KEY, folded TEXT COLLATE NOCASE);"
+              + " INSERT INTO word VALUES ('a', 'a'), ('A', 'A')");
+    }
+
+    assertThat(answer("SELECT (SELECT id FROM word WHERE w.folded = id) FROM word w"))
+        .isEqualTo("21000");
+  }
+
+  @Test
+  void viewFindsAPositionInAColumn() {
+    answer("CREATE VIEW v AS SELECT position(lower('A') IN name::text)::int + 1 FROM t");
+
+    assertThat(answer("SELECT * FROM v")).isEqualTo("5");
   }
 
   @Test
