@@ -73,7 +73,8 @@ final class Transaction {
   Transaction(ClientState state, ClientOptions options, ExecutionRequest first) {
     this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
     readOnly = first.readOnly();
-    // Do not stream if the application has set a lower limit on result size.
+    // If the application has reduced the maximum result size, a larger result must fail rather
+    // than be streamed.
     mayStream = !readOnly && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX;
     if (state.expectsLargeResult(first)) {
       becomeReadOnly(first);

@@ -63,8 +63,9 @@ final class RowidWatch {
   }
 
   /**
-   * Installs temporary triggers that detect the maximum rowid, if needed. Call before the
-   * statement's first execution, and call {@link #end} afterwards.
+   * Installs temporary triggers that reject the rowid {@code Long.MAX_VALUE}, if a later search of
+   * the table could miss such a row. Call before the statement's first execution, and call {@link
+   * #end} afterwards.
    */
   void begin() throws SQLException {
     risk = rowids.of(sql);

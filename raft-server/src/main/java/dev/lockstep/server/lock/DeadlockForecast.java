@@ -35,11 +35,11 @@ final class DeadlockForecast {
   private static final int PAIRS_MIN = 6;
 
   /**
-   * The rows that one finished transaction read and then changed.
+   * The result of comparing a finished transaction with the transactions before it.
    *
-   * @param rows the sorted hashes of the rows
-   * @param pairs the number of earlier transactions with which it was compared
-   * @param shared the total number of rows in common with those transactions
+   * @param rows the sorted hashes of the rows that the transaction read and then changed
+   * @param pairs the number of comparisons, one for each earlier transaction
+   * @param shared the number of common rows, summed over all comparisons
    */
   private record Sample(int[] rows, int pairs, int shared) {}
 

@@ -152,7 +152,7 @@ public abstract class Request implements RequestOutcome.Recipient {
 
   /**
    * Marks the request as waiting, with no thread executing it. If the request is aborted meanwhile,
-   * for example by a timeout, {@code waiting} is called.
+   * for example by a timeout, the given callback runs.
    */
   public final void park(RequestOutcome.Waiting waiting) throws RefusedException {
     require(ended == null && outcome.await(waiting));

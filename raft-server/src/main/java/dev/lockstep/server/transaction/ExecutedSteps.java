@@ -246,8 +246,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns whether all of the transaction's requests ran on the write connection, or all ran on
-   * snapshots of the same log index. For a replayed request, only its latest run counts.
+   * Returns whether all of the transaction's requests last ran in the same place: on the write
+   * connection, or on read-only connections that showed one and the same committed state.
    */
   boolean haveRunTogether() {
     List<ExecutedStep> all = steps;

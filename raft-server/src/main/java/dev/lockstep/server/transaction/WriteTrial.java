@@ -124,12 +124,13 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Proposes the write to the log, after {@link #run} has succeeded. An index built by the trial
-   * run is kept until the entry is applied. The caller must call {@link #ended} when the proposal
-   * completes.
+   * Proposes the write to the log, after {@link #run} has succeeded. For CREATE INDEX, the leader
+   * keeps the index that it has built until the entry is applied. The caller must call {@link
+   * #ended} when the proposal completes.
    *
-   * <p>The command keeps its original timestamp. With a new timestamp it would see other dates and
-   * random numbers than in the trial run, and might never finish.
+   * <p>The command keeps its original timestamp. The timestamp determines 'now' and also seeds
+   * {@code random()}. With other values, a recursive query that ended in the trial run might loop
+   * forever.
    *
    * @param proposer receives the final command and its encoding, and returns whether the log
    *     accepted it

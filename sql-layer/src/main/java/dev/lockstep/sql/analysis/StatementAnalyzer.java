@@ -264,9 +264,9 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns one key range for each row that a FOR UPDATE query selected. The rows are looked up by
-   * their key {@code values}, and missing rows are skipped. Each range covers all columns of its
-   * row.
+   * Returns what a FOR UPDATE query must lock: for each selected row, a key range that contains
+   * only that row. The rows are looked up by their key {@code values}, and missing rows are
+   * skipped.
    */
   public List<KeyRange> rowRanges(RowLock.Key key, Collection<?> values, ScriptConnection on)
       throws SQLException {

@@ -157,8 +157,10 @@ public final class GreatestRowid {
   }
 
   /**
-   * Creates temporary triggers that fail a statement as soon as it assigns the maximum rowid in a
-   * watched table. This is slow and a last resort. {@link #endWatch} must follow.
+   * Creates temporary triggers that fail a statement as soon as it assigns the rowid {@code
+   * Long.MAX_VALUE}, after which SQLite would pick rowids at random. The triggers are slow, so use
+   * them only if searching the table after the statement could miss such a row. {@link #endWatch}
+   * must follow.
    */
   public void watch(RowidRisk risk) throws SQLException {
     try (Statement statement = writer.connection().createStatement()) {

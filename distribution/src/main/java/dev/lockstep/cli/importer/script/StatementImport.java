@@ -77,7 +77,7 @@ public final class StatementImport implements Import {
   private final ImportReport report = new ImportReport();
 
   /** Whether the file has switched foreign keys off. */
-  private boolean leavesForeignKeys;
+  private boolean foreignKeysAreOff;
 
   /**
    * Prepares the import of an SQL file.
@@ -136,7 +136,7 @@ public final class StatementImport implements Import {
       }
     }
     String done = execute(dump, connection, progress);
-    return leavesForeignKeys ? done + dangling(connection, plan.changed()) : done;
+    return foreignKeysAreOff ? done + dangling(connection, plan.changed()) : done;
   }
 
   /**
@@ -173,7 +173,7 @@ public final class StatementImport implements Import {
         if (FOREIGN_KEYS.matcher(sql).matches()) {
           batch.send();
           statement.execute(sql);
-          leavesForeignKeys |= isOff(connection);
+          foreignKeysAreOff |= isOff(connection);
         } else if (dump.place().line() >= fromLine) {
           for (String one : translated(sql)) {
             execute(one, dump.place(), statement, batch);
