@@ -140,8 +140,8 @@ final class LongFilePropertyTest {
 
   @Property(tries = TRIES)
   void passwordsAndPlacesOfBackups(@ForAll("logins") RepeatedText text) throws Exception {
-    check(text, login -> CLASSES.call("protocol.ScramServer", "attributes", login));
-    check(text, verifier -> CLASSES.call("protocol.ScramVerifier", "parse", verifier));
+    check(text, login -> CLASSES.call("protocol.scram.ScramServer", "attributes", login));
+    check(text, verifier -> CLASSES.call("protocol.scram.ScramVerifier", "parse", verifier));
     check(text, url -> CLASSES.call("server.store.StoreLocation", "isUrl", url));
     check(text, url -> CLASSES.call("server.store.StoreLocation", "parse", url));
   }
