@@ -41,6 +41,7 @@ final class RebuildCensusIT {
   private static final Set<String> POOLS =
       Set.of(
           "JRaft-Group-Default-Executor",
+          "JRaft-Group-Executor",
           "JRaft-Rpc-Closure-Executor",
           "Append-Entries-Thread-Send",
           "JRaft-Peer-Requests",

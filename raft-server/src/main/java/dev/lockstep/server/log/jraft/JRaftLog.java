@@ -254,7 +254,9 @@ public final class JRaftLog implements ReplicatedLog {
     PeerId self = peers.self();
     PeerGreeting greeting =
         new PeerGreeting(options.cluster(), options.group(), self.getIp(), self.getPort());
-    MemberOptions engine = new MemberOptions(server, greeting, () -> !node.lacksAcknowledged());
+    MemberOptions engine =
+        new MemberOptions(
+            options.qualifiedGroup(), server, greeting, () -> !node.lacksAcknowledged());
     EngineOptions.fill(engine, options, peers, callbacks, storage, pace);
     return engine;
   }

@@ -627,7 +627,7 @@ final class JRaftLogIT {
 
     // Documented in docs/design/CONSENSUS.md: pools of the JVM that SOFAJRaft never ends.
     String shared =
-        "(JRaft-(Group-Default|Internal-Closure|Rpc-Closure|Closure)-Executor|Append-Entries-Thread).*";
+        "(JRaft-(Group|Group-Default|Internal-Closure|Rpc-Closure|Closure)-Executor|Append-Entries-Thread).*";
     await()
         .atMost(LogCluster.PATIENCE)
         .untilAsserted(

@@ -2,7 +2,6 @@ package dev.lockstep.server.log.jraft.internals;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
 import io.netty.util.concurrent.FastThreadLocal;
-import java.lang.ref.WeakReference;
 
 /**
  * Limits how many bytes of log entries may be in flight to one follower. SOFAJRaft itself limits
@@ -16,8 +15,7 @@ import java.lang.ref.WeakReference;
  * then uses the limit for a different check.
  */
 public final class SendWindow extends RaftOptions {
-  /** The reference is weak because SOFAJRaft's pool threads outlive a closed node. */
-  private static final FastThreadLocal<WeakReference<Connection>> LAST = new FastThreadLocal<>();
+  private static final FastThreadLocal<Connection> LAST = new FastThreadLocal<>();
 
   /** A connection that carries entries to one member. */
   public interface Connection {
@@ -30,7 +28,7 @@ public final class SendWindow extends RaftOptions {
    * next reads the request limit on this thread, it gets 0 if the connection is full.
    */
   public static void sent(Connection connection) {
-    LAST.set(new WeakReference<>(connection));
+    LAST.set(connection);
   }
 
   public static void forget() {
@@ -39,8 +37,7 @@ public final class SendWindow extends RaftOptions {
 
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    WeakReference<Connection> reference = LAST.get();
-    Connection last = reference == null ? null : reference.get();
+    Connection last = LAST.get();
     return last != null && last.isFull() ? 0 : super.getMaxReplicatorInflightMsgs();
   }
 }

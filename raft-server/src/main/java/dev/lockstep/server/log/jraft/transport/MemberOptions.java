@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 
 /** Extends SOFAJRaft's node options with the settings for connections to other members. */
 public final class MemberOptions extends NodeOptions {
+  private final String group;
   private final PeerServer server;
   private final PeerGreeting greeting;
 
@@ -18,11 +19,14 @@ public final class MemberOptions extends NodeOptions {
   /**
    * Creates the options of one member.
    *
+   * @param group the Raft group's name in SOFAJRaft
    * @param server provides the threads for the connections
    * @param greeting identifies this member to its peers
    * @param mayStand whether this member may request votes
    */
-  public MemberOptions(PeerServer server, PeerGreeting greeting, BooleanSupplier mayStand) {
+  public MemberOptions(
+      String group, PeerServer server, PeerGreeting greeting, BooleanSupplier mayStand) {
+    this.group = group;
     this.server = server;
     this.greeting = greeting;
     this.mayStand = mayStand;
@@ -57,6 +61,10 @@ public final class MemberOptions extends NodeOptions {
 
   private int extraMillis() {
     return started ? server.patience().extraMillis() : 0;
+  }
+
+  String group() {
+    return group;
   }
 
   PeerServer server() {

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
+import dev.lockstep.server.log.jraft.internals.GroupThreads;
 import dev.lockstep.server.log.jraft.internals.SendWindow;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
@@ -50,12 +51,14 @@ public final class RaftRpcClient implements RpcClient {
     urgent =
         new PeerConnectionPool(
             options, PeerConnection.Use.URGENT, LOOK_FOR_LATE_MILLIS, this::connected);
+    GroupThreads.of(options.group()).add(bulk.eventLoop());
     return true;
   }
 
   /** Closes all connections. Must not block, because SOFAJRaft holds its lock during this call. */
   @Override
   public void shutdown() {
+    GroupThreads.of(options.group()).remove(bulk.eventLoop());
     urgent.close();
     bulk.close();
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,13 @@ final class EngineAssumptionsTest {
     assertThatThrownBy(() -> EngineFields.find(NodeImpl.class, "gone", Object.class))
         .isInstanceOf(LinkageError.class)
         .hasMessageContaining("gone");
+  }
+
+  @Test
+  void logManagerSubmitsOnlyTasksThatDoNotBlock() {
+    assertThat(methodsUsing(LogManagerImpl.class, "runInThread"))
+        .as("GroupThreads runs these tasks on an event loop")
+        .containsExactlyInAnyOrder("notifyOnNewLog", "wakeupAllWaiter", "stopDiskThread");
   }
 
   @Test

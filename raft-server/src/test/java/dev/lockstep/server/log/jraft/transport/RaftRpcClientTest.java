@@ -32,7 +32,8 @@ final class RaftRpcClientTest {
     RaftRpcClient client = new RaftRpcClient();
     try {
       client.init(
-          new MemberOptions(server, new PeerGreeting("home", "shop", "127.0.0.1", 9), () -> true));
+          new MemberOptions(
+              "shop", server, new PeerGreeting("home", "shop", "127.0.0.1", 9), () -> true));
       CompletableFuture<Thread> end = new CompletableFuture<>();
 
       client.invokeAsync(address, tooLarge(), null, new FullQueue(end), 60_000);
@@ -53,8 +54,8 @@ final class RaftRpcClientTest {
             new Endpoint("127.0.0.1", ports.get(0)), "home", "shop", PeerAccess.OPEN);
     PeerServer follower = PeerServer.acquire(other, "home", "shop", PeerAccess.OPEN);
     PeerGreeting greeting = new PeerGreeting("home", "shop", "127.0.0.1", 9);
-    MemberOptions leading = new MemberOptions(leader, greeting, () -> true);
-    MemberOptions following = new MemberOptions(follower, greeting, () -> true);
+    MemberOptions leading = new MemberOptions("shop", leader, greeting, () -> true);
+    MemberOptions following = new MemberOptions("shop", follower, greeting, () -> true);
     int lease = leading.getLeaderLeaseTimeoutMs();
     int timeout = following.getElectionTimeoutMs();
     RaftRpcClient client = new RaftRpcClient();
