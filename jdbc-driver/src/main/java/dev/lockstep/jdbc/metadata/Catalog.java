@@ -342,7 +342,7 @@ final class Catalog {
   }
 
   /**
-   * Whether a table has rowids.
+   * Whether a table has rowids that no declared column named {@code rowid} hides.
    *
    * @param table a name and not a pattern
    */

@@ -40,8 +40,8 @@ final class WriteScreening {
   }
 
   /**
-   * Returns whether the write's bytecode alone shows that it needs little time and memory, so that
-   * {@link #isShort} does not have to block for a test run.
+   * Returns whether the write's bytecode alone shows that it needs little time and memory. Such a
+   * write needs no test run, unless the schema has changed since it was planned.
    */
   boolean isPlain(Plan plan) {
     return plan.isPlainlyShort() && !limitOf(plan).isLower();
