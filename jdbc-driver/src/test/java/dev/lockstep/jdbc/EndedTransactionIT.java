@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
+import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import java.sql.Connection;
@@ -76,6 +77,16 @@ final class EndedTransactionIT {
     write("INSERT 3");
     connection.commit();
     assertThat(cluster.applied()).containsExactly("INSERT 3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"25P03", "40001"})
+  void endThatAMetadataCallReportsIsRemembered(String state) throws SQLException {
+    cluster.next(Describe.class, Reaction.fail(FailureKind.TRANSACTION_LOST, state));
+    assertState(() -> connection.prepareStatement("INSERT INTO t", new int[] {1}).close(), state);
+    assertState(() -> write("INSERT 2"), "25P02");
+    assertState(connection::commit, "25P02");
+    assertThat(cluster.applied()).isEmpty();
   }
 
   @Test

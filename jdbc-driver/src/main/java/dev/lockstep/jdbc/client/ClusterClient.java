@@ -311,8 +311,7 @@ public final class ClusterClient implements AutoCloseable {
       if (transaction == null || transaction.isReadOnly() || transaction.link() == null) {
         return null;
       }
-      Exchange.Answer answer =
-          sender.exchange(new IdempotentRequest(new ClientMessage.Describe(sql, 0)), 0, false);
+      Exchange.Answer answer = sender.exchange(new DescribeStatement(state, sql, 0), 0, false);
       return transaction.livesAt(answer.link()) && answer.message() instanceof Described described
           ? described
           : null;
@@ -331,7 +330,7 @@ public final class ClusterClient implements AutoCloseable {
     ServerMessage answer =
         sender
             .exchange(
-                new IdempotentRequest(new ClientMessage.Describe(sql, statement)),
+                new DescribeStatement(state, sql, statement),
                 0,
                 readOnly && options.readTarget() != ReadTarget.PRIMARY)
             .message();
