@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +20,8 @@ import org.junit.jupiter.api.Test;
 final class MetricsDocumentationTest {
   private static final Path PAGE = Path.of("../../docs/MONITORING.md");
   private static final Path FILES = Path.of("../../docs/monitoring");
+  private static final Pattern ROW =
+      Pattern.compile("^\\| `(lockstep_\\w+)` \\| (gauge|counter|histogram)", Pattern.MULTILINE);
   private static final Pattern TYPE = Pattern.compile("^# TYPE (\\w+) (\\w+)$", Pattern.MULTILINE);
   private static final Pattern HELP = Pattern.compile("^# HELP (\\w+) \\S", Pattern.MULTILINE);
   private static final Pattern NAME =
@@ -59,10 +60,14 @@ final class MetricsDocumentationTest {
   }
 
   @Test
-  void pageNamesOnlyMetricsThatExist() throws IOException {
-    List<String> documented =
-        NAME.matcher(Files.readString(PAGE)).results().map(MatchResult::group).toList();
-    assertThat(documented).hasSizeGreaterThan(10).isSubsetOf(shown.keySet());
+  void pageNamesMetricsWithTheirTypes() throws IOException {
+    Map<String, String> documented = new TreeMap<>();
+    Matcher row = ROW.matcher(Files.readString(PAGE));
+    while (row.find()) {
+      documented.put(row.group(1), row.group(2));
+    }
+    assertThat(documented).hasSizeGreaterThan(10);
+    assertThat(shown).containsAllEntriesOf(documented);
   }
 
   @Test
