@@ -6,11 +6,8 @@ import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
-import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
-import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.alipay.sofa.jraft.util.ThreadId;
-import com.google.protobuf.Message;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
@@ -46,7 +43,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,12 +73,6 @@ public final class JRaftLog implements ReplicatedLog {
   /** How long closing the log waits for pending proposals to complete. */
   private static final long DRAIN_MILLIS = 1_000;
 
-  /**
-   * Before removing voters, the leader waits to see whether a majority of the remaining voters is
-   * alive. This is the longest such wait. It is shorter than the timeouts for membership changes.
-   */
-  private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
-
   private static final long THREAD_IDLE_SECONDS = 30;
   private static final long FAILED_START_WAIT_MILLIS = 500;
 
@@ -105,13 +95,12 @@ public final class JRaftLog implements ReplicatedLog {
   private final EngineCallbacks callbacks;
   private final EngineStorage storage;
   private final RaftNode node;
+  private final AdminTasks tasks;
+  private final ConfigurationChanges configuration;
+  private final LeadershipChanges leadership;
+  private final FollowerMonitor followers;
 
-  /**
-   * Tracks which followers have stopped responding, in order to log warnings. Only the thread that
-   * runs {@link #sweep} uses this field and {@link #stalled}.
-   */
-  private final SilentMembers silent = new SilentMembers();
-
+  /** Used only by the thread that runs {@link #sweep}. */
   private final StalledMembers stalled;
 
   private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -142,6 +131,7 @@ public final class JRaftLog implements ReplicatedLog {
     this.background =
         new ScheduledThreadPoolExecutor(
             1, DaemonThreads.factory("lockstep-log-" + options.group()));
+    this.tasks = new AdminTasks(options, background);
     this.copier =
         new ThreadPoolExecutor(
             1,
@@ -164,6 +154,8 @@ public final class JRaftLog implements ReplicatedLog {
     this.node =
         new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
+    this.configuration = new ConfigurationChanges(options, node, tasks);
+    this.leadership = new LeadershipChanges(options, node, peers, board);
     MemberOptions engine = engineOptions();
     this.stalled = new StalledMembers(node, engine);
     if (!start(engine)) {
@@ -181,6 +173,7 @@ public final class JRaftLog implements ReplicatedLog {
     }
     engine.started();
     this.connections = engine.client();
+    this.followers = new FollowerMonitor(options, node, peers, connections, acknowledgements);
     this.alarms = connections.eventLoop();
     this.readRounds = new ReadIndexBatcher(node, alarms);
     callbacks.whenApplied(readRounds::applied);
@@ -303,15 +296,16 @@ public final class JRaftLog implements ReplicatedLog {
     reads.failLate();
     readRounds.beginIfDue();
     proposals.sweep();
-    lookAtOthers();
-    LogStatus known = board.get();
-    // Ask SOFAJRaft who the leader is, in case the recorded status is stale. Its notifications
-    // arrive on the apply thread, which is blocked while the disk is full.
-    if (known.leads() && !node.isLeader(false)) {
-      board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
-    } else if (known.role() == LogStatus.Role.FOLLOWER && !known.leader().equals(leader())) {
-      board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
+    followers.look();
+    leadership.refreshStatus();
+  }
+
+  /** Starts an election, unless the log is closing or the disk is full. */
+  private long stand(long term) {
+    if (refusing || !callbacks.hasRoom()) {
+      return term;
     }
+    return leadership.stand(term);
   }
 
   /** Returns the underlying SOFAJRaft node, for tests. */
@@ -325,55 +319,6 @@ public final class JRaftLog implements ReplicatedLog {
    */
   List<ThreadId> replicators() {
     return connections.replicators().listReplicators();
-  }
-
-  private void lookAtOthers() {
-    try {
-      List<PeerId> others = new ArrayList<>(node.listPeers());
-      others.remove(peers.self());
-      acknowledgements.look(others, connections.replicators(), node.getLastCommittedIndex());
-      silent
-          .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
-          .forEach(news -> LOG.warn("{}: {}", options.group(), news));
-    } catch (IllegalStateException e) {
-      // This member is not the leader: SOFAJRaft lists peers only on the leader.
-      silent.forget();
-    }
-  }
-
-  private List<String> names(List<PeerId> members) {
-    return members.stream().map(peers::memberOf).toList();
-  }
-
-  /**
-   * Makes this member start an election at once, provided that it is a follower in the given term.
-   * It does so by sending itself a TimeoutNow message (Raft thesis, 3.10).
-   *
-   * @return the member's current term if it rejected the message, otherwise {@code term}
-   */
-  private long stand(long term) {
-    if (refusing || !callbacks.hasRoom()) {
-      return term;
-    }
-    TimeoutNowRequest now =
-        TimeoutNowRequest.newBuilder()
-            .setGroupId(options.qualifiedGroup())
-            .setServerId(peers.self().toString())
-            .setPeerId(peers.self().toString())
-            .setTerm(term)
-            .build();
-    Message answer =
-        node.handleTimeoutNowRequest(now, new RpcRequestClosure(DiscardingRpcContext.INSTANCE));
-    return answer instanceof TimeoutNowResponse refusal ? refusal.getTerm() : term;
-  }
-
-  /**
-   * Returns the leader's id according to SOFAJRaft, or an empty string if the leader is unknown or
-   * is this member.
-   */
-  private String leader() {
-    PeerId leader = node.getLeaderId();
-    return leader == null || leader.equals(peers.self()) ? "" : peers.memberOf(leader);
   }
 
   @Override
@@ -484,123 +429,22 @@ public final class JRaftLog implements ReplicatedLog {
   public void snapshot(Completion completion) {
     // Request the snapshot on the background thread, because the call may block on SOFAJRaft's
     // locks or on its full queue.
-    inBackground(completion, () -> node.snapshot(status -> end(completion, status)));
+    tasks.submit(completion, () -> node.snapshot(status -> AdminTasks.complete(completion, status)));
   }
 
   @Override
   public void transferLeadership(String targetMember, Completion completion) {
-    inBackground(completion, () -> completion.completed(handOver(targetMember)));
-  }
-
-  private void inBackground(Completion completion, Runnable task) {
-    inBackground(completion, 0, task);
-  }
-
-  private void inBackground(Completion completion, int waitMillis, Runnable task) {
-    try {
-      background.schedule(task, waitMillis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      completion.completed(EngineFailures.stopped("the log of " + options.group() + " is closed"));
-    }
-  }
-
-  private static void end(Completion completion, Status status) {
-    completion.completed(status.isOk() ? null : EngineFailures.ofTask(status));
-  }
-
-  /**
-   * Transfers leadership and waits for the new leader.
-   *
-   * @return the failure, or null on success
-   */
-  private LogFailure handOver(String targetMember) {
-    PeerId target = targetMember.isEmpty() ? PeerId.ANY_PEER : peers.peerOf(targetMember);
-    if (target == null) {
-      return new LogFailure(Kind.FAILED, targetMember + " is not a member");
-    }
-    if (!board.get().leads()) {
-      return new LogFailure(Kind.NOT_LEADER, "does not lead");
-    }
-    if (target.equals(peers.self())) {
-      return null;
-    }
-    Status asked = node.transferLeadershipTo(target);
-    if (asked.getRaftError() == RaftError.EINVAL) {
-      return new LogFailure(Kind.FAILED, "the successor cannot be reached, or has no vote yet");
-    }
-    if (!asked.isOk()) {
-      return EngineFailures.ofTask(asked);
-    }
-    // SOFAJRaft abandons the transfer after one election timeout, and this member then resumes
-    // leading.
-    long patience = 2L * options.electionTimeoutMillis();
-    board.await(status -> !status.leads(), patience);
-    LogStatus after = board.await(status -> !status.leader().isEmpty(), patience);
-    boolean done = !after.leader().isEmpty() && !after.leads();
-    return done ? null : new LogFailure(Kind.FAILED, "no other member took over in time");
+    tasks.submit(completion, () -> completion.completed(leadership.handOver(targetMember)));
   }
 
   @Override
   public Optional<LogMembers> members() {
-    try {
-      return Optional.of(Peers.members(node.listPeers(), node.listLearners()));
-    } catch (IllegalStateException e) {
-      // This member is not the leader: SOFAJRaft lists peers only on the leader.
-      return Optional.empty();
-    }
+    return configuration.members();
   }
 
   @Override
   public void changeMembers(LogMembers members, Completion completion) {
-    inBackground(completion, () -> change(Peers.configuration(members), completion));
-  }
-
-  private void change(Configuration next, Completion completion) {
-    if (!takesVotesAway(next)) {
-      node.changePeers(next, status -> end(completion, status));
-      return;
-    }
-    // Wait before counting the live members: a peer that has just connected or disconnected counts
-    // as alive for one election timeout.
-    int waitMillis = Math.min(options.electionTimeoutMillis(), LOOK_FOR_MAJORITY_MILLIS_MAX);
-    inBackground(
-        completion,
-        waitMillis,
-        () -> {
-          if (leavesNoMajority(next)) {
-            completion.completed(
-                new LogFailure(
-                    Kind.FAILED, "no majority of the remaining members answers: " + next));
-          } else {
-            node.changePeers(next, status -> end(completion, status));
-          }
-        });
-  }
-
-  private boolean takesVotesAway(Configuration next) {
-    return members()
-        .map(present -> !next.getPeers().containsAll(Peers.peers(present.voters())))
-        .orElse(false);
-  }
-
-  /**
-   * Whether the new configuration lacks a live majority, so that not even the change itself could
-   * commit. New voters count as alive, since they have just responded.
-   */
-  private boolean leavesNoMajority(Configuration next) {
-    try {
-      List<PeerId> present = node.listPeers();
-      List<PeerId> alive = node.listAlivePeers();
-      long answering =
-          next.getPeers().stream()
-              .filter(peer -> alive.contains(peer) || !present.contains(peer))
-              .count();
-      return answering <= next.getPeers().size() / 2;
-    } catch (IllegalStateException e) {
-      // This member is no longer the leader. Skip the check, since SOFAJRaft will report that error
-      // itself.
-      return false;
-    }
+    tasks.submit(completion, () -> configuration.change(Peers.configuration(members), completion));
   }
 
   @Override
@@ -637,14 +481,14 @@ public final class JRaftLog implements ReplicatedLog {
    */
   void close(boolean graceful) {
     if (!closing.compareAndSet(false, true)) {
-      awaitUninterruptibly(closed);
+      Uninterruptibles.awaitUninterruptibly(closed);
       return;
     }
     try {
       if (graceful && board.get().leads()) {
         drain();
         boolean alone = members().map(known -> known.voters().size() == 1).orElse(false);
-        LogFailure failure = alone ? null : handOver("");
+        LogFailure failure = alone ? null : leadership.handOver("");
         if (failure != null) {
           LOG.info("{}: the leadership was not handed over: {}", options.group(), failure);
         }
@@ -694,18 +538,4 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  private static void awaitUninterruptibly(CountDownLatch latch) {
-    boolean interrupted = false;
-    while (true) {
-      try {
-        latch.await();
-        break;
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
-  }
 }

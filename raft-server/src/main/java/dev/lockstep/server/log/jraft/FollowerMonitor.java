@@ -1,0 +1,49 @@
+package dev.lockstep.server.log.jraft;
+
+import com.alipay.sofa.jraft.entity.PeerId;
+import dev.lockstep.server.log.LogOptions;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
+import dev.lockstep.server.log.jraft.transport.Peers;
+import dev.lockstep.server.log.jraft.transport.RaftRpcClient;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** On the leader, records which entries the followers have acknowledged, and logs when a follower stops or resumes responding. Used only by the log's background thread. */
+final class FollowerMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(FollowerMonitor.class);
+
+  private final SilentMembers silent = new SilentMembers();
+  private final LogOptions options;
+  private final RaftNode node;
+  private final Peers peers;
+  private final RaftRpcClient connections;
+  private final Acknowledgements acknowledgements;
+
+  FollowerMonitor(LogOptions options, RaftNode node, Peers peers, RaftRpcClient connections, Acknowledgements acknowledgements) {
+    this.options = options;
+    this.node = node;
+    this.peers = peers;
+    this.connections = connections;
+    this.acknowledgements = acknowledgements;
+  }
+
+  void look() {
+    try {
+      List<PeerId> others = new ArrayList<>(node.listPeers());
+      others.remove(peers.self());
+      acknowledgements.look(others, connections.replicators(), node.getLastCommittedIndex());
+      silent
+          .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
+          .forEach(news -> LOG.warn("{}: {}", options.group(), news));
+    } catch (IllegalStateException e) {
+      // This member is not the leader: SOFAJRaft lists peers only on the leader.
+      silent.forget();
+    }
+  }
+
+  private List<String> names(List<PeerId> members) {
+    return members.stream().map(peers::memberOf).toList();
+  }
+}
