@@ -34,7 +34,7 @@ final class NodeRegistry {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeRegistry.class);
   private static final String MEMORY = "memory:";
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
 
   private final long lingerNanos;
   private final Map<String, Running> nodes = new HashMap<>();
@@ -89,7 +89,7 @@ final class NodeRegistry {
     if (running == null) {
       running = start(place, directory);
       nodes.put(key, running);
-      lookAfterThem();
+      checkNodes();
     }
     running.usedNanos = System.nanoTime();
     Secret secret = running.config.security().clusterSecret();
@@ -153,7 +153,7 @@ final class NodeRegistry {
         cause);
   }
 
-  private void lookAfterThem() {
+  private void checkNodes() {
     if (!hooked) {
       Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll, "lockstep-embedded-end"));
       hooked = true;
@@ -161,7 +161,7 @@ final class NodeRegistry {
     if (watch == null) {
       watch = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-embedded"));
       watch.scheduleWithFixedDelay(
-          () -> stopUnused(System.nanoTime()), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+          () -> stopUnused(System.nanoTime()), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -109,7 +109,12 @@ class EmbeddedNodeIT {
         nodes.add(
             LockstepNode.start(
                 KnownCluster.join(
-                    PeerLogin.NOBODY, List.of(seed), self, directory.resolve(id), false, false)));
+                    PeerLogin.ANONYMOUS,
+                    List.of(seed),
+                    self,
+                    directory.resolve(id),
+                    false,
+                    false)));
       }
       String served = "jdbc:lockstep://localhost:" + first.clientPort() + "/shop";
       execute(served, "INSERT INTO t VALUES (10)");

@@ -162,7 +162,7 @@ final class Conversions {
         && type.precision() > 0
         && type.scale() <= SCALE_MAX
         && value.scale() >= -NUMBER_CHARACTERS_MAX
-        && ManyDigits.withoutZeros(value).scale() <= type.scale()) {
+        && LargeDecimals.withoutZeros(value).scale() <= type.scale()) {
       return value.setScale(type.scale(), RoundingMode.UNNECESSARY);
     }
     return value;
@@ -177,7 +177,7 @@ final class Conversions {
     if (Math.abs((long) scale) > SCALE_MAX || value.scale() < -NUMBER_CHARACTERS_MAX) {
       throw outOfRange(cell, "a number of " + scale + " digits after the point");
     }
-    return ManyDigits.round(value, scale, RoundingMode.HALF_UP);
+    return LargeDecimals.round(value, scale, RoundingMode.HALF_UP);
   }
 
   static BigInteger toBigInteger(Cell cell) throws SQLException {
@@ -188,7 +188,7 @@ final class Conversions {
     if (value.scale() < -NUMBER_CHARACTERS_MAX) {
       throw outOfRange(cell, "BigInteger");
     }
-    return ManyDigits.round(value, 0, RoundingMode.DOWN).toBigInteger();
+    return LargeDecimals.round(value, 0, RoundingMode.DOWN).toBigInteger();
   }
 
   static boolean toBoolean(Cell cell) throws SQLException {

@@ -27,7 +27,7 @@ final class ForeignKeysPragma {
     if (!ForeignKeysText.mayBe(sql)) {
       return sender.send(request);
     }
-    if (!client.foreignKeys() && ForeignKeysText.isQuestion(sql)) {
+    if (!client.foreignKeys() && ForeignKeysText.isQuery(sql)) {
       return sender.send(request.with("SELECT 0 AS foreign_keys"));
     }
     List<String> parts = ForeignKeysText.splitBeforeOff(sql);

@@ -38,7 +38,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
   }
 
   /** Returns whether the SQL only queries {@code PRAGMA foreign_keys}. */
-  static boolean isQuestion(String sql) {
+  static boolean isQuery(String sql) {
     List<List<DriverSqlToken>> all = statementsOf(sql);
     return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
   }

@@ -463,7 +463,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public DatabaseMetaData getMetaData() throws SQLException {
     checkOpen();
-    return new LockstepDatabaseMetaData(new ConnectionFacts(this));
+    return new LockstepDatabaseMetaData(new ConnectionMetaDataSource(this));
   }
 
   @Override

@@ -22,7 +22,7 @@ import javax.sql.StatementEventListener;
 final class LockstepPooledConnection implements PooledConnection {
   private final LockstepConnection connection;
   private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
-  private final AtomicBoolean toldOfError = new AtomicBoolean();
+  private final AtomicBoolean errorReported = new AtomicBoolean();
   private PooledHandle handle;
 
   LockstepPooledConnection(LockstepConnection connection) {
@@ -53,17 +53,17 @@ final class LockstepPooledConnection implements PooledConnection {
       failed(e);
       throw e;
     }
-    tell(ConnectionEventListener::connectionClosed, null);
+    notifyListeners(ConnectionEventListener::connectionClosed, null);
   }
 
   /** Notifies the pool of an error, but only once and only if the error closed the connection. */
   void failed(SQLException error) {
-    if (connection.isClosed() && toldOfError.compareAndSet(false, true)) {
-      tell(ConnectionEventListener::connectionErrorOccurred, error);
+    if (connection.isClosed() && errorReported.compareAndSet(false, true)) {
+      notifyListeners(ConnectionEventListener::connectionErrorOccurred, error);
     }
   }
 
-  private void tell(
+  private void notifyListeners(
       BiConsumer<ConnectionEventListener, ConnectionEvent> method, SQLException error) {
     ConnectionEvent event = new ConnectionEvent(this, error);
     listeners.forEach(listener -> method.accept(listener, event));

@@ -44,7 +44,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   private SQLWarning warnings;
 
   /** The proxy that the application holds if the connection is pooled, otherwise null. */
-  private Statement lent;
+  private Statement proxy;
 
   private volatile boolean cancelled;
   private volatile boolean closed;
@@ -367,13 +367,13 @@ class LockstepStatement implements Statement, SelfWrapper {
    * Records the proxy through which the application uses this statement on a pooled connection.
    * {@code ResultSet.getStatement()} then returns the proxy instead of this object.
    */
-  final void lendAs(Statement statement) {
-    lent = statement;
+  final void setProxy(Statement statement) {
+    proxy = statement;
   }
 
   /** Returns the statement that the application holds: the pool's proxy, or else this object. */
   final Statement seen() {
-    return lent == null ? this : lent;
+    return proxy == null ? this : proxy;
   }
 
   final LockstepConnection lockstepConnection() {

@@ -57,7 +57,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
    * whatever the type of the target column.
    */
   static boolean isRealAnywhere(BigDecimal value) {
-    BigDecimal stripped = ManyDigits.withoutZeros(value);
+    BigDecimal stripped = LargeDecimals.withoutZeros(value);
     long exponent = (long) stripped.precision() - stripped.scale();
     return stripped.precision() <= DIGITS_OF_A_TEXT
         && (exponent >= EXPONENT_MIN || stripped.scale() <= SCALE_ALWAYS_KEPT)
@@ -83,7 +83,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     }
     BigDecimal value;
     try {
-      value = ManyDigits.near(text);
+      value = LargeDecimals.near(text);
     } catch (NumberFormatException e) {
       return text;
     }
@@ -146,7 +146,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
    * as a string, because the node uses only 15 digits of a REAL.
    */
   Object forStandardMode() {
-    return ManyDigits.withoutZeros(value).precision() <= DIGITS_OF_A_REAL ? anywhere() : text;
+    return LargeDecimals.withoutZeros(value).precision() <= DIGITS_OF_A_REAL ? anywhere() : text;
   }
 
   /**
@@ -162,7 +162,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   private static boolean isLong(BigDecimal value) {
     return value.compareTo(LONG_MIN) >= 0
         && value.compareTo(LONG_MAX) <= 0
-        && ManyDigits.withoutZeros(value).scale() <= 0;
+        && LargeDecimals.withoutZeros(value).scale() <= 0;
   }
 
   private static boolean isExact(BigDecimal value, double real) {

@@ -232,7 +232,7 @@ final class Parameters {
     if (decimal == null) {
       return of(value, moments);
     }
-    boolean whole = decimal.signum() == 0 || ManyDigits.withoutZeros(decimal).scale() <= 0;
+    boolean whole = decimal.signum() == 0 || LargeDecimals.withoutZeros(decimal).scale() <= 0;
     if (!whole) {
       throw notOfType(value, jdbcType, null);
     }
@@ -369,7 +369,7 @@ final class Parameters {
     return ofDecimal(
         scale < 0 || decimal.scale() <= scale
             ? decimal
-            : ManyDigits.round(checkedDigits(decimal, jdbcType), scale, RoundingMode.HALF_UP));
+            : LargeDecimals.round(checkedDigits(decimal, jdbcType), scale, RoundingMode.HALF_UP));
   }
 
   private static SQLException notOfType(Object value, int jdbcType, Exception cause) {
@@ -394,7 +394,7 @@ final class Parameters {
     if (value == null) {
       return null;
     }
-    BigDecimal stripped = ManyDigits.withoutZeros(value);
+    BigDecimal stripped = LargeDecimals.withoutZeros(value);
     if (stripped.scale() <= 0 && (long) value.precision() - value.scale() <= 19) {
       return ofInteger(stripped.toBigInteger());
     }

@@ -156,7 +156,7 @@ final class PooledHandle implements InvocationHandler {
     Class<? extends Statement> type =
         statement instanceof PreparedStatement ? PreparedStatement.class : Statement.class;
     Statement lent = proxy(type, handler(statement));
-    statement.lendAs(lent);
+    statement.setProxy(lent);
     return lent;
   }
 

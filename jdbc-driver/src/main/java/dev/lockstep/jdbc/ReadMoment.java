@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 record ReadMoment(String table, String column, Object stored, Object written)
     implements DependentValue {
   private static final Map<Key, ReadMoment> READ = new ConcurrentHashMap<>();
-  private static final ReferenceQueue<Date> GONE = new ReferenceQueue<>();
+  private static final ReferenceQueue<Date> COLLECTED = new ReferenceQueue<>();
 
   /** A weak map key that compares by identity. */
   private static final class Key extends WeakReference<Date> {
@@ -50,10 +50,10 @@ record ReadMoment(String table, String column, Object stored, Object written)
    * application later binds the object as a parameter.
    */
   static void remember(Date object, ReadMoment origin) {
-    for (Object gone = GONE.poll(); gone != null; gone = GONE.poll()) {
+    for (Object gone = COLLECTED.poll(); gone != null; gone = COLLECTED.poll()) {
       READ.remove(gone);
     }
-    READ.put(new Key(object, GONE), origin);
+    READ.put(new Key(object, COLLECTED), origin);
   }
 
   /**

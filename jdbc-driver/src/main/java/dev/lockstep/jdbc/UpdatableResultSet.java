@@ -23,7 +23,7 @@ import java.util.List;
  * The update methods of a result set. Collects the changes to a row, which {@link RowEditor} then
  * turns into a statement.
  */
-abstract class UpdatableResultSet extends MovingResultSet {
+abstract class UpdatableResultSet extends NavigableResultSet {
   private final RowEditor editor;
 
   /** The pending changes to the current row or the insert row; null if there are none. */

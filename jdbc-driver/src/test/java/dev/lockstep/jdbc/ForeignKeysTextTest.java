@@ -51,9 +51,9 @@ final class ForeignKeysTextTest {
 
   @Test
   void theQuestionIsKnown() {
-    assertThat(ForeignKeysText.isQuestion("PRAGMA foreign_keys;")).isTrue();
-    assertThat(ForeignKeysText.isQuestion("PRAGMA main.foreign_keys")).isTrue();
-    assertThat(ForeignKeysText.isQuestion("PRAGMA foreign_keys=1")).isFalse();
-    assertThat(ForeignKeysText.isQuestion("SELECT foreign_keys")).isFalse();
+    assertThat(ForeignKeysText.isQuery("PRAGMA foreign_keys;")).isTrue();
+    assertThat(ForeignKeysText.isQuery("PRAGMA main.foreign_keys")).isTrue();
+    assertThat(ForeignKeysText.isQuery("PRAGMA foreign_keys=1")).isFalse();
+    assertThat(ForeignKeysText.isQuery("SELECT foreign_keys")).isFalse();
   }
 }

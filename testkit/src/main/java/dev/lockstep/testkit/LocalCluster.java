@@ -114,7 +114,7 @@ public final class LocalCluster implements AutoCloseable {
     Member added = new Member(id, "127.0.0.1", ports.get(0), ports.get(1));
     NodeConfig config =
         KnownCluster.join(
-            PeerLogin.NOBODY,
+            PeerLogin.ANONYMOUS,
             List.of(new InetSocketAddress(known.host(), known.clientPort())),
             added,
             directory.resolve(id),
@@ -134,8 +134,8 @@ public final class LocalCluster implements AutoCloseable {
    * Waits until exactly these nodes are members, at their current addresses, with no change
    * pending.
    */
-  public void awaitMembers(Duration patience, String... ids) {
-    memberCalls().await(patience, Stream.of(ids).map(this::member).toList());
+  public void awaitMembers(Duration timeout, String... ids) {
+    memberCalls().await(timeout, Stream.of(ids).map(this::member).toList());
   }
 
   /**
@@ -234,8 +234,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Waits for a leader and returns its id. */
-  public String awaitLeader(Duration patience) {
-    return Waiting.until("leader", patience, this::leader);
+  public String awaitLeader(Duration timeout) {
+    return Waiting.until("leader", timeout, this::leader);
   }
 
   /** Returns a JDBC URL that lists all nodes. */

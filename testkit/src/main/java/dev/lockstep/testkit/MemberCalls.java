@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class MemberCalls {
   private static final int CHANGE_MILLIS = 15_000;
   private static final int ANSWER_MILLIS = 1_000;
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<InetSocketAddress> nodes;
 
@@ -55,7 +55,7 @@ final class MemberCalls {
           throw e;
         }
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
@@ -71,10 +71,10 @@ final class MemberCalls {
   }
 
   /** Waits until the cluster has exactly these members and addresses, with no change pending. */
-  void await(Duration patience, Collection<Member> wanted) {
+  void await(Duration timeout, Collection<Member> wanted) {
     Waiting.until(
         "members " + wanted,
-        patience,
+        timeout,
         () ->
             known()
                 .filter(ServerMessage.Members::settled)

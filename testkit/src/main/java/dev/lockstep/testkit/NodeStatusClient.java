@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** Fetches a node's status over a new connection. */
 final class NodeStatusClient {
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
   private NodeStatusClient() {}
 
@@ -25,8 +25,8 @@ final class NodeStatusClient {
    */
   static Map<String, String> ask(String host, int port, String database) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.setSoTimeout(PATIENCE_MILLIS);
-      socket.connect(new InetSocketAddress(host, port), PATIENCE_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
       send(
           socket,
           1,

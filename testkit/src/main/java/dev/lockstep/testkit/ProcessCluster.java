@@ -33,7 +33,7 @@ public final class ProcessCluster implements AutoCloseable {
 
   private final Path directory;
   private final Map<String, ProcessNode> nodes = new TreeMap<>();
-  private final Thread lastResort = new Thread(this::killAll, "process-cluster-end");
+  private final Thread shutdownHook = new Thread(this::killAll, "process-cluster-end");
 
   private final Map<String, String> environment;
   private final Function<Member, List<String>> nodeOptions;
@@ -92,7 +92,7 @@ public final class ProcessCluster implements AutoCloseable {
         members.stream()
             .map(m -> m.id() + "=" + m.host() + ":" + m.raftPort() + ":" + m.clientPort())
             .collect(Collectors.joining(","));
-    Runtime.getRuntime().addShutdownHook(cluster.lastResort);
+    Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
     try {
       for (Member member : members) {
         cluster.add(member, "--cluster", "test", "--members", list, "--database", DATABASE);
@@ -138,8 +138,8 @@ public final class ProcessCluster implements AutoCloseable {
    * Waits until exactly these nodes are members, at their current addresses, with no change
    * pending.
    */
-  public void awaitMembers(Duration patience, String... ids) {
-    memberCalls().await(patience, Stream.of(ids).map(id -> node(id).member()).toList());
+  public void awaitMembers(Duration timeout, String... ids) {
+    memberCalls().await(timeout, Stream.of(ids).map(id -> node(id).member()).toList());
   }
 
   private MemberCalls memberCalls() {
@@ -207,8 +207,8 @@ public final class ProcessCluster implements AutoCloseable {
   }
 
   /** Waits for a leader and returns its id. */
-  public String awaitLeader(Duration patience) {
-    return Waiting.until("leader", patience, this::leader);
+  public String awaitLeader(Duration timeout) {
+    return Waiting.until("leader", timeout, this::leader);
   }
 
   /** Returns a node's latest process, which may have ended. */
@@ -269,7 +269,7 @@ public final class ProcessCluster implements AutoCloseable {
   public void close() {
     killAll();
     try {
-      Runtime.getRuntime().removeShutdownHook(lastResort);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       // The hook cannot be removed because the JVM is already shutting down.
     }

@@ -19,20 +19,20 @@ final class Waiting {
   private Waiting() {}
 
   /**
-   * Polls {@code look} until it returns a value.
+   * Polls {@code probe} until it returns a value.
    *
    * @throws IllegalStateException on timeout
    */
-  static <T> T until(String what, Duration patience, Supplier<Optional<T>> look) {
+  static <T> T until(String what, Duration timeout, Supplier<Optional<T>> probe) {
     long begun = System.nanoTime();
     while (true) {
-      Optional<T> found = look.get();
+      Optional<T> found = probe.get();
       if (found.isPresent()) {
         return found.get();
       }
       long waited = System.nanoTime() - begun;
-      if (waited > patience.toNanos() || Thread.currentThread().isInterrupted()) {
-        throw new IllegalStateException("no " + what + " within " + patience);
+      if (waited > timeout.toNanos() || Thread.currentThread().isInterrupted()) {
+        throw new IllegalStateException("no " + what + " within " + timeout);
       }
       LockSupport.parkNanos(Math.min(Math.max(POLL_NANOS_MIN, waited / 10), POLL_NANOS_MAX));
     }

@@ -134,7 +134,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (url == null) {
       return run();
     }
-    try (ImportStop stop = new ImportStop()) {
+    try (ImportShutdownHook stop = new ImportShutdownHook()) {
       return run();
     }
   }

@@ -23,8 +23,8 @@ import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
  */
 final class BackoffRetryStrategy implements RetryStrategy {
   private static final Logger LOG = LoggerFactory.getLogger(BackoffRetryStrategy.class);
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
-  private static final Duration FIRST_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(3);
   private static final BackoffStrategy PAUSES =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(500), Duration.ofSeconds(20));
 
@@ -63,7 +63,7 @@ final class BackoffRetryStrategy implements RetryStrategy {
   public RefreshRetryTokenResponse refreshRetryToken(RefreshRetryTokenRequest request) {
     RefreshRetryTokenResponse next = rules.refreshRetryToken(request);
     Throwable failure = request.failure();
-    if (isOver(failure instanceof SdkServiceException)) {
+    if (isExpired(failure instanceof SdkServiceException)) {
       throw new TokenAcquisitionFailedException("patience is over", request.token(), failure);
     }
     LOG.warn(
@@ -74,14 +74,14 @@ final class BackoffRetryStrategy implements RetryStrategy {
     return next;
   }
 
-  private synchronized boolean isOver(boolean hasAnswered) {
+  private synchronized boolean isExpired(boolean hasAnswered) {
     answered |= hasAnswered;
     long now = nanoTime.getAsLong();
     if (!fails) {
       fails = true;
       failsSinceNanos = now;
     }
-    return now - failsSinceNanos > (answered ? PATIENCE : FIRST_PATIENCE).toNanos();
+    return now - failsSinceNanos > (answered ? RETRY_TIMEOUT : FIRST_RESPONSE_TIMEOUT).toNanos();
   }
 
   @Override

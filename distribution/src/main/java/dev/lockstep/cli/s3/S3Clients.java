@@ -25,8 +25,8 @@ import software.amazon.awssdk.services.s3.S3Configuration;
  */
 final class S3Clients {
   private static final Logger LOG = LoggerFactory.getLogger(S3Clients.class);
-  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(10);
-  private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(60);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
   private S3Clients() {}
 
@@ -74,8 +74,8 @@ final class S3Clients {
       TrustManager[] trust) {
     UrlConnectionHttpClient.Builder http =
         UrlConnectionHttpClient.builder()
-            .connectionTimeout(CONNECT_PATIENCE)
-            .socketTimeout(ANSWER_PATIENCE);
+            .connectionTimeout(CONNECT_TIMEOUT)
+            .socketTimeout(RESPONSE_TIMEOUT);
     if (trust != null) {
       http.tlsTrustManagersProvider(() -> trust);
     }

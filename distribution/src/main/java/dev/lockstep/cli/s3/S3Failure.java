@@ -12,7 +12,7 @@ final class S3Failure {
   private static final int REDIRECTED = 301;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
-  private static final int NO_ROOM = 507;
+  private static final int INSUFFICIENT_STORAGE = 507;
 
   /** Matches messages about an expired SSO login, but not host names such as sso.example.com. */
   private static final Pattern LOGIN_HAS_ENDED =
@@ -31,7 +31,10 @@ final class S3Failure {
     if (failure instanceof AwsServiceException answer
         && answer.statusCode() == NOT_FOUND
         && !"NoSuchBucket".equals(codeOf(answer))) {
-      return what + ": the store does not take it " + said(answer) + ": check whether it is full";
+      return what
+          + ": the store does not take it "
+          + responseText(answer)
+          + ": check whether it is full";
     }
     return explain(what, failure);
   }
@@ -41,12 +44,12 @@ final class S3Failure {
     return code == null ? "" : code;
   }
 
-  private static String said(AwsServiceException answer) {
+  private static String responseText(AwsServiceException answer) {
     return "(" + (answer.statusCode() + " " + codeOf(answer)).strip() + ")";
   }
 
   private static String ofAnswer(StoreLocation what, AwsServiceException answer) {
-    String said = said(answer);
+    String said = responseText(answer);
     switch (codeOf(answer)) {
       case "NoSuchBucket" -> {
         return "there is no bucket "
@@ -81,7 +84,7 @@ final class S3Failure {
               + ": the bucket is in another region "
               + said
               + ": set AWS_REGION, or add ?region=… to the URL";
-      case NO_ROOM -> what + ": the store has no room " + said;
+      case INSUFFICIENT_STORAGE -> what + ": the store has no room " + said;
       default ->
           what
               + ": the store answers "

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * so that the shell does not appear to hang.
  */
 final class WaitNotice implements AutoCloseable {
-  private final CountDownLatch over = new CountDownLatch(1);
+  private final CountDownLatch finished = new CountDownLatch(1);
 
   /**
    * Starts the timer.
@@ -21,7 +21,7 @@ final class WaitNotice implements AutoCloseable {
     Runnable notice =
         () -> {
           try {
-            if (!over.await(after, unit)) {
+            if (!finished.await(after, unit)) {
               err.println(
                   "lockstep: no node accepts the connection yet; waiting"
                       + " ('lockstep status HOST:PORT' shows the state of the nodes)");
@@ -35,6 +35,6 @@ final class WaitNotice implements AutoCloseable {
 
   @Override
   public void close() {
-    over.countDown();
+    finished.countDown();
   }
 }

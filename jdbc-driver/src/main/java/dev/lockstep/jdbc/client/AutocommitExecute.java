@@ -29,7 +29,7 @@ final class AutocommitExecute extends Write {
   @Override
   boolean foreignKeys(Link link) {
     boolean present = link.foreignKeys();
-    boolean differs = state.foreignKeys != present && !isAsking() && !request.onlyReads();
+    boolean differs = state.foreignKeys != present && !isResolvingOutcome() && !request.onlyReads();
     return differs ? state.foreignKeys : present;
   }
 

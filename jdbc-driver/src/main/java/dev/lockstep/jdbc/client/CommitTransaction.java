@@ -69,7 +69,7 @@ final class CommitTransaction extends Write {
 
   @Override
   boolean foreignKeys(Link link) {
-    return isAsking() ? link.foreignKeys() : transaction.foreignKeys();
+    return isResolvingOutcome() ? link.foreignKeys() : transaction.foreignKeys();
   }
 
   @Override
@@ -79,7 +79,7 @@ final class CommitTransaction extends Write {
 
   @Override
   boolean answered(Link link, ServerMessage answer) {
-    if (phase == Phase.RESUME && !isAsking()) {
+    if (phase == Phase.RESUME && !isResolvingOutcome()) {
       transaction.livesAtNow(link);
       DriverLog.fine("the transaction is committed at %s", link.address());
       return false;
@@ -93,7 +93,7 @@ final class CommitTransaction extends Write {
       notAppliedSoFar = true;
       return;
     }
-    if (phase == Phase.ASK && !reason.isOfTheQuestion()) {
+    if (phase == Phase.ASK && !reason.isResolutionFailure()) {
       throw reason.toSqlException();
     }
     if (reason.isTransactionLost()) {

@@ -98,11 +98,11 @@ final class Exchange {
     checkNotAborted(null);
     if (cancelled) {
       operation.giveUp(DriverSqlState.CANCELED.exception("the statement was cancelled"));
-    } else if (retry.isStatementOver()) {
+    } else if (retry.isStatementExpired()) {
       operation.giveUp(retry.timeout());
     }
-    if (link.isEmpty() || retry.isQuestionOver()) {
-      throw retry.over();
+    if (link.isEmpty() || retry.isResolutionExpired()) {
+      throw retry.deadlineExceeded();
     }
     return link.get();
   }
@@ -241,7 +241,7 @@ final class Exchange {
     }
     retry.failed(reason);
     if (reason.isRowLocked() && link.welcome().version() >= Failure.ROW_WAIT_VERSION) {
-      retry.checkNotOver();
+      retry.checkDeadline();
     } else {
       retry.pause(links.cluster());
     }

@@ -111,7 +111,7 @@ abstract class Operation {
    * Returns whether the driver has stopped retrying this operation and now only asks the leader
    * whether an earlier attempt was applied.
    */
-  boolean isAsking() {
+  boolean isResolvingOutcome() {
     return false;
   }
 }

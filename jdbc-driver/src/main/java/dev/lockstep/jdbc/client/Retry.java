@@ -53,7 +53,7 @@ final class Retry {
    * The deadline for finding out whether a write was applied, once the driver has stopped retrying
    * the write; 0 before then.
    */
-  private long questionDeadline;
+  private long resolutionDeadline;
 
   private long pause = PAUSE_NANOS_MIN;
   private int restartsLeft = RESTARTS_MAX;
@@ -71,8 +71,8 @@ final class Retry {
     if (lastFailure == null) {
       failed(null);
     }
-    if (operation.isAsking()) {
-      return questionDeadline();
+    if (operation.isResolvingOutcome()) {
+      return resolutionDeadline();
     }
     long statement = statementDeadline();
     return timeoutMillis == 0 || operation.mayBeApplied() || failoverDeadline - statement < 0
@@ -82,8 +82,8 @@ final class Retry {
 
   /** Returns the deadline for the node's response, or 0 for none. */
   long answerDeadline() {
-    if (operation.isAsking()) {
-      return questionDeadline();
+    if (operation.isResolvingOutcome()) {
+      return resolutionDeadline();
     }
     return timeoutMillis == 0 ? 0 : Math.max(System.nanoTime(), statementDeadline()) + GRACE_NANOS;
   }
@@ -96,7 +96,7 @@ final class Retry {
   }
 
   /** Returns whether the statement timeout has expired. */
-  boolean isStatementOver() {
+  boolean isStatementExpired() {
     return timeoutMillis > 0 && System.nanoTime() - statementDeadline() >= 0;
   }
 
@@ -104,19 +104,19 @@ final class Retry {
    * Returns whether the driver is asking the leader whether a write was applied, and the deadline
    * for that inquiry has passed.
    */
-  boolean isQuestionOver() {
-    return operation.isAsking() && System.nanoTime() - questionDeadline() >= 0;
+  boolean isResolutionExpired() {
+    return operation.isResolvingOutcome() && System.nanoTime() - resolutionDeadline() >= 0;
   }
 
   /**
    * Returns the deadline for finding out whether a write was applied. The first call sets the
    * deadline to one full failover timeout from now.
    */
-  private long questionDeadline() {
-    if (questionDeadline == 0) {
-      questionDeadline = System.nanoTime() + failoverNanos;
+  private long resolutionDeadline() {
+    if (resolutionDeadline == 0) {
+      resolutionDeadline = System.nanoTime() + failoverNanos;
     }
-    return questionDeadline;
+    return resolutionDeadline;
   }
 
   /** Records a retryable failure. The first failure restarts the failover timeout. */
@@ -146,10 +146,10 @@ final class Retry {
     }
   }
 
-  /** Throws the exception from {@link #over} if the deadline for retries has passed. */
-  void checkNotOver() throws SQLException {
+  /** Throws the exception from {@link #deadlineExceeded} if the deadline for retries has passed. */
+  void checkDeadline() throws SQLException {
     if (searchDeadline() - System.nanoTime() <= 0) {
-      throw over();
+      throw deadlineExceeded();
     }
   }
 
@@ -159,15 +159,15 @@ final class Retry {
    * @throws SQLException if the deadline has passed
    */
   void pause(Cluster cluster) throws SQLException, InterruptedException {
-    checkNotOver();
+    checkDeadline();
     long left = searchDeadline() - System.nanoTime();
     long jittered = pause / 2 + ThreadLocalRandom.current().nextLong(pause / 2 + 1);
-    cluster.awaitNews(Math.min(left, jittered));
+    cluster.awaitTopologyChange(Math.min(left, jittered));
     pause = Math.min(PAUSE_NANOS_MAX, pause * 2);
   }
 
   /** Returns the exception for an operation that ran out of time. */
-  SQLException over() {
+  SQLException deadlineExceeded() {
     String seconds =
         String.format("%.1f s", (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1));
     String last = lastFailure == null ? "" : "; last error: " + lastFailure.getMessage();
@@ -176,7 +176,7 @@ final class Retry {
           "it is not known whether the write was applied: no answer for " + seconds + last,
           lastFailure);
     }
-    if (isStatementOver()) {
+    if (isStatementExpired()) {
       return timeout();
     }
     if (lastFailure instanceof NodeFailure failure && failure.isBusy()) {

@@ -90,7 +90,7 @@ abstract class Write extends Operation {
       refused(reason);
     } else if (reason.isNotApplied() || reason.isTransactionLost()) {
       throw refusal;
-    } else if (!reason.isOfTheQuestion()) {
+    } else if (!reason.isResolutionFailure()) {
       throw reason.toSqlException();
     } else if (!reason.isCancelled()) {
       throw unknown(reason.getMessage(), reason);
@@ -127,7 +127,7 @@ abstract class Write extends Operation {
   }
 
   @Override
-  final boolean isAsking() {
+  final boolean isResolvingOutcome() {
     return refusal != null;
   }
 }

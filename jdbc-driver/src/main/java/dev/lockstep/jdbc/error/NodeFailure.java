@@ -53,7 +53,7 @@ public final class NodeFailure extends Exception {
    * for example because the login was rejected or the inquiry was cancelled. If false, the inquiry
    * succeeded, and this is the error of the write itself.
    */
-  public boolean isOfTheQuestion() {
+  public boolean isResolutionFailure() {
     String state = failure.sqlState();
     return failure.kind() == FailureKind.PROTOCOL
         || isCancelled()

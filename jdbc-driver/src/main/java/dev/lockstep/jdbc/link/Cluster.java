@@ -43,7 +43,7 @@ public final class Cluster {
   private String clusterId = "";
 
   /** Counts topology changes, so that waiting threads can detect them. */
-  private long news;
+  private long topologyVersion;
 
   /**
    * Maps each node id to the address at which this client reached the node. The address that a node
@@ -108,7 +108,7 @@ public final class Cluster {
         forgetMoved(merged.members());
         topology = merged;
         suspect = null;
-        news++;
+        topologyVersion++;
         changed.signalAll();
         DriverLog.fine("leader is %s in term %s", merged.leader(), merged.term());
       }
@@ -299,12 +299,12 @@ public final class Cluster {
   }
 
   /** Waits until the topology changes or the timeout elapses. */
-  public void awaitNews(long nanos) throws InterruptedException {
+  public void awaitTopologyChange(long nanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      long known = news;
+      long known = topologyVersion;
       long left = nanos;
-      while (news == known && left > 0) {
+      while (topologyVersion == known && left > 0) {
         left = changed.awaitNanos(left);
       }
     } finally {

@@ -74,7 +74,7 @@ public final class NodeFinder {
       if (link.isPresent() || unwanted.getAsBoolean() || deadline - System.nanoTime() <= 0) {
         return link;
       }
-      cluster.awaitNews(Math.min(pause, Math.max(0, deadline - System.nanoTime())));
+      cluster.awaitTopologyChange(Math.min(pause, Math.max(0, deadline - System.nanoTime())));
       pause = Math.min(PAUSE_NANOS_MAX, pause * 2);
     }
   }
@@ -201,8 +201,8 @@ public final class NodeFinder {
       return Optional.empty();
     }
     try {
-      long patience = System.nanoTime() + EXPECTED_NANOS_MAX;
-      Link link = open(expected.get(), patience - deadline < 0 ? patience : deadline);
+      long expectedBy = System.nanoTime() + EXPECTED_NANOS_MAX;
+      Link link = open(expected.get(), expectedBy - deadline < 0 ? expectedBy : deadline);
       if (leads(link)) {
         return Optional.of(link);
       }
@@ -221,7 +221,8 @@ public final class NodeFinder {
     ReentrantLock search = cluster.search();
     if (!search.tryLock()) {
       // Another thread is searching, so wait for it to update the topology.
-      cluster.awaitNews(Math.min(PAUSE_NANOS_MAX, Math.max(0, deadline - System.nanoTime())));
+      cluster.awaitTopologyChange(
+          Math.min(PAUSE_NANOS_MAX, Math.max(0, deadline - System.nanoTime())));
       return Optional.empty();
     }
     try {

@@ -45,7 +45,7 @@ final class ProbeRound {
   private final Condition progress = lock.newCondition();
   private final Map<NodeAddress, IOException> failures = new LinkedHashMap<>();
   private int running;
-  private boolean over;
+  private boolean finished;
   private Link found;
 
   ProbeRound(Opener opener, Predicate<Link> suits) {
@@ -72,7 +72,7 @@ final class ProbeRound {
       }
       return Optional.ofNullable(found);
     } finally {
-      over = true;
+      finished = true;
       lock.unlock();
     }
   }
@@ -104,7 +104,7 @@ final class ProbeRound {
       running--;
       if (failure != null) {
         failures.put(address, failure);
-      } else if (!over && found == null && suits.test(link)) {
+      } else if (!finished && found == null && suits.test(link)) {
         found = link;
       } else {
         unused.add(link);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Metadata of the database behind a connection (JDBC 4.3, chapter 7): one schema {@code main}, no
  * catalogs. Names are found without regard to case, as SQLite does.
  */
-public final class LockstepDatabaseMetaData extends DatabaseFacts {
+public final class LockstepDatabaseMetaData extends ConstantMetaData {
   private static final String SCHEMA = "main";
   private static final String SYSTEM_TABLE = "SYSTEM TABLE";
 

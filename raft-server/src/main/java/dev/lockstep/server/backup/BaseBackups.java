@@ -29,12 +29,12 @@ final class BaseBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackups.class);
 
   /** The interval between checks whether a base backup is due. */
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
   private static final long RETRY_MILLIS = 30_000;
 
   /** The longest interval between checks that the newest base backup still exists. */
-  private static final long LOOK_AGAIN_MILLIS = 600_000;
+  private static final long RECHECK_MILLIS = 600_000;
 
   /**
    * How long closing waits for the thread. Docker kills a node 10 s after asking it to stop, and a
@@ -119,7 +119,7 @@ final class BaseBackups implements AutoCloseable {
     long lookedNanos = 0;
     boolean hasOld = false;
     while (!isClosed()) {
-      long pauseMillis = LOOK_MILLIS;
+      long pauseMillis = POLL_MILLIS;
       try {
         if (looked && isLongAgo(lookedNanos)) {
           looked = false;
@@ -190,7 +190,7 @@ final class BaseBackups implements AutoCloseable {
 
   private boolean isLongAgo(long nanos) {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos)
-        >= Math.min(options.everyMillis(), LOOK_AGAIN_MILLIS);
+        >= Math.min(options.everyMillis(), RECHECK_MILLIS);
   }
 
   /** Whether the newest base backup still exists. The store may have been emptied or replaced. */
@@ -226,7 +226,7 @@ final class BaseBackups implements AutoCloseable {
     Path unfinished = directory.resolve(UNFINISHED);
     StateCopy.remove(unfinished);
     DiskSpace.require(
-        directory, replica.stateBytes() + EntryArchive.ROOM_BYTES_LEFT, "a base backup");
+        directory, replica.stateBytes() + EntryArchive.DISK_RESERVE_BYTES, "a base backup");
     try {
       Instant time = Instant.now();
       StateCopy copy = replica.copyState(unfinished, () -> !isClosed());
@@ -288,7 +288,7 @@ final class BaseBackups implements AutoCloseable {
             "there is no room on the node's disk for a base backup that waits for " + store);
       }
       requireTrusted();
-      pause(LOOK_MILLIS);
+      pause(POLL_MILLIS);
     }
   }
 

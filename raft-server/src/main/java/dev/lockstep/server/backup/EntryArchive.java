@@ -40,7 +40,7 @@ final class EntryArchive implements AutoCloseable {
    * The disk space that archiving leaves free in addition to the node's own reserve. As the disk
    * fills up, archiving thus stops before client writes are refused.
    */
-  static final long ROOM_BYTES_LEFT = 128L << 20;
+  static final long DISK_RESERVE_BYTES = 128L << 20;
 
   private final Path directory;
   private final Kind kind;
@@ -371,13 +371,13 @@ final class EntryArchive implements AutoCloseable {
       }
     }
     if (!entries.isEmpty()) {
-      requireRoom();
+      requireDiskSpace();
     }
     return entries;
   }
 
-  private void requireRoom() throws IOException {
-    DiskSpace.require(directory, ROOM_BYTES_LEFT, "archived log entries");
+  private void requireDiskSpace() throws IOException {
+    DiskSpace.require(directory, DISK_RESERVE_BYTES, "archived log entries");
     if (kind == Kind.SPOOL) {
       long bytes = 0;
       for (Path file : ArchiveDirectory.segments(directory)) {

@@ -21,7 +21,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   private final StoreLocation location;
   private final ObjectStore store;
   private final Path directory;
-  private final Thread lastResort = new Thread(this::remove, "store-mirror-end");
+  private final Thread shutdownHook = new Thread(this::remove, "store-mirror-end");
 
   private StoreMirror(StoreLocation location, ObjectStore store, Path directory) {
     this.location = location;
@@ -49,7 +49,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
       // Temporary directories are accessible only to their owner.
       StoreMirror mirror =
           new StoreMirror(location, store, Files.createTempDirectory(parent, "lockstep-store-"));
-      Runtime.getRuntime().addShutdownHook(mirror.lastResort);
+      Runtime.getRuntime().addShutdownHook(mirror.shutdownHook);
       return mirror;
     } catch (IOException | RuntimeException e) {
       store.close();
@@ -167,7 +167,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     store.close();
     remove();
     try {
-      Runtime.getRuntime().removeShutdownHook(lastResort);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       // The shutdown hook cannot be removed, because the JVM is already shutting down. Let it run.
     }

@@ -99,7 +99,7 @@ final class Calls {
   private static final Set<MessageType> FIRST_USES =
       EnumSet.of(MessageType.OPEN_SESSION, MessageType.EXECUTE, MessageType.CONFIGURE);
 
-  private final SharedParts shared;
+  private final SharedComponents shared;
   private final ServedDatabase database;
   private final Writes writes;
   private final Outcomes outcomes;
@@ -123,7 +123,7 @@ final class Calls {
    * @param hasDatabase whether the client named a database when it connected
    */
   Calls(
-      SharedParts shared,
+      SharedComponents shared,
       long connection,
       boolean hasDatabase,
       Permissions permissions,

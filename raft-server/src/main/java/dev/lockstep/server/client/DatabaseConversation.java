@@ -35,7 +35,7 @@ final class DatabaseConversation implements Conversation {
       Failures.statement(
           SqlState.ADMIN_SHUTDOWN, "terminating connection due to an operator's request");
 
-  private final SharedParts shared;
+  private final SharedComponents shared;
   private final Calls calls;
   private final ClientConnection connection;
   private final Hello hello;
@@ -75,7 +75,7 @@ final class DatabaseConversation implements Conversation {
   private volatile boolean gone;
 
   DatabaseConversation(
-      SharedParts shared,
+      SharedComponents shared,
       Calls calls,
       ClientConnection connection,
       Hello hello,

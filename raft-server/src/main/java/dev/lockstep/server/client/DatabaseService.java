@@ -64,7 +64,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final FeedRetention feeds;
   private final SlowStatements slow;
   private final Conversations conversations = new Conversations();
-  private final SharedParts shared;
+  private final SharedComponents shared;
   private final Logins logins;
   private final AtomicLong lastConnection = new AtomicLong();
   private final SecureRandom random = new SecureRandom();
@@ -108,7 +108,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     WaitingQueries waiting = new WaitingQueries(database, workers);
     replica.addListener(waiting);
     this.shared =
-        new SharedParts(
+        new SharedComponents(
             database,
             workers,
             freshness,

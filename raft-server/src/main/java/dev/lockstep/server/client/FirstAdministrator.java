@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class FirstAdministrator implements ClientConnection {
   static final String NAME = "admin";
   private static final Logger LOG = LoggerFactory.getLogger(FirstAdministrator.class);
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
   private static final long AFTER_FAILURE_MILLIS = 5_000;
 
   private final ServedDatabase database;
@@ -57,23 +57,23 @@ final class FirstAdministrator implements ClientConnection {
       ScheduledThreadPoolExecutor timer,
       ScramVerifier verifier,
       Function<ClientConnection, Conversation> newConversation) {
-    new FirstAdministrator(database, timer, verifier, newConversation).lookLater(LOOK_MILLIS);
+    new FirstAdministrator(database, timer, verifier, newConversation).schedulePoll(POLL_MILLIS);
   }
 
-  private void lookLater(long millis) {
-    timer.schedule(this::look, millis, TimeUnit.MILLISECONDS);
+  private void schedulePoll(long millis) {
+    timer.schedule(this::poll, millis, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void poll() {
     try {
       if (!database.leads()) {
-        lookLater(LOOK_MILLIS);
+        schedulePoll(POLL_MILLIS);
       } else if (!database.replica().users().hasAdministrator()) {
         make();
       }
     } catch (RuntimeException e) {
       LOG.error("the first administrator could not be made", e);
-      lookLater(AFTER_FAILURE_MILLIS);
+      schedulePoll(AFTER_FAILURE_MILLIS);
     }
   }
 
@@ -105,7 +105,7 @@ final class FirstAdministrator implements ClientConnection {
                           }
                           // Creating the user may have failed, so keep polling until an
                           // administrator exists.
-                          lookLater(LOOK_MILLIS);
+                          schedulePoll(POLL_MILLIS);
                         })));
   }
 
@@ -176,7 +176,7 @@ final class FirstAdministrator implements ClientConnection {
             if (answer instanceof ServerMessage.Failure failure) {
               LOG.warn("the user {} was not made: {}", NAME, failure.message());
               conversation.disconnected();
-              lookLater(AFTER_FAILURE_MILLIS);
+              schedulePoll(AFTER_FAILURE_MILLIS);
             } else {
               then.go(answer);
             }

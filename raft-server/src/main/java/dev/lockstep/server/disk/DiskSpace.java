@@ -23,14 +23,14 @@ public final class DiskSpace {
   /** The reserve of free space is at most the disk's size divided by this number. */
   static final long RESERVE_PART = 20;
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MIB = 1 << 20;
 
   private final FileOperations disk;
   private final LongSupplier nanoTime;
   private final List<Path> directories = new CopyOnWriteArrayList<>();
-  private long lookedNanos;
-  private boolean looked;
+  private long measuredNanos;
+  private boolean measured;
 
   /**
    * A message that describes the lack of disk space, or an empty string if there is enough space.
@@ -60,12 +60,12 @@ public final class DiskSpace {
   public String shortage() {
     synchronized (this) {
       long now = nanoTime.getAsLong();
-      if (looked && now - lookedNanos < LOOK_NANOS) {
+      if (measured && now - measuredNanos < POLL_NANOS) {
         return shortage;
       }
-      looked = true;
-      lookedNanos = now;
-      look();
+      measured = true;
+      measuredNanos = now;
+      measure();
       return shortage;
     }
   }
@@ -123,7 +123,7 @@ public final class DiskSpace {
     }
   }
 
-  private void look() {
+  private void measure() {
     boolean was = !shortage.isEmpty();
     String found = "";
     for (Path directory : directories) {

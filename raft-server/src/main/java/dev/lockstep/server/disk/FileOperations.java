@@ -30,7 +30,7 @@ public class FileOperations {
    *
    * @param to the destination, which must not exist
    */
-  public void copy(Path from, Path to, TransferThrottle pace) throws IOException {
+  public void copy(Path from, Path to, TransferThrottle throttle) throws IOException {
     try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel target =
             FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -47,7 +47,7 @@ public class FileOperations {
           target.force(false);
           forced = position;
         }
-        pace.pass(copied);
+        throttle.pass(copied);
       }
       target.force(true);
     }

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 public final class ThrottledCopy implements SqliteBackup.Progress {
   private final Path file;
   private final FileOperations disk;
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
   private long unforced;
 
-  public ThrottledCopy(Path file, FileOperations disk, TransferThrottle pace) {
+  public ThrottledCopy(Path file, FileOperations disk, TransferThrottle throttle) {
     this.file = file;
     this.disk = disk;
-    this.pace = pace;
+    this.throttle = throttle;
   }
 
   @Override
@@ -24,6 +24,6 @@ public final class ThrottledCopy implements SqliteBackup.Progress {
       unforced = 0;
       disk.force(file);
     }
-    pace.pass(bytes);
+    throttle.pass(bytes);
   }
 }

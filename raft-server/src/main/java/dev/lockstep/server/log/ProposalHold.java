@@ -111,7 +111,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
     Held next = next();
     while (next != null) {
       // Submit outside the lock: the proposal's callbacks take other locks.
-      give(next);
+      submit(next);
       next = next();
     }
   }
@@ -121,7 +121,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
    * rethrowing. Otherwise the rest of the queue would never be submitted, which would block all
    * writes.
    */
-  private void give(Held held) {
+  private void submit(Held held) {
     try {
       target.propose(held.term, held.proposal);
     } catch (RuntimeException | Error e) {

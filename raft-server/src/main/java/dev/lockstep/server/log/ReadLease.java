@@ -39,13 +39,13 @@ public final class ReadLease {
    * @param nanos the round's start by the monotonic clock
    * @param wallMillis the round's start by the wall clock
    */
-  public record Question(long term, long epoch, long nanos, long wallMillis) {}
+  public record HeartbeatRound(long term, long epoch, long nanos, long wallMillis) {}
 
   private final LongSupplier nanoTime;
   private final LongSupplier wallMillis;
 
   /** The latest round that a majority has acknowledged, or null. */
-  private volatile Question confirmed;
+  private volatile HeartbeatRound confirmed;
 
   private volatile boolean renewing;
   private long epoch;
@@ -62,26 +62,26 @@ public final class ReadLease {
   }
 
   /** Records the start of a heartbeat round. Call as leader, before sending the heartbeats. */
-  public synchronized Question ask(long term) {
-    return new Question(term, epoch, nanoTime.getAsLong(), wallMillis.getAsLong());
+  public synchronized HeartbeatRound beginRound(long term) {
+    return new HeartbeatRound(term, epoch, nanoTime.getAsLong(), wallMillis.getAsLong());
   }
 
   /**
-   * Renews the lease after a majority has acknowledged a round of heartbeats ({@code question}).
+   * Renews the lease after a majority has acknowledged a round of heartbeats ({@code heartbeats}).
    */
-  public synchronized void confirm(Question question) {
-    if (question.epoch() == epoch
+  public synchronized void confirm(HeartbeatRound heartbeats) {
+    if (heartbeats.epoch() == epoch
         && changesOfMembers == 0
-        && question.term() > resignedTerm
-        && (confirmed == null || question.nanos() - confirmed.nanos() > 0)) {
-      confirmed = question;
+        && heartbeats.term() > resignedTerm
+        && (confirmed == null || heartbeats.nanos() - confirmed.nanos() > 0)) {
+      confirmed = heartbeats;
       renewing = false;
     }
   }
 
   /** Whether the lease is valid, which proves that no later term has a leader. */
   public boolean holds(long term) {
-    Question since = confirmed;
+    HeartbeatRound since = confirmed;
     return since != null
         && since.term() == term
         && nanoTime.getAsLong() - since.nanos() < NANOS
@@ -94,7 +94,7 @@ public final class ReadLease {
    * callers occasionally get true as well.
    */
   public boolean takeRenewal() {
-    Question since = confirmed;
+    HeartbeatRound since = confirmed;
     if (renewing || since == null || nanoTime.getAsLong() - since.nanos() < NANOS / 2) {
       return false;
     }

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecoveringLog implements ReplicatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveringLog.class);
-  private static final long LOOK_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
   private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
   /**
    * After SOFAJRaft stops, the disk is checked up to this many times to learn whether lack of space
    * was the cause. The log is reopened only in that case.
    */
-  private static final int LOOKS_FOR_REASON = 10;
+  private static final int REASON_POLLS_MAX = 10;
 
   /** The maximum number of attempts to reopen the log, since a failure may be transient. */
   private static final int OPENINGS_MAX = 5;
@@ -253,12 +253,12 @@ public final class RecoveringLog implements ReplicatedLog {
       try {
         int looks = 0;
         while (!closed && !lacksRoom()) {
-          if (looks == LOOKS_FOR_REASON) {
+          if (looks == REASON_POLLS_MAX) {
             end(reason);
             return;
           }
           looks++;
-          TimeUnit.MILLISECONDS.timedWait(lifecycle, LOOK_MILLIS);
+          TimeUnit.MILLISECONDS.timedWait(lifecycle, POLL_MILLIS);
         }
         LOG.error("{} is opened again when the disk has room", group);
         openAgain();
@@ -300,7 +300,7 @@ public final class RecoveringLog implements ReplicatedLog {
           TimeUnit.MILLISECONDS.timedWait(lifecycle, OPENING_PAUSE_MILLIS);
         }
       }
-      TimeUnit.MILLISECONDS.timedWait(lifecycle, LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.timedWait(lifecycle, POLL_MILLIS);
     }
   }
 
@@ -323,7 +323,7 @@ public final class RecoveringLog implements ReplicatedLog {
     /** Why the SOFAJRaft instance stopped, or null while it is running. */
     private volatile String stopReason;
 
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final AtomicBoolean reported = new AtomicBoolean();
 
     Driven() {
       super(machine);
@@ -335,12 +335,16 @@ public final class RecoveringLog implements ReplicatedLog {
      */
     void opened() {
       open = true;
-      tell();
+      report();
     }
 
-    private void tell() {
+    private void report() {
       String reason = stopReason;
-      if (!open || reason == null || driven != this || closed || !told.compareAndSet(false, true)) {
+      if (!open
+          || reason == null
+          || driven != this
+          || closed
+          || !reported.compareAndSet(false, true)) {
         return;
       }
       if (failed) {
@@ -373,7 +377,7 @@ public final class RecoveringLog implements ReplicatedLog {
     @Override
     public void stopped(String reason) {
       stopReason = reason;
-      tell();
+      report();
     }
   }
 }

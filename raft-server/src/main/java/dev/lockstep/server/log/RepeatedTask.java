@@ -39,11 +39,11 @@ public final class RepeatedTask implements Runnable {
     try {
       task.run();
     } catch (RuntimeException | OutOfMemoryError e) {
-      tell(e);
+      logFailure(e);
     }
   }
 
-  private void tell(Throwable failure) {
+  private void logFailure(Throwable failure) {
     try {
       LOG.error("{} failed, and is tried again", name, failure);
     } catch (OutOfMemoryError e) {

@@ -124,11 +124,11 @@ public final class MonitorServer implements AutoCloseable {
           }
         }
         case "/health/live" -> {
-          NodeHealth now = look(0);
+          NodeHealth now = checkHealth(0);
           send(exchange, now == null || now.live(), now);
         }
         case "/health/ready" -> {
-          NodeHealth now = look(LAG_MILLIS_MAX);
+          NodeHealth now = checkHealth(LAG_MILLIS_MAX);
           send(exchange, now != null && now.ready(), now);
         }
         default ->
@@ -141,7 +141,7 @@ public final class MonitorServer implements AutoCloseable {
   }
 
   /** Checks the node's health. Returns null while the node is starting. */
-  private NodeHealth look(int lagMillisMax) {
+  private NodeHealth checkHealth(int lagMillisMax) {
     IntFunction<NodeHealth> node = health;
     try {
       return node == null ? null : node.apply(lagMillisMax);

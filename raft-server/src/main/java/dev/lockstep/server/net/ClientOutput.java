@@ -80,7 +80,7 @@ final class ClientOutput {
       results.release(heldBytes);
       throw e;
     }
-    direct.inTurn(() -> write(frame, heldBytes));
+    direct.runOrDefer(() -> write(frame, heldBytes));
   }
 
   private void write(ByteBuf frame, long heldBytes) {
@@ -146,7 +146,7 @@ final class ClientOutput {
   /** Sends a final message, and then shuts down the connection's output. */
   void sendLast(int requestId, ServerMessage last) {
     ByteBuf frame = encoder.encode(context.alloc(), requestId, last, version);
-    direct.inTurn(() -> sendLast(frame));
+    direct.runOrDefer(() -> sendLast(frame));
   }
 
   private void sendLast(ByteBuf frame) {

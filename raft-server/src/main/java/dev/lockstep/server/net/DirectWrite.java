@@ -102,7 +102,7 @@ final class DirectWrite {
   }
 
   /** Runs a write for the event loop, or defers the write while a worker is using the socket. */
-  synchronized void inTurn(Runnable write) {
+  synchronized void runOrDefer(Runnable write) {
     if (deferred == null) {
       write.run();
     } else {

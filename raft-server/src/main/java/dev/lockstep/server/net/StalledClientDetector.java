@@ -51,10 +51,10 @@ final class StalledClientDetector {
 
   private void goOn(long now) {
     before = now;
-    next = executor.schedule(this::look, STILL_MILLIS, TimeUnit.MILLISECONDS);
+    next = executor.schedule(this::check, STILL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void check() {
     next = null;
     long now = progress.getAsLong();
     if (now == DONE) {

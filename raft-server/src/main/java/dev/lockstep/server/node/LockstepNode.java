@@ -14,12 +14,12 @@ import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateReceiver;
+import dev.lockstep.server.node.runtime.ComponentOptions;
 import dev.lockstep.server.node.runtime.Node;
 import dev.lockstep.server.node.runtime.NodeContext;
-import dev.lockstep.server.node.runtime.PartOptions;
 import dev.lockstep.server.state.StateDamagedException;
-import dev.lockstep.server.state.snapshot.CondemnedStates;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class LockstepNode implements AutoCloseable {
   private final LogFactory logs;
   private final Measurements measurements;
   private final RebuildMark mark;
-  private final CondemnedStates condemnedStates;
+  private final StateQuarantine quarantine;
   private final Rebuild rebuild;
 
   /**
@@ -67,8 +67,8 @@ public final class LockstepNode implements AutoCloseable {
     this.logs = logs;
     this.measurements = measurements;
     this.mark = new RebuildMark(directory.rebuildMarkOf(config.database()));
-    this.condemnedStates =
-        new CondemnedStates(
+    this.quarantine =
+        new StateQuarantine(
             directory.condemnedOf(config.database()),
             directory.stateOf(config.database()),
             new FileOperations());
@@ -81,8 +81,8 @@ public final class LockstepNode implements AutoCloseable {
                 members,
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
-                PartOptions.state(config, directory),
-                condemnedStates),
+                ComponentOptions.state(config, directory),
+                quarantine),
             mark,
             this::replaceState);
   }
@@ -185,7 +185,7 @@ public final class LockstepNode implements AutoCloseable {
       }
       // Move the untrusted database file aside and open without it. The Raft log is intact, so the
       // node still votes and acknowledges entries, but it serves no clients.
-      condemnedStates.setAside(condemned);
+      quarantine.setAside(condemned);
       return openParts(condemned);
     } catch (IOException e) {
       throw failed(e.getMessage(), e);
@@ -204,7 +204,7 @@ public final class LockstepNode implements AutoCloseable {
             directory,
             members,
             logs,
-            condemnedStates,
+            quarantine,
             new ReplicaListener() {
               @Override
               public void condemned(String reason) {
@@ -230,7 +230,7 @@ public final class LockstepNode implements AutoCloseable {
     values.put("rebuild", rebuild.progress());
     values.put("rebuild.last", rebuild.last());
     values.put("rebuild.count", String.valueOf(rebuild.count()));
-    condemnedStates.describe(values);
+    quarantine.describe(values);
     return values;
   }
 
@@ -295,13 +295,13 @@ public final class LockstepNode implements AutoCloseable {
       // database aside, because a node that starts without a database loads that snapshot. Remove
       // the rebuild marker file last.
       logs.replaceSnapshot(
-          PartOptions.log(config, members, directory),
+          ComponentOptions.log(config, members, directory),
           copy.directory(),
           copy.state().index(),
           copy.state().term(),
           parts.database().log().membersAt(copy.state().index()));
-      condemnedStates.setAside(reason);
-      condemnedStates.makeRoom(bytes);
+      quarantine.setAside(reason);
+      quarantine.makeRoom(bytes);
       mark.remove();
     } finally {
       reopen();

@@ -89,7 +89,7 @@ public final class WalCheckpoints implements AutoCloseable {
     if (++commits % COMMITS_BETWEEN != 0) {
       return;
     }
-    SqliteCheckpoint.Progress progress = SqliteCheckpoint.look(connection.writer());
+    SqliteCheckpoint.Progress progress = SqliteCheckpoint.progress(connection.writer());
     long left = progress.walPages() - progress.copiedPages();
     walLong = progress.walPages() > LONG_PAGES;
     if (progress.walPages() > LONG_PAGES && left > 0 && left <= LAST_PAGES) {

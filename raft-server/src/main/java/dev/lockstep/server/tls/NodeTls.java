@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeTls {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** How long before a certificate's expiry the warnings start. */
   public static final Duration WARN_BEFORE = Duration.ofDays(14);
 
   private final TlsFiles files;
-  private final AtomicLong lastLook = new AtomicLong(System.nanoTime());
+  private final AtomicLong lastCheck = new AtomicLong(System.nanoTime());
   private volatile TlsMaterial material;
 
   /** The files' timestamps, sizes and identities when they were last read, successfully or not. */
@@ -46,7 +46,7 @@ public final class NodeTls {
 
   private NodeTls(TlsFiles files) throws TlsException {
     this.files = files;
-    this.seen = look();
+    this.seen = fileVersions();
     this.material = TlsMaterial.read(files);
   }
 
@@ -72,9 +72,9 @@ public final class NodeTls {
   }
 
   private TlsMaterial material() {
-    long last = lastLook.get();
+    long last = lastCheck.get();
     long now = System.nanoTime();
-    if (now - last > LOOK_NANOS && lastLook.compareAndSet(last, now)) {
+    if (now - last > POLL_NANOS && lastCheck.compareAndSet(last, now)) {
       // Reload on a separate thread, because the caller may be an event loop and the disk may be
       // slow.
       DaemonThreads.create("lockstep-tls", this::readIfChanged).start();
@@ -137,7 +137,7 @@ public final class NodeTls {
   /** Reloads the certificate files if they have changed since they were last read. */
   public synchronized void readIfChanged() {
     try {
-      String now = look();
+      String now = fileVersions();
       if (!now.equals(seen)) {
         seen = now;
         material = TlsMaterial.read(files);
@@ -160,7 +160,7 @@ public final class NodeTls {
     }
   }
 
-  private String look() {
+  private String fileVersions() {
     return versionsOf(files.certificate(), files.key(), files.authority());
   }
 
@@ -168,15 +168,16 @@ public final class NodeTls {
    * Returns a fingerprint of the files' metadata, which changes whenever any of the files changes.
    */
   static String versionsOf(Path... paths) {
-    List<String> looks = new ArrayList<>();
+    List<String> versions = new ArrayList<>();
     for (Path file : paths) {
       try {
-        BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
-        looks.add(is.lastModifiedTime() + "/" + is.size() + "/" + is.fileKey());
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        versions.add(
+            attributes.lastModifiedTime() + "/" + attributes.size() + "/" + attributes.fileKey());
       } catch (IOException e) {
-        looks.add("missing");
+        versions.add("missing");
       }
     }
-    return String.join(" ", looks);
+    return String.join(" ", versions);
   }
 }

@@ -96,7 +96,7 @@ record PemFile(Path path, String text) {
           if (block.content().contains(ENCRYPTED)) {
             throw encrypted();
           }
-          return key(algorithm, PlainKey.toPkcs8(bytes(block.content()), publicKey));
+          return key(algorithm, KeyConverter.toPkcs8(bytes(block.content()), publicKey));
         }
         default -> {}
       }

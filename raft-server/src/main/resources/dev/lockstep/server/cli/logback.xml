@@ -24,7 +24,7 @@
   <logger name="com.alipay" level="${lockstep.log.level.engine:-ERROR}"/>
   <logger name="com.alipay.remoting" level="OFF"/>
   <logger name="com.alipay.sofa.jraft.rpc" level="OFF"/>
-  <!-- Several lines each second for a member that is gone; SilentMembers has one. -->
+  <!-- Several lines each second for a member that is gone; FollowerOutages has one. -->
   <logger name="com.alipay.sofa.jraft.core.ReplicatorGroupImpl" level="OFF"/>
   <logger name="io.netty" level="WARN"/>
   <!-- Its parser and validator tell each statement, in many words. -->

@@ -86,7 +86,7 @@ final class ReplicaSnapshotTest {
 
   @Test
   void snapshotIsNotTakenWhereThereIsNoRoomForIt() throws Exception {
-    disk.usable = StateSnapshot.ROOM_BYTES_LEFT + (1 << 20);
+    disk.usable = StateSnapshot.DISK_RESERVE_BYTES + (1 << 20);
     assertThatThrownBy(() -> snapshot("none"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("there is no room for a snapshot of ");

@@ -23,7 +23,7 @@ final class ReadLeasePropertyTest {
     WALL_CLOCK_GOES_BACK
   }
 
-  private record Answer(ReadLease.Question question, int arrivesAt) {}
+  private record Answer(ReadLease.HeartbeatRound question, int arrivesAt) {}
 
   private double monotonic;
   private double wall;
@@ -36,12 +36,12 @@ final class ReadLeasePropertyTest {
     int votesAt = 1 + random.nextInt(MILLIS / 2);
     double leadsAt = votesAt + ReadLease.VOTE_DELAY_MILLIS / rate(random);
     int failsAt = random.nextInt(MILLIS / 2);
-    List<Answer> answers = new ArrayList<>(List.of(new Answer(lease.ask(1), 0)));
+    List<Answer> answers = new ArrayList<>(List.of(new Answer(lease.beginRound(1), 0)));
     int lastHeld = -1;
 
     for (int now = 0; now < MILLIS; now++) {
       if (now + delay(random) <= votesAt) {
-        answers.add(new Answer(lease.ask(1), now + delay(random)));
+        answers.add(new Answer(lease.beginRound(1), now + delay(random)));
       }
       for (Answer answer : answers) {
         if (answer.arrivesAt() == now) {

@@ -17,7 +17,7 @@ final class ReadLeaseTest {
 
   @Test
   void countsFromTheQuestionAndNotFromTheAnswer() {
-    ReadLease.Question question = lease.ask(1);
+    ReadLease.HeartbeatRound question = lease.beginRound(1);
     pass(ReadLease.MILLIS - 1);
     assertThat(lease.holds(1)).isFalse();
 
@@ -31,7 +31,7 @@ final class ReadLeaseTest {
 
   @Test
   void isRenewedOnceWhenHalfOfItIsOver() {
-    lease.confirm(lease.ask(1));
+    lease.confirm(lease.beginRound(1));
     assertThat(lease.takeRenewal()).isFalse();
 
     pass(ReadLease.MILLIS / 2);
@@ -42,23 +42,23 @@ final class ReadLeaseTest {
 
   @Test
   void leaderThatHasResignedGetsNoneInItsTerm() {
-    lease.confirm(lease.ask(1));
+    lease.confirm(lease.beginRound(1));
 
     lease.resign(1);
     pass(1);
-    lease.confirm(lease.ask(1));
+    lease.confirm(lease.beginRound(1));
     assertThat(lease.holds(1)).isFalse();
 
-    lease.confirm(lease.ask(2));
+    lease.confirm(lease.beginRound(2));
     assertThat(lease.holds(2)).isTrue();
   }
 
   @Test
   void answersOfFormerMembersGiveNone() {
-    lease.confirm(lease.ask(1));
+    lease.confirm(lease.beginRound(1));
 
     lease.membersChanging();
-    ReadLease.Question meanwhile = lease.ask(1);
+    ReadLease.HeartbeatRound meanwhile = lease.beginRound(1);
     lease.confirm(meanwhile);
     assertThat(lease.holds(1)).isFalse();
 
@@ -66,7 +66,7 @@ final class ReadLeaseTest {
     lease.confirm(meanwhile);
     assertThat(lease.holds(1)).isFalse();
 
-    lease.confirm(lease.ask(1));
+    lease.confirm(lease.beginRound(1));
     assertThat(lease.holds(1)).isTrue();
   }
 }

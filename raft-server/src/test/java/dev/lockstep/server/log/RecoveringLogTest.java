@@ -17,12 +17,12 @@ final class RecoveringLogTest {
   /** Takes what is proposed. */
   private static final class TakingLog implements ReplicatedLog {
     private final List<Proposal> taken = new ArrayList<>();
-    private boolean outOfRoom;
+    private boolean diskFull;
     private Consumer<Proposal> beforeTaking = proposal -> {};
 
     @Override
     public boolean ranOutOfRoom() {
-      return outOfRoom;
+      return diskFull;
     }
 
     @Override
@@ -146,7 +146,7 @@ final class RecoveringLogTest {
   @Test
   void logThatRanOutOfRoomIsOpenedAgainThoughNobodyHasSeenTheDiskFull() throws Exception {
     TakingLog full = new TakingLog();
-    full.outOfRoom = true;
+    full.diskFull = true;
     Openings openings = new Openings(full, new TakingLog());
     try (RecoveringLog log = RecoveringLog.open("shop", openings, new PickyMachine())) {
       openings.drives.get(0).stopped("EIO");
@@ -162,8 +162,8 @@ final class RecoveringLogTest {
   void logThatStopsWhileItIsBeingOpenedAgainIsOpenedOnceMore() throws Exception {
     TakingLog first = new TakingLog();
     TakingLog second = new TakingLog();
-    first.outOfRoom = true;
-    second.outOfRoom = true;
+    first.diskFull = true;
+    second.diskFull = true;
     Openings openings = new Openings(first, second, new TakingLog());
     openings.stopsAtOnce = second;
     try (RecoveringLog log = RecoveringLog.open("shop", openings, new PickyMachine())) {

@@ -31,7 +31,7 @@ final class DirectWriteTest implements DirectWrite.Socket {
     assertThat(direct.borrow()).isTrue();
     assertThat(direct.borrow()).isFalse();
     assertThat(direct.write(frame())).isTrue();
-    direct.inTurn(() -> sent.append("|loop"));
+    direct.runOrDefer(() -> sent.append("|loop"));
 
     assertThat(sent).hasToString("answer|loop");
     assertThat(direct.isFree()).isTrue();
@@ -47,7 +47,7 @@ final class DirectWriteTest implements DirectWrite.Socket {
   @Test
   void writeOfTheEventLoopWaitsForTheFrame() throws IOException {
     direct.borrow();
-    direct.inTurn(() -> sent.append("|loop"));
+    direct.runOrDefer(() -> sent.append("|loop"));
 
     assertThat(direct.write(frame())).isFalse();
     direct.takeBack();
@@ -61,7 +61,7 @@ final class DirectWriteTest implements DirectWrite.Socket {
     direct.borrow();
 
     assertThat(direct.write(frame)).isFalse();
-    direct.inTurn(() -> sent.append("|loop"));
+    direct.runOrDefer(() -> sent.append("|loop"));
     assertThat(direct.borrow()).isFalse();
     room = Integer.MAX_VALUE;
     write(frame);

@@ -121,7 +121,7 @@ final class PooledReaderTest {
 
   private boolean isWalFree() throws SQLException {
     SqliteCheckpoint.run(writer);
-    SqliteCheckpoint.Progress progress = SqliteCheckpoint.look(writer);
+    SqliteCheckpoint.Progress progress = SqliteCheckpoint.progress(writer);
     return progress.copiedPages() == progress.walPages();
   }
 }

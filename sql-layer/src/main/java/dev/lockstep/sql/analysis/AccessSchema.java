@@ -200,7 +200,7 @@ final class AccessSchema implements AutoCloseable {
     }
     // Only explicit nextval() calls count; a call in a column default needs no privilege.
     Set<String> sequences = NextValueFunction.calledBy(shape);
-    if (sequences == null || tellsFile(copy.connection(), program)) {
+    if (sequences == null || revealsFilePath(copy.connection(), program)) {
       return RequiredRights.SUPERUSER;
     }
     for (String sequence : sequences) {
@@ -281,7 +281,7 @@ final class AccessSchema implements AutoCloseable {
    * Whether the compiled statement reads the path of the database file from {@code
    * pragma_database_list}. Lockstep hides that path in the result of PRAGMA database_list.
    */
-  static boolean tellsFile(Connection connection, Program program) throws SQLException {
+  static boolean revealsFilePath(Connection connection, Program program) throws SQLException {
     return !program.virtualTables().isEmpty()
         && !Collections.disjoint(
             program.virtualColumns(), Program.explain(connection, FILE).virtualColumns());

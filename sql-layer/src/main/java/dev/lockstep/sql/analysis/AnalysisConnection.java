@@ -36,7 +36,7 @@ final class AnalysisConnection implements AutoCloseable {
   record Description(DescribedStatement statement, int schemaVersion) {}
 
   private final SQLiteConnection connection;
-  private CancellationHandler patience;
+  private CancellationHandler cancellationHandler;
   private ReplacedFunctions functions;
   private ReusableStatement begin;
   private ReusableStatement end;
@@ -57,7 +57,7 @@ final class AnalysisConnection implements AutoCloseable {
     try {
       StatementContext context = new StatementContext();
       context.begin(0, 0, 0);
-      analysis.patience = CancellationHandler.install(analysis.connection);
+      analysis.cancellationHandler = CancellationHandler.install(analysis.connection);
       analysis.functions =
           ReplacedFunctions.register(
               analysis.connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
@@ -77,12 +77,12 @@ final class AnalysisConnection implements AutoCloseable {
    * interrupts its work once the request is cancelled.
    */
   void use(Cancellation newPatience) {
-    patience.use(newPatience);
+    cancellationHandler.use(newPatience);
   }
 
   /** Ends the read transaction, even if the request was cancelled. */
   private void end() throws SQLException {
-    patience.use(Cancellation.ENDLESS);
+    cancellationHandler.use(Cancellation.ENDLESS);
     end.execute();
   }
 
@@ -94,7 +94,8 @@ final class AnalysisConnection implements AutoCloseable {
     begin.execute();
     try {
       int version = readSchema();
-      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
+      Analysis analysis =
+          TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation());
       return new Result(analysis.withSchemaVersion(version), version);
     } finally {
       end();
@@ -110,7 +111,8 @@ final class AnalysisConnection implements AutoCloseable {
     begin.execute();
     try {
       int version = readSchema();
-      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
+      Analysis analysis =
+          TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation());
       if (describer == null) {
         describer = new StatementDescriber(connection);
       }
@@ -250,7 +252,7 @@ final class AnalysisConnection implements AutoCloseable {
 
   private void closeConnection() throws SQLException {
     try (connection) {
-      if (patience != null) {
+      if (cancellationHandler != null) {
         CancellationHandler.remove(connection);
       }
     } finally {

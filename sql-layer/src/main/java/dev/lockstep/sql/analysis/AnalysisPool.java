@@ -34,7 +34,7 @@ final class AnalysisPool {
   private static final long WAIT_NANOS = 10_000_000_000L;
 
   /** How often a waiting thread checks for cancellation. */
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   /** Guards the fields below; never held while analysing. */
   private final Object lock = new Object();
@@ -81,15 +81,16 @@ final class AnalysisPool {
    * @throws StatementException from the task, with 53000 if no connection becomes free, or with
    *     57014 on cancellation
    */
-  <T> T use(int characters, Cancellation patience, Work<T> work)
+  <T> T use(int characters, Cancellation cancellation, Work<T> work)
       throws StatementException, SQLException {
     boolean longText = characters > SHORT_CHARACTERS_MAX;
-    AnalysisConnection connection = take(longText, patience);
+    AnalysisConnection connection = take(longText, cancellation);
     try {
-      connection.use(patience);
+      connection.use(cancellation);
       return work.with(connection);
     } catch (SQLException failure) {
-      if (patience.isOver() && SqlErrors.classify(failure).kind() == SqlFailure.Kind.INTERRUPTED) {
+      if (cancellation.isOver()
+          && SqlErrors.classify(failure).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw Refusal.cancelled();
       }
       throw failure;
@@ -99,16 +100,16 @@ final class AnalysisPool {
     }
   }
 
-  private AnalysisConnection take(boolean longText, Cancellation patience)
+  private AnalysisConnection take(boolean longText, Cancellation cancellation)
       throws StatementException, SQLException {
     long deadline = System.nanoTime() + WAIT_NANOS;
     synchronized (lock) {
       awaitUntil(
           () ->
               (!changing && !idle.isEmpty() && !(longText && longTexts == LONG_MAX))
-                  || patience.isOver()
+                  || cancellation.isOver()
                   || deadline - System.nanoTime() <= 0);
-      if (patience.isOver()) {
+      if (cancellation.isOver()) {
         throw Refusal.cancelled();
       }
       if (changing || idle.isEmpty() || (longText && longTexts == LONG_MAX)) {
@@ -182,7 +183,7 @@ final class AnalysisPool {
   private void awaitUntil(BooleanSupplier condition) throws SQLException {
     while (!closed && !condition.getAsBoolean()) {
       try {
-        lock.wait(LOOK_MILLIS);
+        lock.wait(POLL_MILLIS);
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
         throw new SQLException("interrupted while waiting for the analyzer", interrupted);

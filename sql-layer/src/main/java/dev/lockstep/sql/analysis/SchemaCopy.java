@@ -65,10 +65,10 @@ final class SchemaCopy implements AutoCloseable {
    * Copies the schema of {@code source}. Statements on the copy are interrupted when the request is
    * cancelled.
    */
-  static SchemaCopy of(Connection source, Cancellation patience) throws SQLException {
+  static SchemaCopy of(Connection source, Cancellation cancellation) throws SQLException {
     SchemaCopy copy = of(source);
     try {
-      CancellationHandler.install(copy.connection).use(patience);
+      CancellationHandler.install(copy.connection).use(cancellation);
       copy.impatient = true;
       return copy;
     } catch (SQLException | RuntimeException | Error failure) {

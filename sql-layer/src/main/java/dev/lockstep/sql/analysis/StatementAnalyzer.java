@@ -68,20 +68,20 @@ public final class StatementAnalyzer implements AutoCloseable {
   /**
    * Analyses the statements in {@code sql} and caches the result, or returns the cached result. May
    * block on disk I/O, and takes time proportional to the length of the SQL. Stops soon after
-   * {@code patience} signals cancellation.
+   * {@code cancellation} signals cancellation.
    *
    * @throws StatementException if any statement is invalid or refused, so that none may run; with
    *     57014 on cancellation; with 53000 if the analyzer is overloaded
    * @throws SQLException on a fault of this node (see {@code SqlErrors.classify})
    */
-  public Analysis analyze(String sql, Cancellation patience)
+  public Analysis analyze(String sql, Cancellation cancellation)
       throws StatementException, SQLException {
     Analysis known = cached(sql);
     if (known != null) {
       return known;
     }
     AnalysisConnection.Result result =
-        pool.use(sql.length(), patience, connection -> connection.analyze(sql));
+        pool.use(sql.length(), cancellation, connection -> connection.analyze(sql));
     AnalysisCache present = cache;
     if (present.schemaVersion() == result.schemaVersion() && !changesAccess(result.analysis())) {
       present.put(sql, result.analysis());
@@ -343,14 +343,14 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /** Like {@link #describe(String, int)}, but can be cancelled. */
-  public DescribedStatement describe(String sql, int number, Cancellation patience)
+  public DescribedStatement describe(String sql, int number, Cancellation cancellation)
       throws StatementException, SQLException {
     DescribedStatement known = cache.descriptions().get(sql, number);
     if (known != null) {
       return known;
     }
     AnalysisConnection.Description result =
-        pool.use(sql.length(), patience, connection -> connection.describe(sql, number));
+        pool.use(sql.length(), cancellation, connection -> connection.describe(sql, number));
     AnalysisCache present = cache;
     if (present.schemaVersion() == result.schemaVersion()) {
       present.descriptions().put(sql, number, result.statement());

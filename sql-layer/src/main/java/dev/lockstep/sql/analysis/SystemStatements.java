@@ -90,7 +90,7 @@ final class SystemStatements {
         TableNames.of(connection, program.roots(), virtual),
         program.calls(CancelFunction.CANCEL)
             || program.calls(CancelFunction.TERMINATE)
-            || AccessSchema.tellsFile(connection, program)
+            || AccessSchema.revealsFilePath(connection, program)
             || (!program.virtualTables().isEmpty()
                 && !AccessSchema.findVirtualTables(connection)
                     .keySet()

@@ -35,7 +35,7 @@ public final class TextAnalysis {
   }
 
   static Analysis of(
-      String text, Connection connection, StatementCompiler present, Cancellation patience)
+      String text, Connection connection, StatementCompiler present, Cancellation cancellation)
       throws StatementException, SQLException {
     if (text.indexOf('\0') >= 0) {
       // SQLite would silently cut off the statement at the NUL character.
@@ -50,11 +50,11 @@ public final class TextAnalysis {
     List<List<AnalyzedStatement>> byPiece = new ArrayList<>(pieces.size());
     try {
       for (int i = 0; i < pieces.size(); i++) {
-        check(patience);
+        check(cancellation);
         List<AnalyzedStatement> analyzed = present.analyze(pieces.get(i));
         byPiece.add(analyzed);
         if (analyzed.get(0).kind() == StatementKind.DDL && i + 1 < pieces.size()) {
-          analyzeOnCopy(pieces, connection, byPiece, patience);
+          analyzeOnCopy(pieces, connection, byPiece, cancellation);
           break;
         }
       }
@@ -79,8 +79,8 @@ public final class TextAnalysis {
     return byPart.stream().flatMap(List::stream).toList();
   }
 
-  private static void check(Cancellation patience) throws StatementException {
-    if (patience.isOver()) {
+  private static void check(Cancellation cancellation) throws StatementException {
+    if (cancellation.isOver()) {
       throw Refusal.cancelled();
     }
   }
@@ -96,12 +96,12 @@ public final class TextAnalysis {
       List<String> pieces,
       Connection connection,
       List<List<AnalyzedStatement>> byPiece,
-      Cancellation patience)
+      Cancellation cancellation)
       throws StatementException, SQLException {
-    try (SchemaCopy copy = SchemaCopy.of(connection, patience)) {
+    try (SchemaCopy copy = SchemaCopy.of(connection, cancellation)) {
       StatementCompiler compiler = copy.compiler();
       while (true) {
-        check(patience);
+        check(cancellation);
         List<AnalyzedStatement> analyzed = byPiece.get(byPiece.size() - 1);
         if (analyzed.get(0).kind() == StatementKind.DDL) {
           compiler = define(copy, analyzed, compiler);

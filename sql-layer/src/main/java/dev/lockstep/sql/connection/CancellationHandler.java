@@ -13,16 +13,16 @@ public final class CancellationHandler extends ProgressHandler {
    * The number of SQLite VM operations between cancellation checks. That many operations take far
    * less than a millisecond.
    */
-  private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
+  private static final int OPERATIONS_PER_CHECK = 10_000;
 
-  private Cancellation patience = Cancellation.ENDLESS;
+  private Cancellation cancellation = Cancellation.ENDLESS;
 
   private CancellationHandler() {}
 
   /** Installs a handler. Call {@link #remove} before closing the connection. */
   public static CancellationHandler install(Connection connection) throws SQLException {
     CancellationHandler handler = new CancellationHandler();
-    setHandler(connection, OPERATIONS_BETWEEN_LOOKS, handler);
+    setHandler(connection, OPERATIONS_PER_CHECK, handler);
     return handler;
   }
 
@@ -32,15 +32,15 @@ public final class CancellationHandler extends ProgressHandler {
 
   /** Sets the cancellation signal that this handler polls to decide whether to interrupt SQLite. */
   public void use(Cancellation newPatience) {
-    patience = newPatience;
+    cancellation = newPatience;
   }
 
-  public Cancellation patience() {
-    return patience;
+  public Cancellation cancellation() {
+    return cancellation;
   }
 
   @Override
   protected int progress() {
-    return patience.isOver() ? 1 : 0;
+    return cancellation.isOver() ? 1 : 0;
   }
 }

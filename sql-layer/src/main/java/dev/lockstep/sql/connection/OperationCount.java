@@ -13,7 +13,7 @@ final class OperationCount extends ProgressHandler {
    * The number of VM operations between progress callbacks, which is some tens of microseconds of
    * work. The operation count grows in steps of this size.
    */
-  static final int BETWEEN_LOOKS = 1_000;
+  static final int OPERATIONS_PER_CHECK = 1_000;
 
   private volatile boolean stopRequested;
 
@@ -81,7 +81,7 @@ final class OperationCount extends ProgressHandler {
       return 0;
     }
     if (counting) {
-      operations += BETWEEN_LOOKS;
+      operations += OPERATIONS_PER_CHECK;
       if (operations >= operationsMax) {
         return 1;
       }

@@ -15,7 +15,7 @@ final class ReaderProgress extends ProgressHandler {
    * The number of VM operations between progress callbacks. That many operations take far less than
    * a millisecond, but a lookup by key finishes before the first callback.
    */
-  private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
+  private static final int OPERATIONS_PER_CHECK = 10_000;
 
   private volatile boolean interrupted;
 
@@ -27,7 +27,7 @@ final class ReaderProgress extends ProgressHandler {
   void install(Connection connection) throws SQLException {
     sort = null;
     room = null;
-    setHandler(connection, OPERATIONS_BETWEEN_LOOKS, this);
+    setHandler(connection, OPERATIONS_PER_CHECK, this);
   }
 
   /**
@@ -41,7 +41,7 @@ final class ReaderProgress extends ProgressHandler {
       throws SQLException {
     sort = newSort;
     room = newRoom;
-    setHandler(connection, SortForecast.OPERATIONS_BETWEEN_LOOKS, this);
+    setHandler(connection, SortForecast.OPERATIONS_PER_CHECK, this);
   }
 
   static void remove(Connection connection) throws SQLException {
@@ -60,6 +60,6 @@ final class ReaderProgress extends ProgressHandler {
 
   @Override
   protected int progress() {
-    return interrupted || (sort != null && sort.look() && !room.holdSort(sort.bytes())) ? 1 : 0;
+    return interrupted || (sort != null && sort.update() && !room.holdSort(sort.bytes())) ? 1 : 0;
   }
 }

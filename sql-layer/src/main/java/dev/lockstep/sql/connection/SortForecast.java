@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class SortForecast {
   /**
-   * The number of bytecode operations that SQLite executes between two calls of {@code look()}. It
-   * is small enough that at most one row is added to a sort in between.
+   * The number of bytecode operations that SQLite executes between two calls of {@code update()}.
+   * It is small enough that at most one row is added to a sort in between.
    */
-  static final int OPERATIONS_BETWEEN_LOOKS = 8;
+  static final int OPERATIONS_PER_CHECK = 8;
 
   /**
    * The minimum interval between reads of Linux's count of this thread's write calls. SQLite needs
@@ -32,10 +32,10 @@ final class SortForecast {
   private static final long RUN_BYTES_MAX = Connections.READER_CACHE_KIB * 1_024L * 5 / 4;
 
   /**
-   * How many calls of {@code look()} are assumed to occur while SQLite adds one row to a sort. If
+   * How many calls of {@code update()} are assumed to occur while SQLite adds one row to a sort. If
    * there are more, the forecast counts too many rows, and so underestimates the size of each.
    */
-  private static final int LOOKS_OF_A_ROW = 2;
+  private static final int CHECKS_PER_ROW = 2;
 
   private static final String WRITES = "syscw:";
 
@@ -44,10 +44,10 @@ final class SortForecast {
   private long countedNanos = System.nanoTime();
 
   /**
-   * How often {@code look()} has been called since SQLite last wrote a sorted batch of rows to
+   * How often {@code update()} has been called since SQLite last wrote a sorted batch of rows to
    * disk. This indicates how many rows the next batch holds.
    */
-  private long looks;
+  private long checks;
 
   private long bytes;
 
@@ -61,10 +61,10 @@ final class SortForecast {
 
   /**
    * Updates the forecast and returns whether it has risen. Must be called every {@link
-   * #OPERATIONS_BETWEEN_LOOKS} VM operations.
+   * #OPERATIONS_PER_CHECK} VM operations.
    */
-  boolean look() {
-    looks++;
+  boolean update() {
+    checks++;
     if (writes < 0 || System.nanoTime() - countedNanos < COUNT_NANOS) {
       return false;
     }
@@ -74,9 +74,9 @@ final class SortForecast {
       return false;
     }
     long run = (now - writes) * pageBytes;
-    bytes += run > RUN_BYTES_MAX ? run : run / Math.max(1, looks / LOOKS_OF_A_ROW);
+    bytes += run > RUN_BYTES_MAX ? run : run / Math.max(1, checks / CHECKS_PER_ROW);
     writes = now;
-    looks = 0;
+    checks = 0;
     return true;
   }
 

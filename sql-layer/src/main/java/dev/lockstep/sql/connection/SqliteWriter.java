@@ -111,7 +111,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private void prepareOwn() throws SQLException {
     context.begin(0, 0, 0);
     context.stopWhen(operations::isStopping);
-    ProgressHandler.setHandler(connection, OperationCount.BETWEEN_LOOKS, operations);
+    ProgressHandler.setHandler(connection, OperationCount.OPERATIONS_PER_CHECK, operations);
     functions =
         ReplacedFunctions.register(
             connection, context, ReplacedFunctions.Session.OF_THE_CONNECTION);

@@ -26,16 +26,16 @@ final class CaptureTriggers {
   static final String DELETE_PREFIX = PREFIX + "delete_";
 
   private final Connection connection;
-  private final FedTable table;
-  private final List<FedTable.Field> columns;
+  private final CapturedTable table;
+  private final List<CapturedTable.Field> columns;
 
-  private CaptureTriggers(Connection connection, FedTable table) throws SQLException {
+  private CaptureTriggers(Connection connection, CapturedTable table) throws SQLException {
     this.connection = connection;
     this.table = table;
     this.columns = table.columns(connection);
   }
 
-  static void install(Connection connection, FedTable table) throws SQLException {
+  static void install(Connection connection, CapturedTable table) throws SQLException {
     new CaptureTriggers(connection, table).createAll();
   }
 
@@ -109,7 +109,7 @@ final class CaptureTriggers {
   }
 
   private String oldKeyIsTaken(String condition) {
-    List<String> key = FedTable.primaryKey(columns);
+    List<String> key = CapturedTable.primaryKey(columns);
     return key.isEmpty() ? "0" : exists(matches(key, "=", "old") + " AND " + condition);
   }
 

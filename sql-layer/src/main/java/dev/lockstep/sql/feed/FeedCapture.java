@@ -46,7 +46,7 @@ public final class FeedCapture {
   public static FeedCapture install(SqliteWriter writer) throws SQLException {
     FeedCapture capture = new FeedCapture(writer);
     writer.offerFeedFunctions();
-    for (FedTable table : FedTable.read(capture.connection, capture.feeds()).values()) {
+    for (CapturedTable table : CapturedTable.read(capture.connection, capture.feeds()).values()) {
       CaptureTriggers.install(capture.connection, table);
     }
     return capture;

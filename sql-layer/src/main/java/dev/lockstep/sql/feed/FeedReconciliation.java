@@ -27,7 +27,7 @@ public final class FeedReconciliation {
   private final Connection connection;
   private final FeedCapture capture;
   private final List<Feed> feedsBefore;
-  private final Map<String, FedTable> tablesBefore;
+  private final Map<String, CapturedTable> tablesBefore;
   private final boolean editsSchema;
 
   /**
@@ -43,7 +43,7 @@ public final class FeedReconciliation {
     this.capture = capture;
     this.editsSchema = editsSchema;
     this.feedsBefore = capture.feeds();
-    this.tablesBefore = FedTable.read(connection, feedsBefore);
+    this.tablesBefore = CapturedTable.read(connection, feedsBefore);
   }
 
   /**
@@ -103,7 +103,7 @@ public final class FeedReconciliation {
   public void finish(long clockMillis) throws SQLException {
     capture.forgetSchema();
     List<Feed> feeds = capture.feeds();
-    Map<String, FedTable> tables = FedTable.read(connection, feeds);
+    Map<String, CapturedTable> tables = CapturedTable.read(connection, feeds);
     renewTriggers(tables);
     for (Feed feed : feedsBefore) {
       if (!hasNamesake(feeds, feed)) {
@@ -128,31 +128,31 @@ public final class FeedReconciliation {
     return feeds.stream().anyMatch(each -> each.name().equals(feed.name()));
   }
 
-  private void renewTriggers(Map<String, FedTable> tables) throws SQLException {
-    for (FedTable before : tablesBefore.values()) {
+  private void renewTriggers(Map<String, CapturedTable> tables) throws SQLException {
+    for (CapturedTable before : tablesBefore.values()) {
       if (!before.equals(tables.get(before.name()))) {
         CaptureTriggers.remove(connection, before.name());
       }
     }
-    for (FedTable table : tables.values()) {
+    for (CapturedTable table : tables.values()) {
       if (!table.equals(tablesBefore.get(table.name())) || SqlNames.same(table.name(), altered)) {
         CaptureTriggers.install(connection, table);
       }
     }
   }
 
-  private void appendDifferences(Feed feed, Map<String, FedTable> tables) throws SQLException {
+  private void appendDifferences(Feed feed, Map<String, CapturedTable> tables) throws SQLException {
     FeedStorage storage = new FeedStorage(connection, feed);
-    for (FedTable before : tablesBefore.values()) {
+    for (CapturedTable before : tablesBefore.values()) {
       if (before.isIn(feed) && !keepsRows(feed, before, tables.get(before.name()))) {
         storage.appendTruncate(before);
       }
     }
-    for (FedTable table : tables.values()) {
+    for (CapturedTable table : tables.values()) {
       if (!table.isIn(feed)) {
         continue;
       }
-      FedTable before = tablesBefore.get(table.name());
+      CapturedTable before = tablesBefore.get(table.name());
       if (!keepsRows(feed, before, table)) {
         storage.appendSchema(table);
         storage.appendRows(table);
@@ -167,7 +167,7 @@ public final class FeedReconciliation {
    * change. That requires that the feed covers the table both before and after the change, and that
    * the table was not rebuilt.
    */
-  private boolean keepsRows(Feed feed, FedTable before, FedTable after) {
+  private boolean keepsRows(Feed feed, CapturedTable before, CapturedTable after) {
     return before != null
         && after != null
         && before.isIn(feed)

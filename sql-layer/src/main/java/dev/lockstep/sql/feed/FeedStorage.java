@@ -160,11 +160,11 @@ public final class FeedStorage {
             newRow);
   }
 
-  void appendTruncate(FedTable gone) throws SQLException {
+  void appendTruncate(CapturedTable gone) throws SQLException {
     execute(insertion(gone.name(), "truncate", "NULL", "NULL"));
   }
 
-  void appendSchema(FedTable defined) throws SQLException {
+  void appendSchema(CapturedTable defined) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(insertion(defined.name(), "schema", "NULL", "?"))) {
       insert.setString(1, RowJson.schema(defined, defined.columns(connection)));
@@ -176,9 +176,9 @@ public final class FeedStorage {
    * Copies a table's existing rows into the feed as {@code insert} changes, ordered by rowid or
    * primary key.
    */
-  void appendRows(FedTable source) throws SQLException {
+  void appendRows(CapturedTable source) throws SQLException {
     long end = number("max(position)");
-    List<FedTable.Field> columns = source.columns(connection);
+    List<CapturedTable.Field> columns = source.columns(connection);
     List<String> key = source.locator(connection, columns);
     execute(
         "INSERT INTO %s SELECT %s FROM main.%s AS copied NOT INDEXED%s"

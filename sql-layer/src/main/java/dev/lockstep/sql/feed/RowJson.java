@@ -41,7 +41,7 @@ final class RowJson {
    *
    * @param row the name that qualifies the columns, such as {@code new}
    */
-  static String expression(String row, List<FedTable.Field> columns) {
+  static String expression(String row, List<CapturedTable.Field> columns) {
     StringBuilder sql = new StringBuilder("concat(");
     for (int i = 0; i < columns.size(); i++) {
       String name = columns.get(i).name();
@@ -60,7 +60,7 @@ final class RowJson {
    * Returns a table's definition (SQL, columns and indexes) as JSON. A feed stores this JSON in
    * {@code new_row} when it reports a schema change.
    */
-  static String schema(FedTable table, List<FedTable.Field> columns) {
+  static String schema(CapturedTable table, List<CapturedTable.Field> columns) {
     return "{\"sql\":%s,\"columns\":[%s],\"indexes\":%s}"
         .formatted(
             string(table.sql()),
@@ -68,7 +68,7 @@ final class RowJson {
             array(table.indexes()));
   }
 
-  private static String column(FedTable.Field column) {
+  private static String column(CapturedTable.Field column) {
     return "{\"name\":%s,\"type\":%s,\"key\":%s,\"not_null\":%s,\"generated\":%s}"
         .formatted(
             string(column.name()),

@@ -24,7 +24,7 @@ public final class SqliteCheckpoint {
   public record Progress(long walPages, long copiedPages) {}
 
   /** Returns the checkpoint progress cheaply, without copying any pages. */
-  public static Progress look(SqliteWriter writer) throws SQLException {
+  public static Progress progress(SqliteWriter writer) throws SQLException {
     return run(writer.connection(), "NOOP");
   }
 

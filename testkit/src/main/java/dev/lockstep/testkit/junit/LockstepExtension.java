@@ -55,7 +55,7 @@ public final class LockstepExtension
         AfterEachCallback,
         AfterAllCallback,
         ParameterResolver {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final int NODES = 3;
 
   private final int nodeCount;
@@ -138,7 +138,7 @@ public final class LockstepExtension
 
   /** Waits for a leader and returns its id. */
   public String leader() {
-    return started().awaitLeader(PATIENCE);
+    return started().awaitLeader(TIMEOUT);
   }
 
   /** Stops the leader as if its process had been killed, and returns its id. */
@@ -180,7 +180,7 @@ public final class LockstepExtension
     try {
       directory = Files.createTempDirectory("lockstep-test-");
       cluster = LocalCluster.start(directory, nodeCount, settings);
-      cluster.awaitLeader(PATIENCE);
+      cluster.awaitLeader(TIMEOUT);
       dataSource = new LockstepDataSource();
       dataSource.setUrl(cluster.jdbcUrl());
       if (standardMode) {

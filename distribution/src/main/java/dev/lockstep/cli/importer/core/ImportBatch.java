@@ -151,14 +151,15 @@ public final class ImportBatch {
         cause instanceof SQLException failure
             && SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState());
     return new ImportException(
-        place + ": " + cause.getMessage() + (isUnknown ? doubt(place) : rest()), cause);
+        place + ": " + cause.getMessage() + (isUnknown ? unknownOutcomeAdvice(place) : rest()),
+        cause);
   }
 
   /**
    * Returns the advice for a batch whose outcome is unknown: the user must check whether its lines
    * were imported before resuming.
    */
-  private String doubt(SourcePosition place) {
+  private String unknownOutcomeAdvice(SourcePosition place) {
     if (after == After.TAKEN_BACK) {
       return "";
     }

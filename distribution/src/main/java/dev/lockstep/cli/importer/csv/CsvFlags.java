@@ -99,7 +99,7 @@ public final class CsvFlags {
     }
     if (dateFormat != null) {
       try {
-        new GivenDates(dateFormat, true);
+        new DateParser(dateFormat, true);
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
             "--date-format is one such as dd/MM/yyyy, MM/dd/yyyy, dd.MM.yy, serial or number: "

@@ -38,7 +38,7 @@ final class CsvRows implements AutoCloseable {
       if (line > flags.toLine || isFenceEnd(row)) {
         return null;
       }
-      if (line > layout.header().place().line() && line >= flags.fromLine && !isPassedOver(row)) {
+      if (line > layout.header().place().line() && line >= flags.fromLine && !isSkipped(row)) {
         return fitted(row);
       }
     }
@@ -51,7 +51,7 @@ final class CsvRows implements AutoCloseable {
         && CsvLayout.FENCE.equals(row.fields().get(0).text());
   }
 
-  private boolean isPassedOver(CsvRow row) throws ImportException {
+  private boolean isSkipped(CsvRow row) throws ImportException {
     if (!row.isBlank()) {
       return false;
     }

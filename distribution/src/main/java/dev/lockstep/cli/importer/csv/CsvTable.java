@@ -38,7 +38,7 @@ final class CsvTable {
    * Maps a field of the CSV file, by its index, to a table column. {@code meaning} converts the
    * field's text to the column's type.
    */
-  private record Position(int index, TableColumn column, ColumnMeaning meaning) {}
+  private record Position(int index, TableColumn column, ColumnFormat meaning) {}
 
   private static final Pattern TOTAL =
       Pattern.compile(
@@ -73,7 +73,7 @@ final class CsvTable {
       String name = layout.names().get(i);
       TableColumn column = name == null ? null : columns.get(CsvLayout.folded(name));
       if (column != null && !flags.isSkipped(name)) {
-        positions.add(new Position(i, column, new ColumnMeaning(column, flags)));
+        positions.add(new Position(i, column, new ColumnFormat(column, flags)));
       }
     }
     this.hasKey = positions.stream().anyMatch(position -> position.column.isRequired());
@@ -140,8 +140,8 @@ final class CsvTable {
    * import must use the same formats as the first run.
    */
   private Set<String> shownBySkippedRows() throws IOException, ImportException {
-    List<ColumnMeaning> meanings =
-        positions.stream().map(position -> new ColumnMeaning(position.column, flags)).toList();
+    List<ColumnFormat> meanings =
+        positions.stream().map(position -> new ColumnFormat(position.column, flags)).toList();
     try (CsvReader csv = new CsvReader(file, charset, layout.delimiter(), layout.isSpaced())) {
       CsvRow row = csv.next();
       while (row != null && row.place().line() < flags.fromLine) {
@@ -155,7 +155,7 @@ final class CsvTable {
       }
     }
     return meanings.stream()
-        .map(ColumnMeaning::shows)
+        .map(ColumnFormat::shows)
         .collect(Collectors.toCollection(HashSet::new));
   }
 

@@ -145,7 +145,8 @@ final class DumpPlan {
   }
 
   private void see(String sql, SourcePosition place) throws ImportException {
-    DumpWords words = new DumpWords(sql.substring(0, Math.min(HEAD_CHARS, sql.length())));
+    StatementScanner words =
+        new StatementScanner(sql.substring(0, Math.min(HEAD_CHARS, sql.length())));
     String keyword = words.keyword();
     if (keyword.equals("USE")
         || (keyword.equals("CREATE") || keyword.equals("DROP"))
@@ -155,8 +156,8 @@ final class DumpPlan {
     }
     switch (keyword) {
       case "CREATE" -> {
-        create(new DumpWords(sql), place);
-        DumpWords whole = new DumpWords(sql);
+        create(new StatementScanner(sql), place);
+        StatementScanner whole = new StatementScanner(sql);
         hasActions |= whole.skipTo("REFERENCES") && whole.skipTo("CASCADE", "SET");
       }
       case "DROP" -> {
@@ -228,7 +229,7 @@ final class DumpPlan {
     return false;
   }
 
-  private void change(String keyword, DumpWords words, SourcePosition place) {
+  private void change(String keyword, StatementScanner words, SourcePosition place) {
     boolean replaces = words.skip("OR") && words.keyword().equals("REPLACE");
     words.skip("INTO");
     words.skip("FROM");
@@ -241,7 +242,7 @@ final class DumpPlan {
     useRead(words);
   }
 
-  private void create(DumpWords words, SourcePosition place) throws ImportException {
+  private void create(StatementScanner words, SourcePosition place) throws ImportException {
     words.take();
     if (words.skip("TEMP") || words.skip("TEMPORARY")) {
       return;
@@ -278,7 +279,7 @@ final class DumpPlan {
    * Records the tables that the statement reads, found by looking at the name after each FROM and
    * JOIN.
    */
-  private void useRead(DumpWords words) {
+  private void useRead(StatementScanner words) {
     while (words.skipTo("FROM", "JOIN")) {
       String table = words.name();
       readsRows |= !SqlNames.lower(table).startsWith("sqlite_");

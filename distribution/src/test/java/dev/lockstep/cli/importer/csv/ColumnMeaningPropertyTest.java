@@ -75,7 +75,7 @@ final class ColumnMeaningPropertyTest {
 
   /** The values; none if they were refused. */
   private static List<Object> read(String type, char delimiter, List<String> texts) {
-    ColumnMeaning meaning = new ColumnMeaning(new TableColumn("c", type, false), new CsvFlags());
+    ColumnFormat meaning = new ColumnFormat(new TableColumn("c", type, false), new CsvFlags());
     List<Object> values = new ArrayList<>();
     try {
       for (String text : texts) {

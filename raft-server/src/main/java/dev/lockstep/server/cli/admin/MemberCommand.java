@@ -48,7 +48,7 @@ public final class MemberCommand implements Runnable {
   /** How long an election may take. */
   private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   @Spec private CommandSpec spec;
 
@@ -234,7 +234,7 @@ public final class MemberCommand implements Runnable {
           throw e;
         }
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
@@ -261,7 +261,7 @@ public final class MemberCommand implements Runnable {
                 + waitSeconds
                 + " s; the cluster continues, see 'lockstep member list'");
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 

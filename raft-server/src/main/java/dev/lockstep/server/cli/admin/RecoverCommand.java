@@ -57,7 +57,7 @@ public final class RecoverCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try {
       SqliteLibrary.require(data);
-      QuorumLossRecovery.Survivor survivor = QuorumLossRecovery.look(data);
+      QuorumLossRecovery.Survivor survivor = QuorumLossRecovery.inspect(data);
       out.println(
           "node "
               + survivor.node()

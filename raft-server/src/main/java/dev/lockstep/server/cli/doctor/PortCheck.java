@@ -16,7 +16,7 @@ final class PortCheck {
   private final Map<String, String> reports;
 
   /** Nodes already reported as down, whose unreachable ports are not reported again. */
-  private final Set<String> gone;
+  private final Set<String> downNodes;
 
   /**
    * Creates the check.
@@ -27,12 +27,12 @@ final class PortCheck {
   PortCheck(Findings findings, Set<String> silent, Map<String, String> reports) {
     this.findings = findings;
     this.reports = reports;
-    this.gone = new HashSet<>(silent);
+    this.downNodes = new HashSet<>(silent);
     reports.values().stream()
         .flatMap(String::lines)
         .map(PortCheck::parts)
         .filter(parts -> parts.length == 3 && parts[2].equals(PeerPorts.REACHED))
-        .forEach(parts -> gone.remove(parts[0]));
+        .forEach(parts -> downNodes.remove(parts[0]));
   }
 
   /** Splits a report line into node, address and result. */
@@ -44,7 +44,7 @@ final class PortCheck {
   void fromHere(List<ClusterMember> members) throws InterruptedException {
     Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
     members.stream()
-        .filter(member -> !gone.contains(member.id()))
+        .filter(member -> !downNodes.contains(member.id()))
         .forEach(
             member ->
                 owners.put(
@@ -67,7 +67,7 @@ final class PortCheck {
     if (all) {
       findings.good(
           "ports",
-          gone.isEmpty()
+          downNodes.isEmpty()
               ? "all ports for nodes answer from here"
               : "the other ports for nodes answer from here");
     }
@@ -79,7 +79,9 @@ final class PortCheck {
     for (Map.Entry<String, String> report : reports.entrySet()) {
       for (String line : report.getValue().lines().toList()) {
         String[] parts = parts(line);
-        if (parts.length == 3 && !parts[2].equals(PeerPorts.REACHED) && !gone.contains(parts[0])) {
+        if (parts.length == 3
+            && !parts[2].equals(PeerPorts.REACHED)
+            && !downNodes.contains(parts[0])) {
           all = false;
           findings.bad(
               "ports",

@@ -50,7 +50,7 @@ public final class EntryLog implements AutoCloseable {
    */
   private boolean unconfirmed;
 
-  private boolean writtenSinceLook = true;
+  private boolean writtenSinceCheck = true;
   private long idleSinceNanos;
 
   private EntryLog(Disk disk, SegmentAllocator supply) {
@@ -202,7 +202,7 @@ public final class EntryLog implements AutoCloseable {
     firstIndex = firstKept;
     lastIndex = index + entries.size() - 1;
     unconfirmed = !entries.isEmpty();
-    writtenSinceLook = true;
+    writtenSinceCheck = true;
     writable = true;
   }
 
@@ -237,8 +237,8 @@ public final class EntryLog implements AutoCloseable {
       if (!writable) {
         return;
       }
-      if (writtenSinceLook) {
-        writtenSinceLook = false;
+      if (writtenSinceCheck) {
+        writtenSinceCheck = false;
         idleSinceNanos = nowNanos;
       } else if (nowNanos - idleSinceNanos >= IDLE_NANOS) {
         confirm();

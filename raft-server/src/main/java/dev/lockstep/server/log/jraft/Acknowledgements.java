@@ -19,7 +19,7 @@ final class Acknowledgements {
   private final Map<PeerId, Long> indexes = new ConcurrentHashMap<>();
 
   /** Records the current progress of the followers. */
-  void look(List<PeerId> others, ReplicatorGroup replicators, long committedIndex) {
+  void poll(List<PeerId> others, ReplicatorGroup replicators, long committedIndex) {
     indexes.keySet().retainAll(others);
     for (PeerId other : others) {
       ThreadId replicator = replicators.getReplicator(other);

@@ -8,7 +8,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Runs snapshots, leadership transfers and configuration changes on the log's background thread, because these calls may block on SOFAJRaft's locks. Thread-safe. */
+/**
+ * Runs snapshots, leadership transfers and configuration changes on the log's background thread,
+ * because these calls may block on SOFAJRaft's locks. Thread-safe.
+ */
 final class AdminTasks {
   private final LogOptions options;
   private final ScheduledExecutorService background;

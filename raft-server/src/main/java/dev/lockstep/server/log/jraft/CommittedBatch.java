@@ -26,7 +26,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
   private long givenBytes;
   private long commandBytes;
   private long lastIndex;
-  private boolean standsOnGiven;
+  private boolean atDeliveredEntry;
   private boolean ended;
 
   CommittedBatch(com.alipay.sofa.jraft.Iterator engine, EntryStorage log) {
@@ -39,10 +39,10 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
    * Returns false if no entries are left.
    */
   boolean begin() {
-    if (standsOnGiven) {
+    if (atDeliveredEntry) {
       engine.commit();
       engine.next();
-      standsOnGiven = false;
+      atDeliveredEntry = false;
     }
     given = 0;
     givenBytes = 0;
@@ -59,9 +59,9 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     if (ended || given >= ENTRIES_MAX || givenBytes >= BYTES_MAX) {
       return false;
     }
-    if (standsOnGiven) {
+    if (atDeliveredEntry) {
       engine.next();
-      standsOnGiven = false;
+      atDeliveredEntry = false;
     }
     // End the batch at the first entry that is not yet on this member's disk. The next batch waits
     // for that entry.
@@ -81,7 +81,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     given++;
     givenBytes += command.length;
     commandBytes += command.length;
-    standsOnGiven = true;
+    atDeliveredEntry = true;
     return new CommittedEntry(lastIndex, engine.getTerm(), command, proposal);
   }
 
@@ -107,9 +107,8 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
 
   /** Tells SOFAJRaft that nothing of this batch is applied and that this member must stop. */
   void fail(String reason) {
-    boolean standsOnWaiting = !standsOnGiven && engine.hasNext();
+    boolean atPendingEntry = !atDeliveredEntry && engine.hasNext();
     engine.setErrorAndRollback(
-        Math.max(1, given + (standsOnWaiting ? 1 : 0)),
-        new Status(RaftError.ESTATEMACHINE, reason));
+        Math.max(1, given + (atPendingEntry ? 1 : 0)), new Status(RaftError.ESTATEMACHINE, reason));
   }
 }

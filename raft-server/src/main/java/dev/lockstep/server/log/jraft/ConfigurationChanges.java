@@ -12,13 +12,16 @@ import dev.lockstep.server.log.jraft.transport.Peers;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes the voters and learners of the Raft group. Refuses to remove voters if no live majority would remain. Thread-safe. */
+/**
+ * Changes the voters and learners of the Raft group. Refuses to remove voters if no live majority
+ * would remain. Thread-safe.
+ */
 final class ConfigurationChanges {
   /**
    * Before removing voters, the leader waits to see whether a majority of the remaining voters is
    * alive. This is the longest such wait. It is shorter than the timeouts for membership changes.
    */
-  private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
+  private static final int LIVENESS_WAIT_MILLIS_MAX = 5_000;
 
   private final LogOptions options;
   private final RaftNode node;
@@ -41,13 +44,13 @@ final class ConfigurationChanges {
   }
 
   void change(Configuration next, Completion completion) {
-    if (!takesVotesAway(next)) {
+    if (!removesVoters(next)) {
       node.changePeers(next, status -> AdminTasks.complete(completion, status));
       return;
     }
     // Wait before counting the live members: a peer that has just connected or disconnected counts
     // as alive for one election timeout.
-    int waitMillis = Math.min(options.electionTimeoutMillis(), LOOK_FOR_MAJORITY_MILLIS_MAX);
+    int waitMillis = Math.min(options.electionTimeoutMillis(), LIVENESS_WAIT_MILLIS_MAX);
     tasks.submit(
         completion,
         waitMillis,
@@ -62,7 +65,7 @@ final class ConfigurationChanges {
         });
   }
 
-  private boolean takesVotesAway(Configuration next) {
+  private boolean removesVoters(Configuration next) {
     return members()
         .map(present -> !next.getPeers().containsAll(Peers.peers(present.voters())))
         .orElse(false);

@@ -44,11 +44,12 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   private final StateMachine machine;
   private final EngineStorage storage;
   private final Peers peers;
-  private final StatusTracker board;
+  private final StatusTracker statusTracker;
   private final Executor copier;
   private final SnapshotRules snapshots;
   private final Runnable snapshotDue;
-  private final ApplyThrottle pace = new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
+  private final ApplyThrottle throttle =
+      new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
 
   /**
    * The size of the state machine's data in bytes. Cached to avoid a system call for each batch of
@@ -79,14 +80,14 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
       StateMachine machine,
       EngineStorage storage,
       Peers peers,
-      StatusTracker board,
+      StatusTracker statusTracker,
       Executor copier,
       SnapshotRules snapshots,
       Runnable snapshotDue) {
     this.machine = machine;
     this.storage = storage;
     this.peers = peers;
-    this.board = board;
+    this.statusTracker = statusTracker;
     this.copier = copier;
     this.snapshots = snapshots;
     this.snapshotDue = snapshotDue;
@@ -129,8 +130,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
 
   @Override
   public void onApply(Iterator engine) {
-    LogStatus status = board.get();
-    pace.await(!status.leads() && !status.leader().isEmpty(), machine.wasRead());
+    LogStatus status = statusTracker.get();
+    throttle.await(!status.leads() && !status.leader().isEmpty(), machine.wasRead());
     CommittedBatch batch = new CommittedBatch(engine, storage.log());
     try {
       skipApplied(engine);
@@ -265,14 +266,14 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
 
   @Override
   public void onLeaderStart(long term) {
-    board.set(new LogStatus(Role.LEADER, term, peers.memberOf(peers.self())));
+    statusTracker.set(new LogStatus(Role.LEADER, term, peers.memberOf(peers.self())));
     guarded("leadershipGained", () -> machine.leadershipGained(term));
   }
 
   @Override
   public void onLeaderStop(Status status) {
-    LogStatus now = new LogStatus(Role.FOLLOWER, board.get().term(), "");
-    board.set(now);
+    LogStatus now = new LogStatus(Role.FOLLOWER, statusTracker.get().term(), "");
+    statusTracker.set(now);
     guarded("leadershipLost", () -> machine.leadershipLost(now));
   }
 
@@ -287,7 +288,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   private void following(String leader, long term) {
-    board.set(new LogStatus(Role.FOLLOWER, term, leader));
+    statusTracker.set(new LogStatus(Role.FOLLOWER, term, leader));
     guarded("leaderChanged", () -> machine.leaderChanged(leader, term));
   }
 
@@ -301,7 +302,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     Throwable cause = failure;
     String reason = cause == null ? e.getStatus().toString() : e.getStatus() + ": " + cause;
     LOG.error("this member stops: {}", reason, cause == null ? e : cause);
-    board.set(new LogStatus(Role.STOPPED, board.get().term(), ""));
+    statusTracker.set(new LogStatus(Role.STOPPED, statusTracker.get().term(), ""));
     try {
       machine.stopped(reason);
     } catch (RuntimeException unexpected) {

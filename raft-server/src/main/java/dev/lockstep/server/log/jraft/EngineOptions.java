@@ -51,7 +51,7 @@ final class EngineOptions {
       Peers peers,
       EngineCallbacks callbacks,
       EngineStorage storage,
-      TransferThrottle pace) {
+      TransferThrottle throttle) {
     engine.setFsm(callbacks);
     engine.setInitialConf(
         options.beginning() == LogOptions.Beginning.TOGETHER
@@ -66,7 +66,7 @@ final class EngineOptions {
     // Disable SOFAJRaft's periodic snapshots. Lockstep triggers snapshots according to
     // SnapshotRules.
     engine.setSnapshotIntervalSecs(0);
-    engine.setSnapshotThrottle(new SnapshotRateLimiter(pace));
+    engine.setSnapshotThrottle(new SnapshotRateLimiter(throttle));
     // SOFAJRaft's CLI service would let anyone who reaches the port change the membership.
     engine.setDisableCli(true);
     engine.setEnableMetrics(false);

@@ -10,18 +10,26 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** On the leader, records which entries the followers have acknowledged, and logs when a follower stops or resumes responding. Used only by the log's background thread. */
+/**
+ * On the leader, records which entries the followers have acknowledged, and logs when a follower
+ * stops or resumes responding. Used only by the log's background thread.
+ */
 final class FollowerMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerMonitor.class);
 
-  private final SilentMembers silent = new SilentMembers();
+  private final FollowerOutages outages = new FollowerOutages();
   private final LogOptions options;
   private final RaftNode node;
   private final Peers peers;
   private final RaftRpcClient connections;
   private final Acknowledgements acknowledgements;
 
-  FollowerMonitor(LogOptions options, RaftNode node, Peers peers, RaftRpcClient connections, Acknowledgements acknowledgements) {
+  FollowerMonitor(
+      LogOptions options,
+      RaftNode node,
+      Peers peers,
+      RaftRpcClient connections,
+      Acknowledgements acknowledgements) {
     this.options = options;
     this.node = node;
     this.peers = peers;
@@ -29,17 +37,17 @@ final class FollowerMonitor {
     this.acknowledgements = acknowledgements;
   }
 
-  void look() {
+  void poll() {
     try {
       List<PeerId> others = new ArrayList<>(node.listPeers());
       others.remove(peers.self());
-      acknowledgements.look(others, connections.replicators(), node.getLastCommittedIndex());
-      silent
-          .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
-          .forEach(news -> LOG.warn("{}: {}", options.group(), news));
+      acknowledgements.poll(others, connections.replicators(), node.getLastCommittedIndex());
+      outages
+          .poll(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
+          .forEach(message -> LOG.warn("{}: {}", options.group(), message));
     } catch (IllegalStateException e) {
       // This member is not the leader: SOFAJRaft lists peers only on the leader.
-      silent.forget();
+      outages.forget();
     }
   }
 

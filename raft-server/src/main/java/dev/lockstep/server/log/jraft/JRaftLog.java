@@ -84,13 +84,13 @@ public final class JRaftLog implements ReplicatedLog {
 
   private final LogOptions options;
   private final Peers peers;
-  private final StatusTracker board = new StatusTracker();
+  private final StatusTracker statusTracker = new StatusTracker();
   private final PendingProposals proposals;
   private final PendingReads reads = new PendingReads();
   private final ScheduledThreadPoolExecutor background;
   private final ThreadPoolExecutor copier;
   private final StateMachine machine;
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
   private final PeerServer server;
   private final EngineCallbacks callbacks;
   private final EngineStorage storage;
@@ -101,13 +101,13 @@ public final class JRaftLog implements ReplicatedLog {
   private final FollowerMonitor followers;
 
   /** Used only by the thread that runs {@link #sweep}. */
-  private final StalledMembers stalled;
+  private final ReplicationWatchdog watchdog;
 
   private final Acknowledgements acknowledgements = new Acknowledgements();
 
   private final RaftRpcClient connections;
-  private final EventLoop alarms;
-  private final ReadIndexBatcher readRounds;
+  private final EventLoop timer;
+  private final ReadIndexBatcher readBatcher;
   private final Runnable whenPeerCloses;
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -121,11 +121,12 @@ public final class JRaftLog implements ReplicatedLog {
   private JRaftLog(LogOptions options, StateMachine machine, PeerAccess access) throws IOException {
     this.options = options;
     this.machine = machine;
-    this.pace = new TransferThrottle(options.snapshots().bytesPerSecond());
+    this.throttle = new TransferThrottle(options.snapshots().bytesPerSecond());
     this.peers = new Peers(options);
     this.proposals =
         new PendingProposals(
-            options.proposalsMax(), new ProposalBatcher(this::give, this::after, System::nanoTime));
+            options.proposalsMax(),
+            new ProposalBatcher(this::enqueue, this::after, System::nanoTime));
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
     this.background =
@@ -147,7 +148,7 @@ public final class JRaftLog implements ReplicatedLog {
             machine,
             storage,
             peers,
-            board,
+            statusTracker,
             copier,
             options.snapshots(),
             () -> snapshot(failure -> {}));
@@ -155,9 +156,9 @@ public final class JRaftLog implements ReplicatedLog {
         new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
     this.configuration = new ConfigurationChanges(options, node, tasks);
-    this.leadership = new LeadershipChanges(options, node, peers, board);
+    this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
     MemberOptions engine = engineOptions();
-    this.stalled = new StalledMembers(node, engine);
+    this.watchdog = new ReplicationWatchdog(node, engine);
     if (!start(engine)) {
       shutDownFailedStart();
       Throwable cause = storage.refusal() != null ? storage.refusal() : callbacks.failure();
@@ -174,21 +175,21 @@ public final class JRaftLog implements ReplicatedLog {
     engine.started();
     this.connections = engine.client();
     this.followers = new FollowerMonitor(options, node, peers, connections, acknowledgements);
-    this.alarms = connections.eventLoop();
-    this.readRounds = new ReadIndexBatcher(node, alarms);
-    callbacks.whenApplied(readRounds::applied);
+    this.timer = connections.eventLoop();
+    this.readBatcher = new ReadIndexBatcher(node, timer);
+    callbacks.whenApplied(readBatcher::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
       Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
       LOG.warn("{} counts with itself alone: {}", options.member(), alone);
     }
-    LeaderFailureDetector watch =
+    LeaderFailureDetector failureDetector =
         new LeaderFailureDetector(
             this::status,
-            this::stand,
+            this::startElection,
             peers,
             background,
             options.electionTimeoutMillis() / TURNS_IN_ELECTION_TIMEOUT);
-    this.whenPeerCloses = watch::connectionClosed;
+    this.whenPeerCloses = failureDetector::connectionClosed;
     server.addWhenClosed(whenPeerCloses);
     callbacks.started(node::onError);
     storage.log().whenBroken(this::stopMember);
@@ -250,7 +251,7 @@ public final class JRaftLog implements ReplicatedLog {
     MemberOptions engine =
         new MemberOptions(
             options.qualifiedGroup(), server, greeting, () -> !node.lacksAcknowledged());
-    EngineOptions.fill(engine, options, peers, callbacks, storage, pace);
+    EngineOptions.fill(engine, options, peers, callbacks, storage, throttle);
     return engine;
   }
 
@@ -292,20 +293,20 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   private void sweep() {
-    stalled.look();
+    watchdog.poll();
     reads.failLate();
-    readRounds.beginIfDue();
+    readBatcher.beginIfDue();
     proposals.sweep();
-    followers.look();
+    followers.poll();
     leadership.refreshStatus();
   }
 
   /** Starts an election, unless the log is closing or the disk is full. */
-  private long stand(long term) {
+  private long startElection(long term) {
     if (refusing || !callbacks.hasRoom()) {
       return term;
     }
-    return leadership.stand(term);
+    return leadership.startElection(term);
   }
 
   /** Returns the underlying SOFAJRaft node, for tests. */
@@ -323,7 +324,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public void propose(long term, Proposal proposal) {
-    LogStatus status = board.get();
+    LogStatus status = statusTracker.get();
     if (refusing || status.role() == LogStatus.Role.STOPPED) {
       proposal.failed(EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
@@ -360,37 +361,37 @@ public final class JRaftLog implements ReplicatedLog {
    */
   private void after(long nanos, Runnable task) {
     try {
-      var unused = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
+      var unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
       LOG.debug("no alarm: the next sweep lets the proposals pass", e);
     }
   }
 
-  private void give(List<PendingProposal> group) {
-    TaskQueue.give(node, group, open -> connections.announce(open.command.length));
+  private void enqueue(List<PendingProposal> group) {
+    TaskQueue.enqueue(node, group, open -> connections.announce(open.command.length));
   }
 
   @Override
   public void readIndex(ReadIndexCompletion completion) {
     PendingReads.OpenRead read = reads.add(completion);
-    if (refusing || board.get().role() == LogStatus.Role.STOPPED) {
+    if (refusing || statusTracker.get().role() == LogStatus.Role.STOPPED) {
       read.end(-1, EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
-    readRounds.add(read);
+    readBatcher.add(read);
   }
 
   @Override
   public void leasedReadIndex(ReadIndexCompletion completion) {
-    long index = refusing || !board.get().leads() ? -1 : node.leasedIndex();
+    long index = refusing || !statusTracker.get().leads() ? -1 : node.leasedIndex();
     if (index < 0) {
       readIndex(completion);
       return;
     }
-    if (readRounds.isApplied(index)) {
+    if (readBatcher.isApplied(index)) {
       completion.completed(index, null);
     } else {
-      readRounds.whenApplied(index, List.of(reads.add(completion)));
+      readBatcher.whenApplied(index, List.of(reads.add(completion)));
     }
     if (node.lease().takeRenewal()) {
       readIndex((renewed, failure) -> {});
@@ -404,7 +405,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public LogStatus status() {
-    return board.get();
+    return statusTracker.get();
   }
 
   @Override
@@ -429,12 +430,13 @@ public final class JRaftLog implements ReplicatedLog {
   public void snapshot(Completion completion) {
     // Request the snapshot on the background thread, because the call may block on SOFAJRaft's
     // locks or on its full queue.
-    tasks.submit(completion, () -> node.snapshot(status -> AdminTasks.complete(completion, status)));
+    tasks.submit(
+        completion, () -> node.snapshot(status -> AdminTasks.complete(completion, status)));
   }
 
   @Override
   public void transferLeadership(String targetMember, Completion completion) {
-    tasks.submit(completion, () -> completion.completed(leadership.handOver(targetMember)));
+    tasks.submit(completion, () -> completion.completed(leadership.transfer(targetMember)));
   }
 
   @Override
@@ -450,13 +452,13 @@ public final class JRaftLog implements ReplicatedLog {
   @Override
   public void name(List<LogOptions.Member> members) {
     peers.name(members);
-    connections.recognize();
-    server.introduceAnew();
+    connections.verifyClusterIdentity();
+    server.repeatHandshake();
   }
 
   @Override
   public boolean ranOutOfRoom() {
-    return storage.isOutOfRoom();
+    return storage.isDiskFull();
   }
 
   @Override
@@ -485,23 +487,23 @@ public final class JRaftLog implements ReplicatedLog {
       return;
     }
     try {
-      if (graceful && board.get().leads()) {
+      if (graceful && statusTracker.get().leads()) {
         drain();
         boolean alone = members().map(known -> known.voters().size() == 1).orElse(false);
-        LogFailure failure = alone ? null : leadership.handOver("");
+        LogFailure failure = alone ? null : leadership.transfer("");
         if (failure != null) {
           LOG.info("{}: the leadership was not handed over: {}", options.group(), failure);
         }
       }
       refusing = true;
-      pace.end();
+      throttle.end();
       machine.closing();
       shutDown();
     } finally {
       LogFailure end = new LogFailure(Kind.UNKNOWN, "the log was closed");
       proposals.failAll(end);
       reads.failAll(EngineFailures.stopped("the log was closed"));
-      board.set(new LogStatus(LogStatus.Role.STOPPED, board.get().term(), ""));
+      statusTracker.set(new LogStatus(LogStatus.Role.STOPPED, statusTracker.get().term(), ""));
       closed.countDown();
     }
   }
@@ -537,5 +539,4 @@ public final class JRaftLog implements ReplicatedLog {
       Thread.currentThread().interrupt();
     }
   }
-
 }

@@ -30,9 +30,9 @@ final class LeaderFailureDetector {
    * How many times the leader's port is probed. The port of a dying process may close slightly
    * later than its connections.
    */
-  private static final int LOOKS = 6;
+  private static final int CHECKS = 6;
 
-  private static final int LOOK_MILLIS = 50;
+  private static final int POLL_MILLIS = 50;
   private static final int CONNECT_MILLIS = 100;
 
   /**
@@ -57,7 +57,7 @@ final class LeaderFailureDetector {
      * @return {@code term}, unless the member had already moved on to another term; in that case,
      *     that term
      */
-    long stand(long term);
+    long startElection(long term);
   }
 
   /**
@@ -84,27 +84,27 @@ final class LeaderFailureDetector {
    * closed.
    */
   void connectionClosed() {
-    if (looking.compareAndSet(false, true) && !later(() -> look(LOOKS), 0)) {
+    if (looking.compareAndSet(false, true) && !later(() -> check(CHECKS), 0)) {
       looking.set(false);
     }
   }
 
-  private void look(int looks) {
+  private void check(int checks) {
     LogStatus status = known.get();
     Endpoint leader = addressOfLeader(status);
     boolean dead = leader != null && refusesConnections(leader);
-    boolean again = !dead && leader != null && looks > 1;
-    if (again && later(() -> look(looks - 1), LOOK_MILLIS)) {
+    boolean again = !dead && leader != null && checks > 1;
+    if (again && later(() -> check(checks - 1), POLL_MILLIS)) {
       return;
     }
     looking.set(false);
     if (dead) {
       int rank = peers.rankWithout(status.leader());
-      later(() -> stand(status.term(), status.leader(), ATTEMPTS), rank * staggerMillis);
+      later(() -> startElection(status.term(), status.leader(), ATTEMPTS), rank * staggerMillis);
     }
   }
 
-  private void stand(long term, String dead, int attempts) {
+  private void startElection(long term, String dead, int attempts) {
     LogStatus status = known.get();
     boolean replaced = !status.leader().isEmpty() && !status.leader().equals(dead);
     if (replaced
@@ -113,11 +113,11 @@ final class LeaderFailureDetector {
       return;
     }
     LOG.info("the leader {} is gone: this member stands for election", dead);
-    long current = candidate.stand(term);
+    long current = candidate.startElection(term);
     if (current > term && attempts > 1) {
       // Another member has already started an election, and may yet win it. Wait before trying
       // again.
-      later(() -> stand(current, dead, attempts - 1), 2 * staggerMillis);
+      later(() -> startElection(current, dead, attempts - 1), 2 * staggerMillis);
     }
   }
 

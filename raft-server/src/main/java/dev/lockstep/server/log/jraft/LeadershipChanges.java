@@ -15,18 +15,20 @@ import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.request.EngineFailures;
 import dev.lockstep.server.log.jraft.transport.Peers;
 
-/** Starts elections, transfers leadership, and keeps the recorded leader up to date. Thread-safe. */
+/**
+ * Starts elections, transfers leadership, and keeps the recorded leader up to date. Thread-safe.
+ */
 final class LeadershipChanges {
   private final LogOptions options;
   private final RaftNode node;
   private final Peers peers;
-  private final StatusTracker board;
+  private final StatusTracker statusTracker;
 
-  LeadershipChanges(LogOptions options, RaftNode node, Peers peers, StatusTracker board) {
+  LeadershipChanges(LogOptions options, RaftNode node, Peers peers, StatusTracker statusTracker) {
     this.options = options;
     this.node = node;
     this.peers = peers;
-    this.board = board;
+    this.statusTracker = statusTracker;
   }
 
   /**
@@ -35,7 +37,7 @@ final class LeadershipChanges {
    *
    * @return the member's current term if it rejected the message, otherwise {@code term}
    */
-  long stand(long term) {
+  long startElection(long term) {
     TimeoutNowRequest now =
         TimeoutNowRequest.newBuilder()
             .setGroupId(options.qualifiedGroup())
@@ -53,12 +55,12 @@ final class LeadershipChanges {
    *
    * @return the failure, or null on success
    */
-  LogFailure handOver(String targetMember) {
+  LogFailure transfer(String targetMember) {
     PeerId target = targetMember.isEmpty() ? PeerId.ANY_PEER : peers.peerOf(targetMember);
     if (target == null) {
       return new LogFailure(Kind.FAILED, targetMember + " is not a member");
     }
-    if (!board.get().leads()) {
+    if (!statusTracker.get().leads()) {
       return new LogFailure(Kind.NOT_LEADER, "does not lead");
     }
     if (target.equals(peers.self())) {
@@ -73,21 +75,21 @@ final class LeadershipChanges {
     }
     // SOFAJRaft abandons the transfer after one election timeout, and this member then resumes
     // leading.
-    long patience = 2L * options.electionTimeoutMillis();
-    board.await(status -> !status.leads(), patience);
-    LogStatus after = board.await(status -> !status.leader().isEmpty(), patience);
+    long timeoutMillis = 2L * options.electionTimeoutMillis();
+    statusTracker.await(status -> !status.leads(), timeoutMillis);
+    LogStatus after = statusTracker.await(status -> !status.leader().isEmpty(), timeoutMillis);
     boolean done = !after.leader().isEmpty() && !after.leads();
     return done ? null : new LogFailure(Kind.FAILED, "no other member took over in time");
   }
 
   void refreshStatus() {
-    LogStatus known = board.get();
+    LogStatus known = statusTracker.get();
     // Ask SOFAJRaft who the leader is, in case the recorded status is stale. Its notifications
     // arrive on the apply thread, which is blocked while the disk is full.
     if (known.leads() && !node.isLeader(false)) {
-      board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
+      statusTracker.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
     } else if (known.role() == LogStatus.Role.FOLLOWER && !known.leader().equals(leader())) {
-      board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
+      statusTracker.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
     }
   }
 

@@ -28,7 +28,7 @@ public final class StateDownload {
 
   private final AdminClient client;
   private final String sender;
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
   private final Progress progress;
 
   /** Receives progress reports. */
@@ -49,10 +49,10 @@ public final class StateDownload {
    * @param sender the sending node's name, for error messages
    */
   public StateDownload(
-      AdminClient client, String sender, TransferThrottle pace, Progress progress) {
+      AdminClient client, String sender, TransferThrottle throttle, Progress progress) {
     this.client = client;
     this.sender = sender;
-    this.pace = pace;
+    this.throttle = throttle;
     this.progress = progress;
   }
 
@@ -92,7 +92,7 @@ public final class StateDownload {
           }
           return stateOf(part);
         }
-        pace.pass(part.bytes().length);
+        throttle.pass(part.bytes().length);
       }
     }
   }

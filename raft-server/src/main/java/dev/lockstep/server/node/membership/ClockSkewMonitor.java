@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClockSkewMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
-  private static final int LOOK_MILLIS = 1_000;
+  private static final int POLL_MILLIS = 1_000;
   private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long FOLLOWER_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final int CLOSE_MILLIS = 2_000;
@@ -70,14 +70,14 @@ public final class ClockSkewMonitor implements AutoCloseable {
   private void run() {
     try {
       do {
-        look();
-      } while (!closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS));
+        checkClocks();
+      } while (!closing.await(POLL_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       // close() has interrupted this thread, so let it exit.
     }
   }
 
-  private void look() {
+  private void checkClocks() {
     try {
       if (isDue()) {
         compare();

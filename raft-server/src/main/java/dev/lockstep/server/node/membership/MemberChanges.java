@@ -135,7 +135,7 @@ public final class MemberChanges implements Membership {
   private void move(ClusterMember member) throws MemberChangeException {
     checkAddress(member);
     ClusterMember answering = answering(member, statusThere(member));
-    checkGone(required(founded(members.list()), member.id()), answering);
+    checkStopped(required(founded(members.list()), member.id()), answering);
     ledger.write(
         members.identity().clusterId(),
         list -> {
@@ -177,7 +177,8 @@ public final class MemberChanges implements Membership {
    * Rejects an address change while the member still runs at its old address. The two processes
    * would otherwise keep replacing each other in the member list.
    */
-  private void checkGone(ClusterMember former, ClusterMember moved) throws MemberChangeException {
+  private void checkStopped(ClusterMember former, ClusterMember moved)
+      throws MemberChangeException {
     PeerStatus there = statusOf(former);
     boolean runs =
         there.isFrom(former.id(), members.identity().clusterId())

@@ -46,16 +46,16 @@ sealed interface MemberPlan {
     if (!leaving.isEmpty()) {
       return Optional.of(remove(leaving, present, self));
     }
-    Set<Address> strangers = strangers(agreed, present);
+    Set<Address> unlisted = unlisted(agreed, present);
     List<ClusterMember> waiting =
         withRole(agreed, Role.VOTER).stream()
             .filter(member -> !present.voters().contains(address(member)))
             .toList();
-    if (strangers.contains(self)) {
+    if (unlisted.contains(self)) {
       return Optional.of(new HandOver());
     }
-    if (waiting.isEmpty() && !strangers.isEmpty()) {
-      return Optional.of(new Change(present.without(strangers)));
+    if (waiting.isEmpty() && !unlisted.isEmpty()) {
+      return Optional.of(new Change(present.without(unlisted)));
     }
     for (ClusterMember member : agreed) {
       Address address = address(member);
@@ -81,7 +81,7 @@ sealed interface MemberPlan {
     // If this change adds the last of the waiting voters, let it also remove obsolete addresses
     // from the Raft configuration. These are the addresses missing from the member list, such as a
     // moved member's old one.
-    LogMembers next = ready.size() == waiting.size() ? present.without(strangers) : present;
+    LogMembers next = ready.size() == waiting.size() ? present.without(unlisted) : present;
     for (Address address : addresses) {
       next = next.withVoter(address);
     }
@@ -98,7 +98,7 @@ sealed interface MemberPlan {
                       case LEARNER -> present.contains(address(member));
                       case LEAVING -> false;
                     })
-        && strangers(agreed, present).isEmpty();
+        && unlisted(agreed, present).isEmpty();
   }
 
   /**
@@ -134,11 +134,11 @@ sealed interface MemberPlan {
   }
 
   /** Returns the addresses in the Raft configuration that are not in the member list. */
-  private static Set<Address> strangers(List<ClusterMember> agreed, LogMembers present) {
-    Set<Address> strangers = new LinkedHashSet<>(present.voters());
-    strangers.addAll(present.learners());
-    agreed.forEach(member -> strangers.remove(address(member)));
-    return strangers;
+  private static Set<Address> unlisted(List<ClusterMember> agreed, LogMembers present) {
+    Set<Address> unlisted = new LinkedHashSet<>(present.voters());
+    unlisted.addAll(present.learners());
+    agreed.forEach(member -> unlisted.remove(address(member)));
+    return unlisted;
   }
 
   private static List<ClusterMember> withRole(List<ClusterMember> agreed, Role role) {

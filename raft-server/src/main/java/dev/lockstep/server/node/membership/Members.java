@@ -232,9 +232,9 @@ public final class Members implements ReplicaListener {
     return ask(host, port, ANSWER_MILLIS);
   }
 
-  private ServerMessage.Members ask(String host, int port, int patienceMillis) throws IOException {
+  private ServerMessage.Members ask(String host, int port, int timeoutMillis) throws IOException {
     try (AdminClient client =
-        AdminClient.open(config.security().login(), host, port, "", patienceMillis).client()) {
+        AdminClient.open(config.security().login(), host, port, "", timeoutMillis).client()) {
       return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
     }
   }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
  * is computed from the committed list, so none is lost. Thread-safe; callers block.
  */
 public final class MembershipProposer {
-  private static final long PATIENCE_MILLIS = 10_000;
+  private static final long TIMEOUT_MILLIS = 10_000;
 
   private final String database;
   private final ReplicatedLog log;
@@ -131,7 +131,7 @@ public final class MembershipProposer {
 
   private static LogFailure await(CompletableFuture<LogFailure> end) {
     try {
-      return end.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      return end.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new LogFailure(Kind.UNKNOWN, "the node stops");

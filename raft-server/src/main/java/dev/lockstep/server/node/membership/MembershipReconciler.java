@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembershipReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
-  private static final int LOOK_MILLIS = 100;
+  private static final int POLL_MILLIS = 100;
 
   /** The poll interval of an idle follower that has a leader and a correct address. */
   private static final int REST_MILLIS = 1_000;
@@ -71,7 +71,7 @@ public final class MembershipReconciler implements AutoCloseable {
   /** The maximum number of entries by which a member may lag when it is made a voter. */
   private static final long LAG_MAX = 1_000;
 
-  private static final String STRANGER =
+  private static final String FOREIGN_NODE =
       " has the data of a former cluster with the same name and members, and takes no part: ";
 
   private static final String EMPTY_IT =
@@ -85,7 +85,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private final FormatUpgrader formats;
   private final PeerStatuses statuses;
   private final Thread thread;
-  private final PollBackoff pace = new PollBackoff(LOOK_MILLIS);
+  private final PollBackoff backoff = new PollBackoff(POLL_MILLIS);
   private long leaderSeenNanos = System.nanoTime();
   private long questionsNanos = System.nanoTime();
   private long lossNanos = System.nanoTime() - LOSS_NANOS;
@@ -124,7 +124,7 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   public void start() {
-    replica.addListener(pace);
+    replica.addListener(backoff);
     thread.start();
   }
 
@@ -168,21 +168,21 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   private void run() {
-    boolean goOn = pace.pause(LOOK_MILLIS);
+    boolean goOn = backoff.pause(POLL_MILLIS);
     while (goOn) {
       try {
-        look();
+        reconcile();
         trouble = "";
-        goOn = isAtRest() ? rest() : pace.pause(LOOK_MILLIS);
+        goOn = isAtRest() ? rest() : backoff.pause(POLL_MILLIS);
       } catch (IOException | MemberChangeException e) {
         if (!trouble.equals(e.getMessage())) {
           LOG.warn("{}: {}", config.node(), e.getMessage());
         }
         trouble = String.valueOf(e.getMessage());
-        goOn = pace.pause(PAUSE_MILLIS);
+        goOn = backoff.pause(PAUSE_MILLIS);
       } catch (RuntimeException | OutOfMemoryError e) {
         LOG.error("the members of {} could not be looked after", config.cluster(), e);
-        goOn = pace.pause(PAUSE_MILLIS);
+        goOn = backoff.pause(PAUSE_MILLIS);
       }
     }
   }
@@ -197,7 +197,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private boolean rest() {
     long untilQuestions = questionsNanos + QUESTIONS_NANOS - System.nanoTime();
     boolean goOn =
-        pace.rest(
+        backoff.rest(
             log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
     // Do not count the pause as time without a leader. The loss of the leader would have ended
     // pace.rest() at once.
@@ -205,7 +205,7 @@ public final class MembershipReconciler implements AutoCloseable {
     return goOn;
   }
 
-  private void look() throws IOException, MemberChangeException {
+  private void reconcile() throws IOException, MemberChangeException {
     boolean leads = log.status().leads();
     if (!leads && members.removal().isPresent()) {
       replica.suspend(members.removal().get());
@@ -286,11 +286,11 @@ public final class MembershipReconciler implements AutoCloseable {
       if (member.incarnation().isEmpty()) {
         PeerStatus status = statusOf(member);
         if (status.isFrom(member.id(), members.identity().clusterId())) {
-          Optional<Boolean> kin = isKin(member);
-          if (kin.isPresent() && kin.get()) {
+          Optional<Boolean> identityCheck = belongsToCluster(member);
+          if (identityCheck.isPresent() && identityCheck.get()) {
             learnt.put(member.id(), status.incarnation());
-          } else if (kin.isPresent()) {
-            stranger = Optional.of(member.id() + STRANGER + EMPTY_IT);
+          } else if (identityCheck.isPresent()) {
+            stranger = Optional.of(member.id() + FOREIGN_NODE + EMPTY_IT);
           }
         }
       }
@@ -315,7 +315,7 @@ public final class MembershipReconciler implements AutoCloseable {
    * the same name. Fetches that member's copy of the member list and checks it with {@link
    * Lineage}. Returns empty if the member does not respond.
    */
-  private Optional<Boolean> isKin(ClusterMember member) {
+  private Optional<Boolean> belongsToCluster(ClusterMember member) {
     try {
       ServerMessage.Members said = members.ask(member.host(), member.clientPort());
       return Optional.of(members.lineage().mayInclude(said.version(), said.members()));
@@ -460,29 +460,29 @@ public final class MembershipReconciler implements AutoCloseable {
             ANSWER_MILLIS);
       } catch (AdminClient.RefusedException e) {
         // This node may have been removed while it was offline, so fetch the current member list.
-        askOthers();
+        fetchMemberList();
         throw e;
       }
       if (joins) {
         // This node has just been added, so fetch the new member list at once. The node asks to
         // join until it has seen itself in the list. If it waited for replication and were removed
         // meanwhile, it would ask to join again.
-        askOthers();
+        fetchMemberList();
       }
       // Give the updated member list time to arrive through the log.
-      pace.pause(PAUSE_MILLIS);
+      backoff.pause(PAUSE_MILLIS);
     } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
       Optional<String> hidden =
           LoopbackNameCheck.trouble(config, members.others(), InetAddress::getByName);
       if (hidden.isPresent()) {
         throw new IOException(hidden.get());
       }
-      askOthers();
+      fetchMemberList();
       Optional<String> obstacle = BootstrapCheck.obstacle(members.list().members(), logs());
       if (obstacle.isPresent()) {
         throw new IOException(obstacle.get());
       }
-      pace.pause(PAUSE_MILLIS);
+      backoff.pause(PAUSE_MILLIS);
     }
   }
 
@@ -515,7 +515,7 @@ public final class MembershipReconciler implements AutoCloseable {
    * Fetches the current member list from the other members. This is how a node learns that it was
    * removed while offline, because a removed node no longer receives log entries.
    */
-  private void askOthers() throws IOException {
+  private void fetchMemberList() throws IOException {
     for (Member other : members.others()) {
       ServerMessage.Members said;
       try {
@@ -529,7 +529,7 @@ public final class MembershipReconciler implements AutoCloseable {
       }
       if (!members.lineage().mayInclude(said.version(), said.members())) {
         if (!said.leader().isEmpty()) {
-          giveUp(strangerText(members.identity(), said));
+          giveUp(foreignNodeMessage(members.identity(), said));
           return;
         }
         continue;
@@ -545,7 +545,7 @@ public final class MembershipReconciler implements AutoCloseable {
    * that was removed before it learned the other members' data directory ids, without which {@link
    * Lineage} cannot recognize the cluster.
    */
-  static String strangerText(Identity own, ServerMessage.Members said) {
+  static String foreignNodeMessage(Identity own, ServerMessage.Members said) {
     if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {
       return Members.removedText(own);
     }
@@ -584,7 +584,7 @@ public final class MembershipReconciler implements AutoCloseable {
    */
   @Override
   public void close() throws InterruptedException {
-    pace.close();
+    backoff.close();
     thread.interrupt();
     thread.join(CLOSE_MILLIS);
   }

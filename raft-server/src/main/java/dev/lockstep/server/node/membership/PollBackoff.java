@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
  */
 public class PollBackoff implements ReplicaListener {
   /** The number of fast polls after an event, whose effects may become visible with a delay. */
-  static final int BRISK_LOOKS = 10;
+  static final int FAST_POLLS = 10;
 
   private final long briskMillis;
 
   /** How many more polls use the short interval before the long one applies again. */
-  private volatile int brisk = BRISK_LOOKS;
+  private volatile int brisk = FAST_POLLS;
 
   // Whether polling should stop. Guarded by this object's lock.
   private boolean closed;
@@ -30,9 +30,9 @@ public class PollBackoff implements ReplicaListener {
    * Repeated calls before the next poll cost only a volatile read.
    */
   public final void stir() {
-    if (brisk < BRISK_LOOKS) {
+    if (brisk < FAST_POLLS) {
       synchronized (this) {
-        brisk = BRISK_LOOKS;
+        brisk = FAST_POLLS;
         notifyAll();
       }
     }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DivergenceDetector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
-  private static final int LOOK_MILLIS = 100;
+  private static final int POLL_MILLIS = 100;
 
   /**
    * The background thread's polling interval while the node is idle: no log entries are being
@@ -48,7 +48,7 @@ public final class DivergenceDetector implements AutoCloseable {
    * How long to wait for the other members to report their hashes in one comparison of the
    * replicas.
    */
-  private static final long PATIENCE_NANOS = 10_000_000_000L;
+  private static final long REPORT_TIMEOUT_NANOS = 10_000_000_000L;
 
   /**
    * The longest time that an otherwise idle leader postpones a comparison of the replicas because
@@ -110,8 +110,8 @@ public final class DivergenceDetector implements AutoCloseable {
    */
   private long coveredIndex = -1;
 
-  private final PollBackoff pace =
-      new PollBackoff(LOOK_MILLIS) {
+  private final PollBackoff backoff =
+      new PollBackoff(POLL_MILLIS) {
         @Override
         public void applied(int entries, long nanos) {
           stir();
@@ -137,8 +137,8 @@ public final class DivergenceDetector implements AutoCloseable {
 
   /** Starts the thread once the node has peers. May be called repeatedly. */
   public synchronized void start() {
-    if (!members.isAlone() && thread.getState() == Thread.State.NEW && !pace.isClosed()) {
-      replica.addListener(pace);
+    if (!members.isAlone() && thread.getState() == Thread.State.NEW && !backoff.isClosed()) {
+      replica.addListener(backoff);
       thread.start();
     }
   }
@@ -179,8 +179,8 @@ public final class DivergenceDetector implements AutoCloseable {
 
   private boolean pause() {
     return open == null
-        ? pace.rest(Math.min(REST_MILLIS, options.millis()))
-        : pace.pause(LOOK_MILLIS);
+        ? backoff.rest(Math.min(REST_MILLIS, options.millis()))
+        : backoff.pause(POLL_MILLIS);
   }
 
   private void compare() {
@@ -207,7 +207,7 @@ public final class DivergenceDetector implements AutoCloseable {
     }
     DivergenceVerdict verdict =
         DivergenceVerdict.of(open.index(), config.node(), heard, all.size());
-    boolean late = System.nanoTime() - openSinceNanos > PATIENCE_NANOS;
+    boolean late = System.nanoTime() - openSinceNanos > REPORT_TIMEOUT_NANOS;
     switch (verdict.kind()) {
       case ALIKE -> {
         search.alike(open);
@@ -299,7 +299,7 @@ public final class DivergenceDetector implements AutoCloseable {
     byte[] place = proposedPlace;
     if (proposedIndex > 0) {
       CheckpointReport last = reportAt(proposedIndex);
-      boolean late = now - proposedNanos > 2 * PATIENCE_NANOS;
+      boolean late = now - proposedNanos > 2 * REPORT_TIMEOUT_NANOS;
       if ((last == null || settled < proposedIndex) && !late) {
         return;
       }
@@ -382,7 +382,7 @@ public final class DivergenceDetector implements AutoCloseable {
   @Override
   public void close() {
     synchronized (this) {
-      pace.close();
+      backoff.close();
     }
     boolean interrupted = false;
     while (thread.isAlive()) {

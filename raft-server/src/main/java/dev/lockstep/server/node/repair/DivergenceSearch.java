@@ -10,7 +10,7 @@ import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.Diagnosis;
 import dev.lockstep.server.node.repair.Divergence.Kind;
 import dev.lockstep.server.node.repair.Divergence.Led;
-import dev.lockstep.server.state.snapshot.CondemnedStates;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -31,8 +31,8 @@ public final class DivergenceSearch {
 
   private final NodeConfig config;
   private final ResultHistory history;
-  private final LedTerms terms;
-  private final CondemnedStates condemned;
+  private final LeadershipHistory terms;
+  private final StateQuarantine condemned;
 
   /**
    * The index of the last checkpoint at which this replica matched the majority; 0 if there is
@@ -60,7 +60,7 @@ public final class DivergenceSearch {
   private byte[] passPlace = new byte[0];
 
   public DivergenceSearch(
-      NodeConfig config, Replica replica, LedTerms terms, CondemnedStates condemned) {
+      NodeConfig config, Replica replica, LeadershipHistory terms, StateQuarantine condemned) {
     this.config = config;
     this.history = replica.history();
     this.terms = terms;

@@ -25,7 +25,7 @@ public final class Rebuild implements AutoCloseable {
    * The poll interval while waiting for the local log to reach the index of the downloaded
    * database.
    */
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   private static final String REPLACING = "replacing the state";
 
@@ -230,7 +230,7 @@ public final class Rebuild implements AutoCloseable {
    */
   public void awaitLog(long reached, long index) {
     doing = "waiting for entries: the log is at index " + reached + ", the state at " + index;
-    pause(LOOK_MILLIS);
+    pause(POLL_MILLIS);
     doing = REPLACING;
   }
 

@@ -2,7 +2,7 @@ package dev.lockstep.server.node.repair;
 
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
-import dev.lockstep.server.state.snapshot.CondemnedStates;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ final class RebuildSpaceCheck {
   private final Path received;
   private final Path log;
   private final Path state;
-  private final CondemnedStates condemned;
+  private final StateQuarantine condemned;
 
   /**
    * Creates a disk space check for the given directories.
@@ -28,7 +28,7 @@ final class RebuildSpaceCheck {
    * @param condemned the incorrect databases kept from earlier rebuilds, which are deleted if their
    *     space is needed
    */
-  RebuildSpaceCheck(Path received, Path log, Path state, CondemnedStates condemned) {
+  RebuildSpaceCheck(Path received, Path log, Path state, StateQuarantine condemned) {
     this.condemned = condemned;
     this.received = received;
     this.log = log;

@@ -12,8 +12,8 @@ import dev.lockstep.server.node.admin.StateDownload;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.snapshot.CondemnedStates;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class StateReceiver implements Rebuild.Source {
   private final RebuildSpaceCheck room;
 
   /** Limits the download rate, to leave disk and network bandwidth for clients. */
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
 
   private final SecureRandom random = new SecureRandom();
   private volatile String progress = "";
@@ -61,13 +61,13 @@ public final class StateReceiver implements Rebuild.Source {
       Path directory,
       Path log,
       StateOptions options,
-      CondemnedStates condemned) {
+      StateQuarantine condemned) {
     this.config = config;
     this.members = members;
     this.directory = directory;
     this.options = options;
     this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned);
-    this.pace = new TransferThrottle(config.snapshots().bytesPerSecond());
+    this.throttle = new TransferThrottle(config.snapshots().bytesPerSecond());
   }
 
   @Override
@@ -167,7 +167,7 @@ public final class StateReceiver implements Rebuild.Source {
     progress = "waiting for a copy of the state of " + member.id();
     try (AdminClient client = open(member).client()) {
       AppliedState state =
-          new StateDownload(client, member.id(), pace, progressOf(member))
+          new StateDownload(client, member.id(), throttle, progressOf(member))
               .run(StateCopy.fileIn(directory), indexMin);
       progress = "checking the state of " + member.id();
       return StateCopy.received(directory, options, state);
@@ -231,7 +231,7 @@ public final class StateReceiver implements Rebuild.Source {
     synchronized (this) {
       closed = true;
       open = current;
-      pace.end();
+      throttle.end();
     }
     if (open != null) {
       try {

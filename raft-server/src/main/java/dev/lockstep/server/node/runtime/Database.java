@@ -21,10 +21,10 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.MembershipProposer;
 import dev.lockstep.server.node.membership.MembershipReconciler;
 import dev.lockstep.server.node.membership.PeerStatuses;
-import dev.lockstep.server.node.repair.CondemnedLeader;
 import dev.lockstep.server.node.repair.DivergenceDetector;
 import dev.lockstep.server.node.repair.DivergenceSearch;
-import dev.lockstep.server.node.repair.LedTerms;
+import dev.lockstep.server.node.repair.LeaderStepDown;
+import dev.lockstep.server.node.repair.LeadershipHistory;
 import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
@@ -112,7 +112,7 @@ public final class Database {
   private void openReplica() throws IOException, SQLException {
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
-    replica = storage.push(Replica.open(PartOptions.state(config, directory)));
+    replica = storage.push(Replica.open(ComponentOptions.state(config, directory)));
     replica.room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
     events = new TopologyPush(config.node(), analyzer, pools.timer());
@@ -149,20 +149,21 @@ public final class Database {
                 config.database(),
                 machine ->
                     logs.open(
-                        PartOptions.log(config, members, directory).withAcknowledged(acknowledged),
+                        ComponentOptions.log(config, members, directory)
+                            .withAcknowledged(acknowledged),
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
   }
 
   private void openMonitors() {
-    replication.push(CondemnedLeader.watch(config.node(), replica, log, pools.timer()));
+    replication.push(LeaderStepDown.watch(config.node(), replica, log, pools.timer()));
     DivergenceSearch search =
         new DivergenceSearch(
             config,
             replica,
-            LedTerms.watch(config.node(), replica, log),
-            context.condemnedStates());
+            LeadershipHistory.watch(config.node(), replica, log),
+            context.quarantine());
     divergence =
         replication.push(
             new DivergenceDetector(config, members, log, replica, transactions::count, search));

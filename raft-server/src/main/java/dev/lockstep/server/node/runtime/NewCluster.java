@@ -11,7 +11,7 @@ import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.directory.MembersFile;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ public final class NewCluster {
       throws IOException, SQLException {
     Path received = Files.createDirectories(directory.receivedOf(config.database()));
     content.write(StateCopy.fileIn(received));
-    StateCopy copy = NewState.found(received, PartOptions.state(config, directory));
+    StateCopy copy = InitialState.found(received, ComponentOptions.state(config, directory));
     NodeConfig.Member self = config.self();
     LogOptions log =
         new LogOptions(

@@ -69,14 +69,14 @@ public final class Node {
         config.node(),
         config.cluster(),
         config.database(),
-        PartOptions.bindHost(config),
+        ComponentOptions.bindHost(config),
         node.clientPort());
     return node;
   }
 
   private void openParts(String condemned) throws IOException, SQLException {
     ServiceOptions options =
-        PartOptions.service(
+        ComponentOptions.service(
             context.config(), context.members(), context.directory(), SqliteVersion.requireSafe());
     NodePools pools = NodePools.open(options.limits());
     database = new Database(context, options, pools);
@@ -90,7 +90,7 @@ public final class Node {
     database.open(condemned);
     listener =
         resources.push(
-            ClientListener.open(PartOptions.listener(context.config()), database.service()));
+            ClientListener.open(ComponentOptions.listener(context.config()), database.service()));
     context.members().clientPort(listener.port());
     database.start(listener);
   }

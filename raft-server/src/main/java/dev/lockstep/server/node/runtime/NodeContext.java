@@ -6,7 +6,7 @@ import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.Members;
-import dev.lockstep.server.state.snapshot.CondemnedStates;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * The objects that a node keeps when it is reopened after its database was replaced with another
  * node's copy.
  *
- * @param condemnedStates keeps the replaced databases, and records where each one diverged
+ * @param quarantine keeps the replaced databases, and records where each one diverged
  * @param listener is notified of the replica's events from the start
  * @param extraStatus further values for the node's status
  */
@@ -23,7 +23,7 @@ public record NodeContext(
     DataDirectory directory,
     Members members,
     LogFactory logs,
-    CondemnedStates condemnedStates,
+    StateQuarantine quarantine,
     ReplicaListener listener,
     Supplier<Map<String, String>> extraStatus,
     Measurements measurements) {}

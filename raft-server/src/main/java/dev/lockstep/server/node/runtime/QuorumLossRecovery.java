@@ -45,10 +45,10 @@ public final class QuorumLossRecovery {
    *
    * @throws NodeStartException if the directory does not belong to a stopped node
    */
-  public static Survivor look(Path data) throws NodeStartException {
+  public static Survivor inspect(Path data) throws NodeStartException {
     NodeConfig config = stored(data);
     try (DataDirectory directory = DataDirectory.openStopped(data, config.database());
-        Replica replica = Replica.open(PartOptions.state(config, directory))) {
+        Replica replica = Replica.open(ComponentOptions.state(config, directory))) {
       return new Survivor(
           config.node(),
           config.cluster(),
@@ -68,7 +68,7 @@ public final class QuorumLossRecovery {
    *     already applied the entry
    */
   public static void skipEntry(Path data, long index) throws NodeStartException {
-    Survivor survivor = look(data);
+    Survivor survivor = inspect(data);
     if (index <= survivor.appliedIndex()) {
       throw new NodeStartException(
           Reason.FAILED,

@@ -16,14 +16,17 @@ public final class SnapshotInstall {
   private final StateOptions options;
   private final FileOperations disk;
   private final SnapshotManifest manifest;
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
 
   public SnapshotInstall(
-      StateOptions options, FileOperations disk, SnapshotManifest manifest, TransferThrottle pace) {
+      StateOptions options,
+      FileOperations disk,
+      SnapshotManifest manifest,
+      TransferThrottle throttle) {
     this.options = options;
     this.disk = disk;
     this.manifest = manifest;
-    this.pace = pace;
+    this.throttle = throttle;
   }
 
   /**
@@ -65,7 +68,7 @@ public final class SnapshotInstall {
   public void run(Path snapshot, StateDirectory directory) throws IOException {
     directory.install(
         target -> {
-          disk.copy(snapshot.resolve(StateDirectory.FILE), target, pace);
+          disk.copy(snapshot.resolve(StateDirectory.FILE), target, throttle);
           manifest.content().check(target);
           try (StateConnection connection = StateConnection.open(target, options)) {
             AppliedState found = connection.readApplied();

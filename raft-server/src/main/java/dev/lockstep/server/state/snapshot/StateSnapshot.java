@@ -19,13 +19,13 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
   private static final Logger LOG = LoggerFactory.getLogger(StateSnapshot.class);
 
   /** The disk space that must remain free after a snapshot, mainly for the Raft log. */
-  public static final long ROOM_BYTES_LEFT = 64L << 20;
+  public static final long DISK_RESERVE_BYTES = 64L << 20;
 
   private final SqliteBackup backup;
   private final StateOptions options;
   private final AppliedState state;
   private final FileOperations disk;
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
   private final SnapshotStatus status;
 
   public StateSnapshot(
@@ -33,13 +33,13 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
       StateOptions options,
       AppliedState state,
       FileOperations disk,
-      TransferThrottle pace,
+      TransferThrottle throttle,
       SnapshotStatus status) {
     this.backup = backup;
     this.options = options;
     this.state = state;
     this.disk = disk;
-    this.pace = pace;
+    this.throttle = throttle;
     this.status = status;
   }
 
@@ -47,9 +47,9 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
   public void write(Path directory) throws SQLException, IOException {
     long begun = System.nanoTime();
     try {
-      checkRoom(directory);
+      checkDiskSpace(directory);
       Path data = directory.resolve(StateDirectory.FILE);
-      backup.copyTo(data, new ThrottledCopy(data, disk, pace));
+      backup.copyTo(data, new ThrottledCopy(data, disk, throttle));
       Path file = directory.resolve(SnapshotManifest.FILE);
       new SnapshotManifest(options.clusterId(), options.database(), state, FileChecksum.of(data))
           .write(file);
@@ -66,9 +66,9 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
    * Throws if the snapshot would leave too little disk space. On a full disk the log could not
    * grow, and the node could not serve clients.
    */
-  private void checkRoom(Path directory) throws IOException {
+  private void checkDiskSpace(Path directory) throws IOException {
     long usable = disk.usableBytes(directory);
-    if (usable < backup.sizeBytes() + ROOM_BYTES_LEFT) {
+    if (usable < backup.sizeBytes() + DISK_RESERVE_BYTES) {
       throw new IOException(
           "there is no room for a snapshot of "
               + backup.sizeBytes()
@@ -77,7 +77,7 @@ public final class StateSnapshot implements StateMachine.SnapshotWriter {
               + ": "
               + usable
               + " bytes are free, and "
-              + ROOM_BYTES_LEFT
+              + DISK_RESERVE_BYTES
               + " are to be left");
     }
   }

@@ -24,12 +24,13 @@ final class MembershipReconcilerTest {
 
   @Test
   void whoeverIsNoMemberAnyMoreIsToldSo() {
-    assertThat(MembershipReconciler.strangerText(OWN, said("n1", "n2"))).contains("n3 was removed");
+    assertThat(MembershipReconciler.foreignNodeMessage(OWN, said("n1", "n2")))
+        .contains("n3 was removed");
   }
 
   @Test
   void dataOfAFormerClusterAreCalledThat() {
-    assertThat(MembershipReconciler.strangerText(OWN, said("n1", "n2", "n3")))
+    assertThat(MembershipReconciler.foreignNodeMessage(OWN, said("n1", "n2", "n3")))
         .contains("former cluster");
   }
 }

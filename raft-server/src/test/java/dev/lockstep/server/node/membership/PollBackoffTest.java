@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
 final class PollBackoffTest {
-  private static final int BRISK = PollBackoff.BRISK_LOOKS;
+  private static final int BRISK = PollBackoff.FAST_POLLS;
 
   private final PollBackoff pace = new PollBackoff(0);
   private final AtomicInteger looks = new AtomicInteger();

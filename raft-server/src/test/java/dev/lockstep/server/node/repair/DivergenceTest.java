@@ -36,7 +36,7 @@ final class DivergenceTest {
 
   @Test
   void leadershipIsKnownFromTheFirstLeaderThatTheNodeSaw() {
-    LedTerms terms = new LedTerms("n1");
+    LeadershipHistory terms = new LeadershipHistory("n1");
     terms.leaderChanged("", 2);
     terms.leaderChanged("n2", 3);
     terms.leadershipGained(5);

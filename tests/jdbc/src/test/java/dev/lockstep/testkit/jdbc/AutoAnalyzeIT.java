@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.testkit.LocalCluster;
@@ -129,7 +129,7 @@ final class AutoAnalyzeIT {
         Statement statement = file.createStatement()) {
       statement.executeUpdate("backup to " + StateCopy.fileIn(restored));
     }
-    NewState.found(restored, new StateOptions(restored, "another", "shop"));
+    InitialState.found(restored, new StateOptions(restored, "another", "shop"));
     try (Connection file =
         DriverManager.getConnection("jdbc:sqlite:" + StateCopy.fileIn(restored))) {
       return DatabaseSettings.read(file);

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFile;
@@ -214,7 +214,7 @@ final class FeedStatementsIT {
     sql.run("INSERT INTO r VALUES (2), (3)");
     String seen = sql.run("SELECT max(position) FROM [r f]").get(0);
 
-    NewState.found(restored, new StateOptions(restored, "another", "shop"));
+    InitialState.found(restored, new StateOptions(restored, "another", "shop"));
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(state.run("SELECT op || (position > " + seen + ") FROM [r f]"))
           .containsExactly("start1");

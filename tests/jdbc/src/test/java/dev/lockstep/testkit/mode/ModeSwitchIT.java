@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.file.FileIntegrity;
@@ -141,7 +141,7 @@ final class ModeSwitchIT {
     }
     assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
 
-    NewState.found(restored, new StateOptions(restored, "another", "shop"));
+    InitialState.found(restored, new StateOptions(restored, "another", "shop"));
     assertThat(FileIntegrity.problems(file, FileIntegrity.Functions.OF_A_NODE, 1)).isEmpty();
     BackupFile.checkIntegrity(file);
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {

@@ -47,7 +47,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * How many times to try SOFAJRaft's lock in a spin loop before giving up. The lock is normally
    * held for less than a microsecond.
    */
-  private static final int LOOKS_MAX = 200;
+  private static final int CHECKS_MAX = 200;
 
   /**
    * If more than this many entries are committed but not applied, SOFAJRaft's queue might be full,
@@ -190,7 +190,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
         || isFarBehind(request.getCommittedIndex())) {
       return false;
     }
-    for (int look = 0; look < LOOKS_MAX; look++) {
+    for (int check = 0; check < CHECKS_MAX; check++) {
       if (writeLock.tryLock()) {
         appendingTerm = request.getTerm();
         return true;
@@ -250,7 +250,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   @Override
   public boolean ask(RpcResponseClosure<ReadIndexResponse> answer) {
-    for (int look = 0; look < LOOKS_MAX; look++) {
+    for (int check = 0; check < CHECKS_MAX; check++) {
       if (readLock.tryLock()) {
         try {
           handleReadIndexRequest(ownRead, isLeader(false) ? renewing(answer) : answer);
@@ -265,7 +265,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   @Override
-  public void askInTurn(PendingReads.OpenRead read) {
+  public void enqueueRead(PendingReads.OpenRead read) {
     try {
       readIndex(NO_CONTEXT, read);
     } catch (RuntimeException e) {
@@ -312,7 +312,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   /**
    * Restarts log replication to the given member. Does nothing unless this member is the leader.
    */
-  public void replicateAnew(ReplicatorGroup replicators, PeerId other) {
+  public void restartReplication(ReplicatorGroup replicators, PeerId other) {
     writeLock.lock();
     try {
       if (isLeader()) {
@@ -342,12 +342,12 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   private RpcResponseClosure<ReadIndexResponse> renewing(
       RpcResponseClosure<ReadIndexResponse> answer) {
-    ReadLease.Question question = lease.ask(storedTerm.getAsLong());
+    ReadLease.HeartbeatRound heartbeats = lease.beginRound(storedTerm.getAsLong());
     return new RpcResponseClosureAdapter<>() {
       @Override
       public void run(Status status) {
         if (status.isOk() && getResponse() != null && getResponse().getSuccess()) {
-          lease.confirm(question);
+          lease.confirm(heartbeats);
         }
         answer.setResponse(getResponse());
         answer.run(status);

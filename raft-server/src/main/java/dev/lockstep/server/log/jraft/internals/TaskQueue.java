@@ -37,7 +37,7 @@ public final class TaskQueue {
    *
    * @param before called for each proposal before it is submitted
    */
-  public static void give(
+  public static void enqueue(
       NodeImpl node, List<PendingProposal> group, Consumer<PendingProposal> before) {
     int given = 0;
     try {

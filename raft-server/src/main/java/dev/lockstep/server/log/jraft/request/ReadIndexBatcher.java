@@ -39,7 +39,7 @@ public final class ReadIndexBatcher {
    */
   private static final long FORGOTTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final long LOOK_MILLIS = 1;
+  private static final long POLL_MILLIS = 1;
 
   /**
    * A special {@link #era} value for the reads of a cluster with only one voter. The leader of such
@@ -97,7 +97,7 @@ public final class ReadIndexBatcher {
      * Passes one read to SOFAJRaft's own queue of read-index requests, which handles it as soon as
      * possible.
      */
-    void askInTurn(OpenRead read);
+    void enqueueRead(OpenRead read);
 
     /**
      * Returns the index of the last entry applied on this member, including internal Raft entries.
@@ -109,7 +109,7 @@ public final class ReadIndexBatcher {
     this(
         engine,
         eventLoop,
-        task -> eventLoop.schedule(task, LOOK_MILLIS, TimeUnit.MILLISECONDS),
+        task -> eventLoop.schedule(task, POLL_MILLIS, TimeUnit.MILLISECONDS),
         System::nanoTime);
   }
 
@@ -176,7 +176,7 @@ public final class ReadIndexBatcher {
     try {
       if (!engine.ask(round)) {
         round.end(false);
-        round.reads.forEach(engine::askInTurn);
+        round.reads.forEach(engine::enqueueRead);
       }
     } catch (RuntimeException e) {
       round.end(false);
@@ -213,7 +213,7 @@ public final class ReadIndexBatcher {
       synchronized (this) {
         if (index > appliedIndex) {
           behind.computeIfAbsent(index, key -> new ArrayList<>()).addAll(reads);
-          lookSoon();
+          scheduleCheck();
           return;
         }
       }
@@ -225,25 +225,25 @@ public final class ReadIndexBatcher {
    * Schedules a check of the applied index. Polling is needed because SOFAJRaft applies its
    * internal entries without notifying the state machine.
    */
-  private void lookSoon() {
+  private void scheduleCheck() {
     if (!looking) {
       looking = true;
       try {
-        soon.execute(this::look);
+        soon.execute(this::checkApplied);
       } catch (RejectedExecutionException e) {
         LOG.debug("closed while reads wait; the log fails them", e);
       }
     }
   }
 
-  private void look() {
+  private void checkApplied() {
     applied(engine.appliedIndex());
     synchronized (this) {
       looking = false;
       behind.values().forEach(reads -> reads.removeIf(OpenRead::isOver));
       behind.values().removeIf(List::isEmpty);
       if (!behind.isEmpty()) {
-        lookSoon();
+        scheduleCheck();
       }
     }
   }

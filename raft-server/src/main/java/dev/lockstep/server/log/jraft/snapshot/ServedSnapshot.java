@@ -36,7 +36,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   private final BooleanSupplier trusted;
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile long number;
-  private volatile long askedNanos = System.nanoTime();
+  private volatile long lastRequestNanos = System.nanoTime();
 
   /**
    * Creates a reader for the snapshot at the path.
@@ -67,7 +67,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     if (given == null) {
       return true;
     }
-    given.askedNanos = System.nanoTime();
+    given.lastRequestNanos = System.nanoTime();
     return given.trusted.getAsBoolean();
   }
 
@@ -112,7 +112,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
         .execute(
             () -> {
-              if (System.nanoTime() - askedNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
+              if (System.nanoTime() - lastRequestNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
                 endWhenIdle();
               } else {
                 endQuietly();

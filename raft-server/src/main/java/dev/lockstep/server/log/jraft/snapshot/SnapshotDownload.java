@@ -30,7 +30,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownload.class);
 
   private static final int PIECE_BYTES = 128 << 10;
-  private static final int PIECES_ASKED_MAX = 8;
+  private static final int PIECES_IN_FLIGHT_MAX = 8;
   private static final int PAUSE_MILLIS = 250;
 
   /**
@@ -104,7 +104,7 @@ final class SnapshotDownload extends SnapshotCopier {
       Deque<CompletableFuture<GetFileResponse>> asked = new ArrayDeque<>();
       long next = part.length();
       while (true) {
-        while (asked.size() < PIECES_ASKED_MAX) {
+        while (asked.size() < PIECES_IN_FLIGHT_MAX) {
           if (throttle != null && throttle.throttledByThroughput(PIECE_BYTES) == 0) {
             throw new IOException("the node stops");
           }

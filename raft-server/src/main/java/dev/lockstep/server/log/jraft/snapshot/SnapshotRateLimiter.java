@@ -17,16 +17,16 @@ public final class SnapshotRateLimiter implements SnapshotThrottle {
    */
   private static final long PIECE_BYTES_MAX = 128 << 10;
 
-  private final TransferThrottle pace;
+  private final TransferThrottle throttle;
 
-  public SnapshotRateLimiter(TransferThrottle pace) {
-    this.pace = pace;
+  public SnapshotRateLimiter(TransferThrottle throttle) {
+    this.throttle = throttle;
   }
 
   @Override
   public long throttledByThroughput(long bytes) {
     try {
-      pace.pass(Math.min(bytes, PIECE_BYTES_MAX));
+      throttle.pass(Math.min(bytes, PIECE_BYTES_MAX));
       return bytes;
     } catch (IOException e) {
       // The member is stopping, so reject the chunk.

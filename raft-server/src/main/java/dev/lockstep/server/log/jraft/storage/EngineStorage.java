@@ -49,7 +49,7 @@ public final class EngineStorage implements JRaftServiceFactory {
   private volatile VoteFile vote;
   private volatile VerifiedSnapshots snapshots;
   private IOException refusal;
-  private volatile boolean outOfRoom;
+  private volatile boolean diskFull;
 
   public EngineStorage(LogOptions options, StateMachine machine) {
     this.directory = options.directory();
@@ -85,13 +85,13 @@ public final class EngineStorage implements JRaftServiceFactory {
   /** Records whether a failed write was due to a full disk. Call at once, before space is freed. */
   void notWritten() {
     if (directory.toFile().getUsableSpace() < WRITTEN_AT_ONCE_BYTES_MAX) {
-      outOfRoom = true;
+      diskFull = true;
     }
   }
 
   /** Whether something could not be written because the disk was full. */
-  public boolean isOutOfRoom() {
-    return outOfRoom;
+  public boolean isDiskFull() {
+    return diskFull;
   }
 
   boolean hasEntries() {

@@ -34,13 +34,13 @@ final class AcceptedPeer extends PeerFrames {
   /**
    * Whether the peer has been sent this member's lineage, the string that identifies its cluster.
    */
-  private volatile boolean toldLineage;
+  private volatile boolean lineageSent;
 
   /**
    * The peer's first handshake message, saved when the peer is asked to prove that it knows the
    * cluster secret; null until then.
    */
-  private PeerGreeting asked;
+  private PeerGreeting challengedGreeting;
 
   private String challenge;
 
@@ -65,16 +65,16 @@ final class AcceptedPeer extends PeerFrames {
 
   @Override
   boolean greeting(ChannelHandlerContext context, ByteBuf content) throws PeerProtocolException {
-    if (asked != null) {
+    if (challengedGreeting != null) {
       PeerGreeting.Reply reply = PeerGreeting.Reply.decode(content);
-      String proof = server.proofFor(asked, challenge, reply);
-      answer(context, asked, proof.isEmpty() ? PeerServer.NO_SECRET : "", proof);
+      String proof = server.proofFor(challengedGreeting, challenge, reply);
+      answer(context, challengedGreeting, proof.isEmpty() ? PeerServer.NO_SECRET : "", proof);
       return true;
     }
     PeerGreeting greeting = PeerGreeting.decode(content);
     String refusal = server.refusalOf(greeting);
     if (refusal.isEmpty() && server.hasSecret(greeting)) {
-      asked = greeting;
+      challengedGreeting = greeting;
       challenge = PeerSecret.newNonce();
       context.writeAndFlush(new PeerGreeting.Reply("", challenge).encode(context.alloc()));
       return false;
@@ -91,7 +91,7 @@ final class AcceptedPeer extends PeerFrames {
             ? PeerGreeting.Reply.welcome(proof, lineage)
             : new PeerGreeting.Reply(refusal, proof);
     ByteBuf answer = reply.encode(context.alloc());
-    toldLineage = !lineage.isEmpty();
+    lineageSent = !lineage.isEmpty();
     if (refusal.isEmpty()) {
       caller = greeting;
       context.writeAndFlush(answer);
@@ -107,9 +107,9 @@ final class AcceptedPeer extends PeerFrames {
    * handshake. The peer then reconnects and receives the identity in the new handshake.
    * Thread-safe.
    */
-  void introduceAnew() {
+  void repeatHandshake() {
     PeerGreeting known = caller;
-    if (known != null && !toldLineage && !server.lineage(known).isEmpty()) {
+    if (known != null && !lineageSent && !server.lineage(known).isEmpty()) {
       channel.close();
     }
   }
@@ -117,7 +117,7 @@ final class AcceptedPeer extends PeerFrames {
   @Override
   void arriving(int length) {
     if (AdaptiveTimeout.isLarge(length) && caller != null && server.hears(caller)) {
-      server.patience().expect(length);
+      server.adaptiveTimeout().expect(length);
     }
   }
 

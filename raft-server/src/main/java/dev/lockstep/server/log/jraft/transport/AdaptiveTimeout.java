@@ -56,7 +56,7 @@ final class AdaptiveTimeout {
     return PingRequest.newBuilder().setSendTimestamp(-bytes).build();
   }
 
-  void heard(PingRequest ping) {
+  void recordPing(PingRequest ping) {
     expect(-ping.getSendTimestamp());
   }
 

@@ -32,7 +32,7 @@ final class AppendQueue {
   private final AppendRequests requests;
   private final EventLoop eventLoop;
   private final Executor executor;
-  private final Runnable whenRoomChanges;
+  private final Runnable onCapacityChange;
   private final Deque<Entry> kept = new ArrayDeque<>();
   private long keptBytes;
   private boolean busy;
@@ -56,14 +56,14 @@ final class AppendQueue {
    * Creates the queue for one connection.
    *
    * @param executor runs requests that may block
-   * @param whenRoomChanges called when {@link #hasRoom} may have changed
+   * @param onCapacityChange called when {@link #hasRoom} may have changed
    */
   AppendQueue(
-      AppendRequests requests, EventLoop eventLoop, Executor executor, Runnable whenRoomChanges) {
+      AppendRequests requests, EventLoop eventLoop, Executor executor, Runnable onCapacityChange) {
     this.requests = requests;
     this.eventLoop = eventLoop;
     this.executor = executor;
-    this.whenRoomChanges = whenRoomChanges;
+    this.onCapacityChange = onCapacityChange;
   }
 
   boolean hasRoom() {
@@ -75,7 +75,7 @@ final class AppendQueue {
     if (busy) {
       kept.add(entry);
       keptBytes += entry.bytes();
-      whenRoomChanges.run();
+      onCapacityChange.run();
     } else {
       handle(entry);
     }
@@ -139,7 +139,7 @@ final class AppendQueue {
       keptBytes -= entry.bytes();
       handle(entry);
     }
-    whenRoomChanges.run();
+    onCapacityChange.run();
   }
 
   private static RaftNode memberFor(AppendEntriesRequest request) {

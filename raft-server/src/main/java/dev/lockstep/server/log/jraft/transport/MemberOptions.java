@@ -9,7 +9,7 @@ public final class MemberOptions extends NodeOptions {
   private final PeerServer server;
   private final PeerGreeting greeting;
 
-  private final BooleanSupplier mayStand;
+  private final BooleanSupplier mayStartElection;
 
   /** The RPC client; null until SOFAJRaft has created it. */
   private volatile RaftRpcClient client;
@@ -22,14 +22,14 @@ public final class MemberOptions extends NodeOptions {
    * @param group the Raft group's name in SOFAJRaft
    * @param server provides the threads for the connections
    * @param greeting identifies this member to its peers
-   * @param mayStand whether this member may request votes
+   * @param mayStartElection whether this member may request votes
    */
   public MemberOptions(
-      String group, PeerServer server, PeerGreeting greeting, BooleanSupplier mayStand) {
+      String group, PeerServer server, PeerGreeting greeting, BooleanSupplier mayStartElection) {
     this.group = group;
     this.server = server;
     this.greeting = greeting;
-    this.mayStand = mayStand;
+    this.mayStartElection = mayStartElection;
   }
 
   /**
@@ -60,7 +60,7 @@ public final class MemberOptions extends NodeOptions {
   }
 
   private int extraMillis() {
-    return started ? server.patience().extraMillis() : 0;
+    return started ? server.adaptiveTimeout().extraMillis() : 0;
   }
 
   String group() {
@@ -79,8 +79,8 @@ public final class MemberOptions extends NodeOptions {
     client = made;
   }
 
-  boolean mayStand() {
-    return mayStand.getAsBoolean();
+  boolean mayStartElection() {
+    return mayStartElection.getAsBoolean();
   }
 
   PeerGreeting greeting() {

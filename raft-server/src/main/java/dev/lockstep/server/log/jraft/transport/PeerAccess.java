@@ -11,14 +11,14 @@ import java.net.InetSocketAddress;
  * @param secret the shared secret for mutual authentication; null on all members or on none
  * @param filter decides whose requests are accepted
  * @param listener the bind address, for example behind NAT; null for the advertised address
- * @param kin recognizes the members of this cluster
+ * @param identityCheck recognizes the members of this cluster
  */
 public record PeerAccess(
     NodeTls tls,
     PeerSecret secret,
     PeerFilter filter,
     InetSocketAddress listener,
-    ClusterIdentityCheck kin) {
+    ClusterIdentityCheck identityCheck) {
   /** Accepts all members of the cluster, in plain text and without authentication. */
   public static final PeerAccess OPEN = new PeerAccess(null, null, PeerFilter.ALL);
 
@@ -27,7 +27,7 @@ public record PeerAccess(
   }
 
   public PeerAccess listeningAt(InetSocketAddress newListener) {
-    return new PeerAccess(tls, secret, filter, newListener, kin);
+    return new PeerAccess(tls, secret, filter, newListener, identityCheck);
   }
 
   public PeerAccess among(ClusterIdentityCheck newKin) {

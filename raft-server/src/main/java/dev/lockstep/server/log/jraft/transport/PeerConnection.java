@@ -58,7 +58,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   /** The cluster secret, or null. */
   private final PeerSecret secret;
 
-  private final ClusterIdentityCheck kin;
+  private final ClusterIdentityCheck identityCheck;
 
   private final String address;
   private final boolean encrypted;
@@ -72,7 +72,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
 
   private volatile Channel channel;
   private volatile boolean open;
-  private volatile long heardNanos = System.nanoTime();
+  private volatile long lastReceivedNanos = System.nanoTime();
 
   /**
    * When the socket last accepted outgoing data. Only the event loop uses this field and {@link
@@ -115,7 +115,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     this.use = use;
     this.greeting = greeting;
     this.secret = access.secret();
-    this.kin = access.kin();
+    this.identityCheck = access.identityCheck();
     this.address = address;
     this.encrypted = encrypted;
     this.whenOpen = whenOpen;
@@ -196,7 +196,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
         }
       }
     }
-    if (anyLate && nowNanos - heardNanos > SILENCE_NANOS_MAX) {
+    if (anyLate && nowNanos - lastReceivedNanos > SILENCE_NANOS_MAX) {
       close("nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS_MAX) + " s");
     }
   }
@@ -213,12 +213,12 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
       toTakeBytes = left;
       takenNanos = nowNanos;
     }
-    return takenNanos - heardNanos > 0 ? takenNanos : heardNanos;
+    return takenNanos - lastReceivedNanos > 0 ? takenNanos : lastReceivedNanos;
   }
 
   /** Closes the connection if the peer turns out to belong to another cluster. */
-  void recognize() {
-    if (!kin.mayInclude(lineage)) {
+  void verifyClusterIdentity() {
+    if (!identityCheck.mayInclude(lineage)) {
       close(FORMER);
     }
   }
@@ -295,7 +295,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
-    heardNanos = System.nanoTime();
+    lastReceivedNanos = System.nanoTime();
     super.channelRead(context, bytes);
   }
 
@@ -319,7 +319,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     }
     lineage = reply.lineage();
     checked = reply.checks();
-    if (!kin.mayInclude(lineage)) {
+    if (!identityCheck.mayInclude(lineage)) {
       throw new PeerProtocolException(FORMER);
     }
     outbox.open(channel);

@@ -18,7 +18,7 @@ final class PeerConnectionPool {
   private final EventLoop eventLoop;
   private final Opened whenOpen;
   private final Map<Endpoint, PeerConnection> connections = new ConcurrentHashMap<>();
-  private final ScheduledFuture<?> lookForLate;
+  private final ScheduledFuture<?> timeoutCheck;
   private volatile boolean closed;
 
   /** Called on the event loop when a connection has opened. */
@@ -29,17 +29,17 @@ final class PeerConnectionPool {
   /**
    * Creates an empty pool and starts its periodic check for timed-out calls.
    *
-   * @param lookMillis the interval between those checks
+   * @param checkMillis the interval between those checks
    */
   PeerConnectionPool(
-      MemberOptions options, PeerConnection.Use use, int lookMillis, Opened whenOpen) {
+      MemberOptions options, PeerConnection.Use use, int checkMillis, Opened whenOpen) {
     this.options = options;
     this.use = use;
     this.eventLoop = options.server().eventLoop();
     this.whenOpen = whenOpen;
-    this.lookForLate =
+    this.timeoutCheck =
         RepeatedTask.schedule(
-            eventLoop, lookMillis, "the look for late answers of members", this::failLate);
+            eventLoop, checkMillis, "the look for late answers of members", this::failLate);
   }
 
   EventLoop eventLoop() {
@@ -94,8 +94,8 @@ final class PeerConnectionPool {
    * Checks again that each connected peer belongs to this member's cluster, and disconnects those
    * that do not. Called when this member's cluster identity has changed.
    */
-  void recognize() {
-    connections.values().forEach(PeerConnection::recognize);
+  void verifyClusterIdentity() {
+    connections.values().forEach(PeerConnection::verifyClusterIdentity);
   }
 
   void hangUp(Endpoint to) {
@@ -108,7 +108,7 @@ final class PeerConnectionPool {
   /** Closes all connections without blocking. */
   void close() {
     closed = true;
-    lookForLate.cancel(false);
+    timeoutCheck.cancel(false);
     connections.values().forEach(connection -> connection.close("this member is closed"));
   }
 }

@@ -89,7 +89,7 @@ public final class PeerServer {
   private final EventLoopGroup eventLoops;
   private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final AppendRequests appends = new AppendRequests();
-  private final AdaptiveTimeout patience = new AdaptiveTimeout(System::nanoTime);
+  private final AdaptiveTimeout adaptiveTimeout = new AdaptiveTimeout(System::nanoTime);
   private final Map<PeerMessage, RpcProcessor<?>> processors = new EnumMap<>(PeerMessage.class);
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
@@ -319,12 +319,12 @@ public final class PeerServer {
    * Returns the object that extends Raft timeouts while a large entry is in flight. All Raft groups
    * on this server share one instance, because they also share threads and JVM pauses.
    */
-  AdaptiveTimeout patience() {
-    return patience;
+  AdaptiveTimeout adaptiveTimeout() {
+    return adaptiveTimeout;
   }
 
-  AppendQueue appendQueue(EventLoop eventLoop, Runnable whenRoomChanges) {
-    return new AppendQueue(appends, eventLoop, executor, whenRoomChanges);
+  AppendQueue appendQueue(EventLoop eventLoop, Runnable onCapacityChange) {
+    return new AppendQueue(appends, eventLoop, executor, onCapacityChange);
   }
 
   /**
@@ -366,18 +366,18 @@ public final class PeerServer {
   /** Returns this member's lineage, the string that identifies its cluster to a connecting peer. */
   String lineage(PeerGreeting greeting) {
     Group group = groups.get(greeting.group());
-    return group == null ? "" : group.access.kin().own();
+    return group == null ? "" : group.access.identityCheck().own();
   }
 
   /**
    * Disconnects the peers that were accepted before this member knew its cluster identity
    * (lineage). They receive that identity when they reconnect.
    */
-  public void introduceAnew() {
+  public void repeatHandshake() {
     for (Channel channel : accepted) {
       AcceptedPeer peer = channel.pipeline().get(AcceptedPeer.class);
       if (peer != null) {
-        peer.introduceAnew();
+        peer.repeatHandshake();
       }
     }
   }
@@ -395,7 +395,7 @@ public final class PeerServer {
   void handle(PeerMessage type, Message request, PeerAnswer answer) {
     RpcProcessor<Message> processor = (RpcProcessor<Message>) processors.get(type);
     if (request instanceof PingRequest ping) {
-      patience.heard(ping);
+      adaptiveTimeout.recordPing(ping);
       processor.handleRequest(answer, request);
     } else if (!execute(() -> processor.handleRequest(answer, request))) {
       answer.sendResponse(

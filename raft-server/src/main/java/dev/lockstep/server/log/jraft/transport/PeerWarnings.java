@@ -17,7 +17,7 @@ final class PeerWarnings {
 
   private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final int KEPT_MAX = 1_000;
-  private static final Map<String, Long> SAID = new ConcurrentHashMap<>();
+  private static final Map<String, Long> LAST_LOGGED = new ConcurrentHashMap<>();
 
   private PeerWarnings() {}
 
@@ -56,14 +56,14 @@ final class PeerWarnings {
 
   private static boolean isDue(String what) {
     long now = System.nanoTime();
-    if (SAID.size() >= KEPT_MAX) {
-      SAID.clear();
+    if (LAST_LOGGED.size() >= KEPT_MAX) {
+      LAST_LOGGED.clear();
     }
-    Long before = SAID.get(what);
+    Long before = LAST_LOGGED.get(what);
     if (before != null && now - before < AGAIN_NANOS) {
       return false;
     }
-    SAID.put(what, now);
+    LAST_LOGGED.put(what, now);
     return true;
   }
 }

@@ -28,8 +28,8 @@ import java.util.concurrent.TimeoutException;
  * Thread-safe.
  */
 public final class RaftRpcClient implements RpcClient {
-  private static final int LOOK_FOR_LATE_MILLIS = 50;
-  private static final int LOOK_FOR_LATE_ENTRIES_MILLIS = 500;
+  private static final int TIMEOUT_CHECK_MILLIS = 50;
+  private static final int ENTRIES_TIMEOUT_CHECK_MILLIS = 500;
 
   private final FollowerBatcher spare = new FollowerBatcher(System::nanoTime);
 
@@ -47,10 +47,10 @@ public final class RaftRpcClient implements RpcClient {
     options.client(this);
     bulk =
         new PeerConnectionPool(
-            options, PeerConnection.Use.BULK, LOOK_FOR_LATE_ENTRIES_MILLIS, opened -> {});
+            options, PeerConnection.Use.BULK, ENTRIES_TIMEOUT_CHECK_MILLIS, opened -> {});
     urgent =
         new PeerConnectionPool(
-            options, PeerConnection.Use.URGENT, LOOK_FOR_LATE_MILLIS, this::connected);
+            options, PeerConnection.Use.URGENT, TIMEOUT_CHECK_MILLIS, this::connected);
     GroupThreads.of(options.group()).add(bulk.eventLoop());
     return true;
   }
@@ -81,9 +81,9 @@ public final class RaftRpcClient implements RpcClient {
     return new PeerId(options.greeting().host(), options.greeting().port());
   }
 
-  public void recognize() {
-    urgent.recognize();
-    bulk.recognize();
+  public void verifyClusterIdentity() {
+    urgent.verifyClusterIdentity();
+    bulk.verifyClusterIdentity();
   }
 
   /** Whether the member is connected and has no unanswered requests for entries or snapshots. */
@@ -131,9 +131,9 @@ public final class RaftRpcClient implements RpcClient {
     // While a large log entry is in flight, responses are slow and the election timeout is
     // extended. Extend this request's timeout too. Otherwise late responses would be discarded, and
     // the leader could conclude that it has lost its majority.
-    int extraMillis = options.server().patience().extraMillis();
+    int extraMillis = options.server().adaptiveTimeout().extraMillis();
     PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
-    if (request instanceof RequestVoteRequest && !options.mayStand()) {
+    if (request instanceof RequestVoteRequest && !options.mayStartElection()) {
       call.failed(new RemotingException("this member lacks entries that it has acknowledged"));
       return;
     }
@@ -169,7 +169,7 @@ public final class RaftRpcClient implements RpcClient {
     if (!AdaptiveTimeout.isLarge(bytes)) {
       return;
     }
-    options.server().patience().expect(bytes);
+    options.server().adaptiveTimeout().expect(bytes);
     for (PeerConnection connection : urgent.open()) {
       connection.send(
           AdaptiveTimeout.announcement(bytes),

@@ -43,7 +43,7 @@ class ReadIndexBatcherTest {
     }
 
     @Override
-    public void askInTurn(PendingReads.OpenRead read) {
+    public void enqueueRead(PendingReads.OpenRead read) {
       inTurn.add(read);
     }
 

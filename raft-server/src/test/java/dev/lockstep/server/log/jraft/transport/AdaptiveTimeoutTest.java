@@ -19,14 +19,14 @@ final class AdaptiveTimeoutTest {
   @Test
   void usualEntriesAndPingsDelayNoFailover() {
     patience.expect(1 << 20);
-    patience.heard(PingRequest.newBuilder().setSendTimestamp(1_800_000_000_000L).build());
+    patience.recordPing(PingRequest.newBuilder().setSendTimestamp(1_800_000_000_000L).build());
 
     assertThat(patience.extraMillis()).isZero();
   }
 
   @Test
   void eachLargeEntryIsWaitedForInProportionAndForALimitedTime() {
-    patience.heard(AdaptiveTimeout.announcement(32 << 20));
+    patience.recordPing(AdaptiveTimeout.announcement(32 << 20));
     nowNanos += AdaptiveTimeout.LASTS_NANOS - 1;
     patience.expect(8 << 20);
     assertThat(patience.extraMillis()).isEqualTo(4_000);
@@ -40,7 +40,7 @@ final class AdaptiveTimeoutTest {
 
   @Test
   void noAnnouncementCountsForMoreThanTheLargestFrame() {
-    patience.heard(PingRequest.newBuilder().setSendTimestamp(-Long.MAX_VALUE).build());
+    patience.recordPing(PingRequest.newBuilder().setSendTimestamp(-Long.MAX_VALUE).build());
 
     assertThat(patience.extraMillis()).isEqualTo(5_000);
   }

@@ -9,10 +9,10 @@ import java.sql.ResultSet;
 import java.util.List;
 
 /** Adapts a connection to the interface that the database metadata needs. */
-final class ConnectionFacts implements MetaDataSource {
+final class ConnectionMetaDataSource implements MetaDataSource {
   private final LockstepConnection connection;
 
-  ConnectionFacts(LockstepConnection connection) {
+  ConnectionMetaDataSource(LockstepConnection connection) {
     this.connection = connection;
   }
 

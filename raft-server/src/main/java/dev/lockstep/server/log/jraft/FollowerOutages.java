@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
  * Tracks followers that do not respond to the leader, and reports each outage and each recovery
  * once. Not thread-safe.
  */
-final class SilentMembers {
+final class FollowerOutages {
   /**
    * How long a follower must be silent before it is reported. A process restart or a machine pause
    * should take less time.
    */
-  static final long NEWS_SECONDS = 10;
+  static final long REPORT_AFTER_SECONDS = 10;
 
   private final Map<String, Long> silentSinceNanos = new HashMap<>();
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
 
   /**
    * Returns one message for each new outage or recovery.
@@ -29,19 +29,20 @@ final class SilentMembers {
    * @param alive the members that have responded recently
    * @param nowNanos the time on a monotonic clock
    */
-  List<String> look(Collection<String> members, Collection<String> alive, long nowNanos) {
+  List<String> poll(Collection<String> members, Collection<String> alive, long nowNanos) {
     silentSinceNanos.keySet().retainAll(members);
-    told.retainAll(members);
+    reported.retainAll(members);
     List<String> news = new ArrayList<>();
     for (String member : members) {
       if (alive.contains(member)) {
         silentSinceNanos.remove(member);
-        if (told.remove(member)) {
+        if (reported.remove(member)) {
           news.add(member + " answers again");
         }
       } else {
         long since = silentSinceNanos.computeIfAbsent(member, first -> nowNanos);
-        if (nowNanos - since >= TimeUnit.SECONDS.toNanos(NEWS_SECONDS) && told.add(member)) {
+        if (nowNanos - since >= TimeUnit.SECONDS.toNanos(REPORT_AFTER_SECONDS)
+            && reported.add(member)) {
           news.add(member + " does not answer; it catches up automatically when it is back");
         }
       }
@@ -52,6 +53,6 @@ final class SilentMembers {
   /** Forgets which followers were unresponsive. Call when this member is no longer the leader. */
   void forget() {
     silentSinceNanos.clear();
-    told.clear();
+    reported.clear();
   }
 }

@@ -23,17 +23,17 @@ import java.util.List;
  * Converts a database file into the initial state of a new cluster. The members, client sessions
  * and named locks of any previous cluster are dropped.
  */
-public final class NewState {
+public final class InitialState {
   /**
    * The Raft term stored in the initial state. A new cluster starts at term 1, regardless of the
    * previous cluster's term.
    */
   private static final long FIRST_TERM = 1;
 
-  private static final List<String> NOT_TAKEN_OVER =
+  private static final List<String> NOT_INHERITED =
       List.of("sqlite_lockstep_session", "sqlite_lockstep_lock", "sqlite_lockstep_member");
 
-  private NewState() {}
+  private InitialState() {}
 
   /**
    * Converts a database file in place into a new cluster's first snapshot. The file must not be in
@@ -74,7 +74,7 @@ public final class NewState {
         Statement statement = writer.connection().createStatement()) {
       checkFormat(statement, options);
       statement.execute("BEGIN IMMEDIATE");
-      for (String table : NOT_TAKEN_OVER) {
+      for (String table : NOT_INHERITED) {
         if (hasTable(statement, table)) {
           statement.execute("DELETE FROM " + table);
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** What the values of a column are taken for, and what is refused. */
-final class ColumnMeaningTest {
+final class ColumnFormatTest {
   /** Values of a column are separated by spaces, with _ for a space in them. */
   @ParameterizedTest
   @CsvSource(
@@ -161,7 +161,7 @@ final class ColumnMeaningTest {
 
   @Test
   void anotherColumnShowsHowTheFileWritesNumbersAndDates() throws ImportException {
-    ColumnMeaning amount = column("REAL");
+    ColumnFormat amount = column("REAL");
     amount.see(field("1.234", 2));
 
     amount.decide(Set.of("", "--decimal ,", "--date-format MM/dd/yyyy"), ',');
@@ -171,7 +171,7 @@ final class ColumnMeaningTest {
 
   private static List<String> read(
       String type, char delimiter, List<String> texts, String... options) throws ImportException {
-    ColumnMeaning meaning = column(type, options);
+    ColumnFormat meaning = column(type, options);
     for (int i = 0; i < texts.size(); i++) {
       meaning.see(field(texts.get(i), i + 2));
     }
@@ -187,9 +187,9 @@ final class ColumnMeaningTest {
     return values;
   }
 
-  private static ColumnMeaning column(String type, String... options) {
+  private static ColumnFormat column(String type, String... options) {
     CsvFlags flags = CommandLine.populateCommand(new CsvFlags(), options);
-    return new ColumnMeaning(new TableColumn("c", type, false), flags);
+    return new ColumnFormat(new TableColumn("c", type, false), flags);
   }
 
   private static CsvField field(String text, int line) {

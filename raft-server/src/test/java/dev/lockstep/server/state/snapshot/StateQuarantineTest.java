@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class CondemnedStatesTest {
+final class StateQuarantineTest {
   @TempDir private Path directory;
 
   @Test
@@ -96,7 +96,7 @@ final class CondemnedStatesTest {
   @Test
   void stateIsKeptAlthoughTheDiskHasNoRoomForItsNote() throws Exception {
     Path file = writeState(1, 7);
-    Files.createDirectory(file.resolveSibling(CondemnedStates.NOTE + ".new"));
+    Files.createDirectory(file.resolveSibling(StateQuarantine.NOTE + ".new"));
 
     states().setAside("it differs");
 
@@ -110,7 +110,7 @@ final class CondemnedStatesTest {
       states().setAside("it differs");
     }
     long both = Long.parseLong(status().get("condemned.bytes"));
-    CondemnedStates onFullDisk =
+    StateQuarantine onFullDisk =
         states(
             new FileOperations() {
               @Override
@@ -146,12 +146,12 @@ final class CondemnedStatesTest {
     return file;
   }
 
-  private CondemnedStates states() {
+  private StateQuarantine states() {
     return states(new FileOperations());
   }
 
-  private CondemnedStates states(FileOperations disk) {
-    return new CondemnedStates(directory.resolve("condemned"), directory.resolve("state"), disk);
+  private StateQuarantine states(FileOperations disk) {
+    return new StateQuarantine(directory.resolve("condemned"), directory.resolve("state"), disk);
   }
 
   private Map<String, String> status() {

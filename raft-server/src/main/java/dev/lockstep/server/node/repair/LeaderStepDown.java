@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
  * to be incorrect. Such a node cannot serve clients, but may be the only one able to win the
  * election, because its log is the longest. Thread-safe.
  */
-public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(CondemnedLeader.class);
-  private static final long LOOK_MILLIS = 250;
+public final class LeaderStepDown implements ReplicaListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderStepDown.class);
+  private static final long POLL_MILLIS = 250;
 
   private final String node;
   private final Replica replica;
@@ -24,11 +24,11 @@ public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
   private final ScheduledExecutorService timer;
 
   /** The periodic check for leadership; null until this node's database is known to be wrong. */
-  private Future<?> looks;
+  private Future<?> periodicCheck;
 
   private boolean closed;
 
-  private CondemnedLeader(
+  private LeaderStepDown(
       String node, Replica replica, ReplicatedLog log, ScheduledExecutorService timer) {
     this.node = node;
     this.replica = replica;
@@ -36,9 +36,9 @@ public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
     this.timer = timer;
   }
 
-  public static CondemnedLeader watch(
+  public static LeaderStepDown watch(
       String node, Replica replica, ReplicatedLog log, ScheduledExecutorService timer) {
-    CondemnedLeader watch = new CondemnedLeader(node, replica, log, timer);
+    LeaderStepDown watch = new LeaderStepDown(node, replica, log, timer);
     replica.addListener(watch);
     replica.condemnation().ifPresent(watch::condemned);
     return watch;
@@ -46,12 +46,13 @@ public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
 
   @Override
   public synchronized void condemned(String reason) {
-    if (looks == null && !closed) {
-      looks = RepeatedTask.schedule(timer, LOOK_MILLIS, "the look at who leads", this::look);
+    if (periodicCheck == null && !closed) {
+      periodicCheck =
+          RepeatedTask.schedule(timer, POLL_MILLIS, "the look at who leads", this::checkLeadership);
     }
   }
 
-  private void look() {
+  private void checkLeadership() {
     if (replica.condemnation().isPresent() && log.status().leads()) {
       LOG.info("{} leads with a condemned state, and hands over", node);
       log.transferLeadership("", failure -> {});
@@ -61,8 +62,8 @@ public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    if (looks != null) {
-      looks.cancel(false);
+    if (periodicCheck != null) {
+      periodicCheck.cancel(false);
     }
   }
 }

@@ -10,12 +10,12 @@ import java.util.Arrays;
  * Converts keys from PKCS#1 (RSA, RFC 8017) and SEC 1 (elliptic curves, RFC 5915), the formats that
  * OpenSSL and cert-manager write.
  */
-final class PlainKey {
+final class KeyConverter {
   private static final byte[] VERSION_0 = {0x02, 1, 0};
   private static final int OCTET_STRING = 0x04;
   private static final int SEQUENCE = 0x30;
 
-  private PlainKey() {}
+  private KeyConverter() {}
 
   /**
    * Wraps a key in PKCS#8 (RFC 5208), the format that Java reads.

@@ -12,8 +12,8 @@ import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.state.StateOptions;
 
 /** Derives the options of each component from the node's configuration. */
-public final class PartOptions {
-  private PartOptions() {}
+public final class ComponentOptions {
+  private ComponentOptions() {}
 
   public static StateOptions state(NodeConfig config, DataDirectory directory) {
     return new StateOptions(

@@ -13,7 +13,7 @@ import java.time.temporal.TemporalQueries;
 import java.util.Locale;
 
 /** Parses dates in the form that {@code --date-format} names, or in any unambiguous form. */
-final class GivenDates implements Spelling {
+final class DateParser implements Spelling {
   /**
    * The {@code --date-format} value for spreadsheet day numbers, which count days since 1899-12-30.
    */
@@ -43,7 +43,7 @@ final class GivenDates implements Spelling {
    * @param isDay whether the column holds dates, so that a time of midnight is dropped
    * @throws IllegalArgumentException if there is no such format
    */
-  GivenDates(String format, boolean isDay) {
+  DateParser(String format, boolean isDay) {
     this.format = format;
     this.isDay = isDay;
     this.formatter =

@@ -6,7 +6,7 @@ import dev.lockstep.protocol.RowReader;
 import java.sql.SQLException;
 
 /** The cursor movement of a result set, either forward-only or scrollable. */
-abstract class MovingResultSet extends UnsupportedResultSet {
+abstract class NavigableResultSet extends UnsupportedResultSet {
   private enum Position {
     BEFORE_FIRST,
     ON_ROW,
@@ -36,7 +36,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
   private int fetchSize;
 
   /** Creates a result set. If {@code scrolls} is true, all rows that are read stay in memory. */
-  MovingResultSet(RowStream rows, int fetchSize, boolean scrolls) {
+  NavigableResultSet(RowStream rows, int fetchSize, boolean scrolls) {
     this.rows = rows;
     this.kept = scrolls ? new RowCache(rows) : null;
     this.fetchSize = fetchSize;

@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
  * Lets Ctrl-C end an import between two batches. A shutdown hook interrupts the importing thread,
  * and waits until that thread has reported how far it came.
  */
-final class ImportStop implements AutoCloseable {
+final class ImportShutdownHook implements AutoCloseable {
   private static final int WAIT_SECONDS = 5;
 
-  private final CountDownLatch said = new CountDownLatch(1);
+  private final CountDownLatch reported = new CountDownLatch(1);
   private final Thread hook;
 
   /** Installs a shutdown hook that interrupts the calling thread on Ctrl-C. */
-  ImportStop() {
+  ImportShutdownHook() {
     Thread importing = Thread.currentThread();
     this.hook =
         new Thread(
             () -> {
               importing.interrupt();
               try {
-                said.await(WAIT_SECONDS, TimeUnit.SECONDS);
+                reported.await(WAIT_SECONDS, TimeUnit.SECONDS);
               } catch (InterruptedException e) {
                 // Nobody interrupts this thread.
               }
@@ -32,7 +32,7 @@ final class ImportStop implements AutoCloseable {
 
   @Override
   public void close() {
-    said.countDown();
+    reported.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {

@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** What a leader's log says of members that are gone. */
-final class SilentMembersTest {
+final class FollowerOutagesTest {
   private static final List<String> ALL = List.of("n1", "n2", "n3");
   private static final List<String> TWO = List.of("n1", "n2");
 
-  private final SilentMembers silent = new SilentMembers();
+  private final FollowerOutages silent = new FollowerOutages();
 
   private List<String> look(List<String> alive, long second) {
-    return silent.look(ALL, alive, TimeUnit.SECONDS.toNanos(second));
+    return silent.poll(ALL, alive, TimeUnit.SECONDS.toNanos(second));
   }
 
   @Test
@@ -39,7 +39,7 @@ final class SilentMembersTest {
   @Test
   void memberThatWasRemovedIsForgotten() {
     look(TWO, 0);
-    assertThat(silent.look(TWO, TWO, TimeUnit.SECONDS.toNanos(60))).isEmpty();
+    assertThat(silent.poll(TWO, TWO, TimeUnit.SECONDS.toNanos(60))).isEmpty();
     assertThat(look(ALL, 61)).isEmpty();
   }
 }

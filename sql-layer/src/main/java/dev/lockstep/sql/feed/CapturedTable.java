@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * @param cascadesUpdates whether a foreign key to this table has an ON UPDATE action
  * @param cascadesDeletes whether a foreign key to this table has an ON DELETE action
  */
-record FedTable(
+record CapturedTable(
     String name,
     String sql,
     List<String> indexes,
@@ -43,8 +43,9 @@ record FedTable(
   record Field(String name, String type, int key, boolean notNull, boolean generated) {}
 
   /** Returns the tables whose changes the given feeds record, keyed by table name. */
-  static Map<String, FedTable> read(Connection connection, List<Feed> feeds) throws SQLException {
-    Map<String, FedTable> tables = new TreeMap<>();
+  static Map<String, CapturedTable> read(Connection connection, List<Feed> feeds)
+      throws SQLException {
+    Map<String, CapturedTable> tables = new TreeMap<>();
     if (feeds.isEmpty()) {
       return tables;
     }
@@ -66,7 +67,7 @@ record FedTable(
         } else if (ordinary.contains(name) && !covering.isEmpty()) {
           tables.put(
               name,
-              new FedTable(
+              new CapturedTable(
                   name,
                   row.getString(3),
                   indexes.getOrDefault(lower, List.of()),
@@ -96,7 +97,7 @@ record FedTable(
     return feeds.stream().anyMatch(each -> each.name().equals(feed.name()));
   }
 
-  boolean isDefinedLike(FedTable other) {
+  boolean isDefinedLike(CapturedTable other) {
     return sql.equals(other.sql) && indexes.equals(other.indexes);
   }
 

@@ -9,7 +9,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** The terms in which this node has led since it was opened. Safe for use by several threads. */
-public final class LedTerms implements ReplicaListener {
+public final class LeadershipHistory implements ReplicaListener {
   private static final int TERMS_MAX = 1_000;
 
   private final String node;
@@ -21,12 +21,12 @@ public final class LedTerms implements ReplicaListener {
    */
   private long knownFrom = Long.MAX_VALUE;
 
-  LedTerms(String node) {
+  LeadershipHistory(String node) {
     this.node = node;
   }
 
-  public static LedTerms watch(String node, Replica replica, ReplicatedLog log) {
-    LedTerms terms = new LedTerms(node);
+  public static LeadershipHistory watch(String node, Replica replica, ReplicatedLog log) {
+    LeadershipHistory terms = new LeadershipHistory(node);
     replica.addListener(terms);
     // Record the current leader too. It may have been elected before the listener was added, in
     // which case no notification will come.

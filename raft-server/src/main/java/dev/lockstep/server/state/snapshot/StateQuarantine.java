@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>Nothing is held in memory: an operator may delete a directory at any time. One thread at a
  * time changes the files; {@link #describe} is for any thread.
  */
-public final class CondemnedStates {
-  private static final Logger LOG = LoggerFactory.getLogger(CondemnedStates.class);
+public final class StateQuarantine {
+  private static final Logger LOG = LoggerFactory.getLogger(StateQuarantine.class);
 
   static final int KEPT_MAX = 2;
 
@@ -52,7 +52,7 @@ public final class CondemnedStates {
    * @param directory the directory in which those databases are kept
    * @param state the state directory of the live database
    */
-  public CondemnedStates(Path directory, Path state, FileOperations disk) {
+  public StateQuarantine(Path directory, Path state, FileOperations disk) {
     this.directory = directory;
     this.state = state;
     this.disk = disk;
@@ -185,7 +185,7 @@ public final class CondemnedStates {
   public void describe(Map<String, String> values) {
     try {
       List<Path> kept = StateDirectory.numberedIn(directory);
-      long bytes = kept.stream().mapToLong(CondemnedStates::bytesOf).sum();
+      long bytes = kept.stream().mapToLong(StateQuarantine::bytesOf).sum();
       values.put("condemned.bytes", String.valueOf(bytes));
       List<Path> generations = StateDirectory.numberedIn(state);
       if (!generations.isEmpty() && Files.exists(last(generations).resolve(NOTE))) {

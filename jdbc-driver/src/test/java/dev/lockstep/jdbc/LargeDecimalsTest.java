@@ -10,14 +10,14 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-final class ManyDigitsTest {
+final class LargeDecimalsTest {
   private static final int MANY = 10_000;
 
   @Test
   void tinyValuesRoundToZero() {
-    assertThat(ManyDigits.round(new BigDecimal("1e-999999999"), 2, RoundingMode.HALF_UP))
+    assertThat(LargeDecimals.round(new BigDecimal("1e-999999999"), 2, RoundingMode.HALF_UP))
         .isEqualTo("0.00");
-    assertThat(ManyDigits.round(new BigDecimal("0.005"), 2, RoundingMode.HALF_UP))
+    assertThat(LargeDecimals.round(new BigDecimal("0.005"), 2, RoundingMode.HALF_UP))
         .isEqualTo("0.01");
   }
 
@@ -29,9 +29,9 @@ final class ManyDigitsTest {
       BigDecimal value =
           new BigDecimal((random.nextBoolean() ? "-" : "") + digits)
               .movePointLeft(random.nextInt(300) - 50);
-      assertThat(ManyDigits.withoutZeros(value)).isEqualTo(value.stripTrailingZeros());
+      assertThat(LargeDecimals.withoutZeros(value)).isEqualTo(value.stripTrailingZeros());
     }
-    assertThat(ManyDigits.withoutZeros(BigDecimal.ZERO.setScale(90))).isEqualTo(BigDecimal.ZERO);
+    assertThat(LargeDecimals.withoutZeros(BigDecimal.ZERO.setScale(90))).isEqualTo(BigDecimal.ZERO);
   }
 
   @Test
@@ -50,19 +50,19 @@ final class ManyDigitsTest {
               + List.of("", "1", "05").get(random.nextInt(3))
               + List.of("", "e3", "E-7").get(random.nextInt(3));
       BigDecimal value = new BigDecimal(text);
-      BigDecimal near = ManyDigits.near(text);
+      BigDecimal near = LargeDecimals.near(text);
       assertThat(near.doubleValue()).as(text).isEqualTo(value.doubleValue());
       assertThat(near.compareTo(new BigDecimal(value.doubleValue())))
           .as(text)
           .isEqualTo(value.compareTo(new BigDecimal(value.doubleValue())));
-      assertThat(ManyDigits.near("-" + text)).isEqualTo(near.negate());
+      assertThat(LargeDecimals.near("-" + text)).isEqualTo(near.negate());
     }
   }
 
   @Test
   void whatIsNoNumberIsNone() {
     for (String text : List.of("1.2.3", "1-2", "1e2e3", "e", "1e", "1e99999999999")) {
-      assertThatThrownBy(() -> ManyDigits.near("0".repeat(MANY) + text))
+      assertThatThrownBy(() -> LargeDecimals.near("0".repeat(MANY) + text))
           .isInstanceOf(NumberFormatException.class);
     }
   }
@@ -73,7 +73,7 @@ final class ManyDigitsTest {
   void hundredsOfThousandsOfZerosGoAtOnce() {
     BigDecimal value = BigDecimal.ONE.setScale(300_000);
 
-    assertThat(ManyDigits.withoutZeros(value)).isEqualTo(BigDecimal.ONE);
+    assertThat(LargeDecimals.withoutZeros(value)).isEqualTo(BigDecimal.ONE);
   }
 
   @Test
@@ -82,7 +82,7 @@ final class ManyDigitsTest {
     assertThat(LongDecimal.of(text)).isEqualTo(text);
     assertThat(Parameters.ofDecimal(new BigDecimal(text))).isEqualTo(1L);
     assertThat(LongDecimal.of(text + "1"))
-        .isEqualTo(new LongDecimal(ManyDigits.near(text + "1"), text + "1", true));
+        .isEqualTo(new LongDecimal(LargeDecimals.near(text + "1"), text + "1", true));
   }
 
   private static String digits(Random random, int count) {

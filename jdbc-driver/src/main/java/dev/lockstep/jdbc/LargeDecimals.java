@@ -9,7 +9,7 @@ import java.math.RoundingMode;
  * BigDecimal} is too slow for such numbers: parsing takes quadratic time, and stripping trailing
  * zeros takes one division per zero.
  */
-final class ManyDigits {
+final class LargeDecimals {
   /**
    * The number of leading digits that are kept when a long number is parsed. To round the number to
    * a double correctly, it is enough to know these digits and whether any later digit is nonzero.
@@ -18,7 +18,7 @@ final class ManyDigits {
 
   private static final int FEW = 50;
 
-  private ManyDigits() {}
+  private LargeDecimals() {}
 
   /** Equivalent to {@link BigDecimal#stripTrailingZeros}, but fast for long numbers. */
   static BigDecimal withoutZeros(BigDecimal value) {

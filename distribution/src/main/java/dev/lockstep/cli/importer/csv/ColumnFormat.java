@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Infers the format of one column, and then parses its values. Call {@link #see} for all values,
  * then {@link #decide}, then {@link #value}. Ambiguous values are refused.
  */
-final class ColumnMeaning {
+final class ColumnFormat {
   /** Placeholders that stand for a missing number, date or boolean. */
   private static final Set<String> MISSING =
       Set.of("n/a", "#n/a", "#nv", "na", "nan", "null", "none", "\\n");
@@ -45,7 +45,7 @@ final class ColumnMeaning {
 
   private long missing;
 
-  ColumnMeaning(TableColumn column, CsvFlags flags) {
+  ColumnFormat(TableColumn column, CsvFlags flags) {
     ColumnKind declared = ColumnKind.of(column.type());
     this.column = column;
     this.flags = flags;
@@ -300,7 +300,7 @@ final class ColumnMeaning {
       case BOOLEAN -> List.of(new BooleanSpelling());
       case DATE, TIMESTAMP ->
           flags.dateFormat != null
-              ? List.of(new GivenDates(flags.dateFormat, kind == ColumnKind.DATE))
+              ? List.of(new DateParser(flags.dateFormat, kind == ColumnKind.DATE))
               : List.of(
                   new DateSpelling(false, kind == ColumnKind.DATE),
                   new DateSpelling(true, kind == ColumnKind.DATE));

@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
  * @param results the memory budget for large answers that clients have not read yet
  * @param stateCopies limits how many database copies other nodes may download concurrently
  */
-record SharedParts(
+record SharedComponents(
     ServedDatabase database,
     Workers workers,
     Freshness freshness,

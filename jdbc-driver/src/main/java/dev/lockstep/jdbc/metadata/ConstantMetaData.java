@@ -12,7 +12,7 @@ import java.sql.Types;
  * The constant part of the database metadata: the capabilities and limits of SQLite and the driver.
  * The file is long because the interface has so many methods.
  */
-abstract class DatabaseFacts implements DatabaseMetaData {
+abstract class ConstantMetaData implements DatabaseMetaData {
 
   // Identifiers and names.
 

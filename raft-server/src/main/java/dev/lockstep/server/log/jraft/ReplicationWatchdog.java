@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
  * running out of memory, it never sends entries to that follower again, although heartbeats
  * continue. Writes then hang, or the follower lags forever. Not thread-safe.
  */
-final class StalledMembers {
-  private static final Logger LOG = LoggerFactory.getLogger(StalledMembers.class);
+final class ReplicationWatchdog {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicationWatchdog.class);
 
   /** The number of consecutive checks that must find a follower stalled. */
-  private static final int LOOKS = 10;
+  private static final int CHECKS = 10;
 
   private final RaftNode node;
   private final MemberOptions options;
@@ -29,12 +29,12 @@ final class StalledMembers {
   /** The number of consecutive checks that found each follower stalled. */
   private final Map<PeerId, Integer> seen = new HashMap<>();
 
-  StalledMembers(RaftNode node, MemberOptions options) {
+  ReplicationWatchdog(RaftNode node, MemberOptions options) {
     this.node = node;
     this.options = options;
   }
 
-  void look() {
+  void poll() {
     if (!node.isLeader(false)) {
       seen.clear();
       return;
@@ -47,11 +47,11 @@ final class StalledMembers {
       long last = node.getLastLogIndex();
       for (PeerId other : others) {
         int looks = isStalled(other, last) ? seen.merge(other, 1, Integer::sum) : 0;
-        if (looks >= LOOKS) {
+        if (looks >= CHECKS) {
           LOG.warn("the replication to {} had stopped and is started again", other);
-          node.replicateAnew(options.client().replicators(), other);
+          node.restartReplication(options.client().replicators(), other);
         }
-        if (looks == 0 || looks >= LOOKS) {
+        if (looks == 0 || looks >= CHECKS) {
           seen.remove(other);
         }
       }

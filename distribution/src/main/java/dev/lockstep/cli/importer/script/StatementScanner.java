@@ -6,12 +6,12 @@ import dev.lockstep.sql.text.SqlTokens;
 import java.util.List;
 
 /** Reads the tokens of one SQLite statement from left to right. */
-final class DumpWords {
+final class StatementScanner {
   private final String sql;
   private final List<SqlToken> tokens;
   private int next;
 
-  DumpWords(String sql) {
+  StatementScanner(String sql) {
     this.sql = sql;
     this.tokens = SqlTokens.of(sql);
   }
