@@ -66,7 +66,7 @@ final class NodeRegistry {
       } catch (RuntimeException e) {
         // Treat the node as in use until the next check. Throwing would cancel the periodic task
         // that stops idle nodes.
-        LOG.warn("the embedded node of {} gives no status", config.dataDirectory(), e);
+        LOG.warn("cannot read the status of the embedded node of {}", config.dataDirectory(), e);
         return true;
       }
     }

@@ -64,10 +64,11 @@ final class BackoffRetryStrategy implements RetryStrategy {
     RefreshRetryTokenResponse next = rules.refreshRetryToken(request);
     Throwable failure = request.failure();
     if (isExpired(failure instanceof SdkServiceException)) {
-      throw new TokenAcquisitionFailedException("patience is over", request.token(), failure);
+      throw new TokenAcquisitionFailedException(
+          "the retry timeout has expired", request.token(), failure);
     }
     LOG.warn(
-        "{} is asked again in {} s: {}",
+        "retrying {} in {} s: {}",
         place,
         Math.max(1, next.delay().toSeconds()),
         failure.getMessage());

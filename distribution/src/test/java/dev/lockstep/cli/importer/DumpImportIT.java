@@ -171,7 +171,7 @@ final class DumpImportIT {
       strings = {
         "INSERT INTO one VALUES (1)#a.sql:5:1: UNIQUE constraint failed",
         "INSERT INTO one VALUES ('#the statement that begins here has no end",
-        "INSERT INTO one VALUES ('It\\'s')#5:29 a backslash stands before a quote, as MySQL",
+        "INSERT INTO one VALUES ('It\\'s')#5:29 a backslash precedes a quote, as MySQL",
         "INSERT INTO none VALUES (1)#no such table: none",
         "INSERT INTO two VALUES (9)#table two: 1 row refers to a row of one",
         "CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)#table x: conflict resolution ROLLBACK",

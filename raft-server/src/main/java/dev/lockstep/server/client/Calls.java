@@ -263,7 +263,7 @@ final class Calls {
         yield ANSWERED_ELSEWHERE;
       }
       case PING -> database.done();
-      case HELLO, LOGIN -> Failures.protocol(message.type() + " came twice");
+      case HELLO, LOGIN -> Failures.protocol(message.type() + " was sent twice");
       case CANCEL -> {
         shared.conversations().cancel((Cancel) message);
         yield database.done();

@@ -128,7 +128,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         RepeatedTask.schedule(
             database.timer(),
             SWEEP_MILLIS,
-            "the look after connections and transactions",
+            "the periodic check of connections and transactions",
             this::sweep);
     awaitAdministrator(database.timer());
   }

@@ -72,7 +72,7 @@ final class FirstAdministrator implements ClientConnection {
         make();
       }
     } catch (RuntimeException e) {
-      LOG.error("the first administrator could not be made", e);
+      LOG.error("could not create the first administrator", e);
       schedulePoll(AFTER_FAILURE_MILLIS);
     }
   }
@@ -101,7 +101,7 @@ final class FirstAdministrator implements ClientConnection {
                         closed -> {
                           conversation.disconnected();
                           if (made instanceof ServerMessage.Executed) {
-                            LOG.info("the user {} was made, who may do everything", NAME);
+                            LOG.info("created the user {} with all rights", NAME);
                           }
                           // Creating the user may have failed, so keep polling until an
                           // administrator exists.
@@ -174,7 +174,7 @@ final class FirstAdministrator implements ClientConnection {
           () -> {
             conversation.answered(this);
             if (answer instanceof ServerMessage.Failure failure) {
-              LOG.warn("the user {} was not made: {}", NAME, failure.message());
+              LOG.warn("could not create the user {}: {}", NAME, failure.message());
               conversation.disconnected();
               schedulePoll(AFTER_FAILURE_MILLIS);
             } else {

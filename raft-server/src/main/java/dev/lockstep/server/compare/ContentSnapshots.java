@@ -276,7 +276,8 @@ public final class ContentSnapshots implements AutoCloseable {
     } catch (OutOfMemoryError e) {
       // Keep this thread alive despite the error. It releases the open database snapshots, which
       // would otherwise make the WAL grow forever.
-      LOG.warn("the content at index {} is not compared, for want of memory", next.state().index());
+      LOG.warn(
+          "the content at index {} is not compared, because memory ran out", next.state().index());
     }
   }
 

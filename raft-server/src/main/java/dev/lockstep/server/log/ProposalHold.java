@@ -125,7 +125,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
     try {
       target.propose(held.term, held.proposal);
     } catch (RuntimeException | Error e) {
-      LOG.error("a proposal that was kept back was not taken over", e);
+      LOG.error("could not submit a queued proposal to the log", e);
       fail(held, new LogFailure(LogFailure.Kind.UNKNOWN, "the log failed: " + e));
     }
   }

@@ -45,7 +45,7 @@ public final class RepeatedTask implements Runnable {
 
   private void logFailure(Throwable failure) {
     try {
-      LOG.error("{} failed, and is tried again", name, failure);
+      LOG.error("{} failed and will be retried", name, failure);
     } catch (OutOfMemoryError e) {
       // There is not even enough memory to log the failure.
     }

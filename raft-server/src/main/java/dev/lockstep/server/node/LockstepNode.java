@@ -287,7 +287,7 @@ public final class LockstepNode implements AutoCloseable {
     if (stopping) {
       return;
     }
-    LOG.info("the state becomes that of index {}, from another node", copy.state().index());
+    LOG.info("installing another node's state at index {}", copy.state().index());
     long bytes = Files.size(copy.file());
     parts.stop();
     try {

@@ -161,7 +161,7 @@ public final class WalCheckpoints implements AutoCloseable {
           return;
         }
       } catch (OutOfMemoryError e) {
-        LOG.warn("the WAL of {} was not checkpointed, for want of memory", file);
+        LOG.warn("the WAL of {} was not checkpointed, because memory ran out", file);
       } finally {
         synchronized (monitor) {
           running = false;

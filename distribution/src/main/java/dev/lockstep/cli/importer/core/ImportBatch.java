@@ -164,7 +164,7 @@ public final class ImportBatch {
       return "";
     }
     long last = places.isEmpty() ? place.line() : places.get(places.size() - 1).line();
-    return "; look whether the "
+    return "; check whether the "
         + what
         + " from line "
         + nextLine

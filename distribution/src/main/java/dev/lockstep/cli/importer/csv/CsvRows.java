@@ -95,7 +95,7 @@ final class CsvRows implements AutoCloseable {
             field.place()
                 + ": '"
                 + field.text()
-                + "' stands in column "
+                + "' is in column "
                 + (i + 1)
                 + ", which has no name in line "
                 + layout.header().place().line());

@@ -136,7 +136,7 @@ final class DumpReader implements StatementSource {
         ? ""
         : "; at "
             + backslash
-            + " a backslash stands before a quote, as MySQL writes it: use --dialect mysql";
+            + " a backslash precedes a quote, as MySQL writes it: use --dialect mysql";
   }
 
   @Override

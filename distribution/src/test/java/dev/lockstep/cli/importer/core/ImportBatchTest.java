@@ -29,7 +29,7 @@ final class ImportBatchTest {
   @Test
   void entriesOfWhichNobodyKnowsAreToBeLookedFor() {
     assertThatThrownBy(() -> send("08007", new int[0]))
-        .hasMessageContaining("look whether the rows from line 2 to 5 are there")
+        .hasMessageContaining("check whether the rows from line 2 to 5 are there")
         .hasMessageContaining("--from-line 6' continues behind them, and --from-line 2 repeats");
   }
 

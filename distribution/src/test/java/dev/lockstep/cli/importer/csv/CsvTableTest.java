@@ -134,7 +134,7 @@ final class CsvTableTest {
     assertThat(read(text, StandardCharsets.UTF_8, PEOPLE, "--skip-columns=seen"))
         .containsExactly("1,Ann");
     assertThatThrownBy(() -> read("id,name,\n1,Ann,x\n", StandardCharsets.UTF_8, PEOPLE))
-        .hasMessageContaining("f.csv:2:7: 'x' stands in column 3, which has no name in line 1");
+        .hasMessageContaining("f.csv:2:7: 'x' is in column 3, which has no name in line 1");
     assertThatThrownBy(() -> read("1,Ann\n2,Bob\n", StandardCharsets.UTF_8, PEOPLE))
         .hasMessageContaining("f.csv:1:1: the first row must name the columns of people");
     assertThatThrownBy(() -> read("", StandardCharsets.UTF_8, PEOPLE))

@@ -119,7 +119,7 @@ final class StartCheck {
           throw new IOException(location + " does not give back what was put there");
         }
       }
-      findings.good("archive", location + " takes files, and gives them back");
+      findings.good("archive", location + " is writable and readable");
     } catch (IOException | IllegalArgumentException e) {
       findings.bad("archive", e.getMessage(), "the node would run, and archive nothing");
     } finally {

@@ -268,7 +268,7 @@ public final class EntryLog implements AutoCloseable {
     try {
       confirm();
     } catch (IOException e) {
-      LOG.warn("the log is closed as by a crash: {}", e.toString());
+      LOG.warn("the log did not close cleanly: {}", e.toString());
     } finally {
       writable = false;
       segments.close();

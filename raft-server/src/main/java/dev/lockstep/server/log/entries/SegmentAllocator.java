@@ -146,7 +146,10 @@ final class SegmentAllocator {
       try {
         disk.delete(Segment.nameOf(number));
       } catch (IOException e) {
-        LOG.warn("{} stays until the next start: {}", Segment.nameOf(number), e.toString());
+        LOG.warn(
+            "could not delete {}, which remains until the next start: {}",
+            Segment.nameOf(number),
+            e.toString());
       }
     }
   }

@@ -180,7 +180,8 @@ public final class JRaftLog implements ReplicatedLog {
     callbacks.whenApplied(readBatcher::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
       Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
-      LOG.warn("{} counts with itself alone: {}", options.member(), alone);
+      LOG.warn(
+          "resetting the Raft configuration to the single voter {}: {}", options.member(), alone);
     }
     LeaderFailureDetector failureDetector =
         new LeaderFailureDetector(
@@ -193,7 +194,7 @@ public final class JRaftLog implements ReplicatedLog {
     server.addWhenClosed(whenPeerCloses);
     callbacks.started(node::onError);
     storage.log().whenBroken(this::stopMember);
-    RepeatedTask.schedule(background, SWEEP_MILLIS, "the look after the log", this::sweep);
+    RepeatedTask.schedule(background, SWEEP_MILLIS, "the periodic check of the log", this::sweep);
   }
 
   /**
@@ -259,7 +260,7 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       return node.init(engine);
     } catch (RuntimeException e) {
-      LOG.error("the engine does not start from {}", options.directory(), e);
+      LOG.error("SOFAJRaft failed to start from {}", options.directory(), e);
       return false;
     }
   }
@@ -274,7 +275,7 @@ public final class JRaftLog implements ReplicatedLog {
     node.shutdown(status -> done.countDown());
     try {
       if (!done.await(FAILED_START_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("the engine that did not start keeps some of its threads");
+        LOG.warn("some threads of SOFAJRaft remain after its failed start");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -363,7 +364,7 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       var unused = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      LOG.debug("no alarm: the next sweep lets the proposals pass", e);
+      LOG.debug("cannot schedule the timer; the next sweep submits the proposals", e);
     }
   }
 

@@ -167,7 +167,7 @@ public final class ClusterBackup {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      LOG.warn("what an earlier backup has left beside {} is not removed", target, e);
+      LOG.warn("could not remove an earlier backup's leftover files beside {}", target, e);
     }
   }
 

@@ -321,7 +321,7 @@ public final class Members implements ReplicaListener {
       file.write(new MembersFile.Content(changed, seen));
     } catch (IOException e) {
       // Only log the failure: the member list can be recovered from the Raft log.
-      LOG.warn("the members of {} are not noted on the disk", config.cluster(), e);
+      LOG.warn("the members of {} could not be saved to disk", config.cluster(), e);
     }
     list = changed;
     LOG.info(

@@ -181,7 +181,7 @@ public final class MembershipReconciler implements AutoCloseable {
         trouble = String.valueOf(e.getMessage());
         goOn = backoff.pause(PAUSE_MILLIS);
       } catch (RuntimeException | OutOfMemoryError e) {
-        LOG.error("the members of {} could not be looked after", config.cluster(), e);
+        LOG.error("could not reconcile the membership of {}", config.cluster(), e);
         goOn = backoff.pause(PAUSE_MILLIS);
       }
     }
@@ -381,7 +381,7 @@ public final class MembershipReconciler implements AutoCloseable {
 
   private void carryOut(MemberPlan plan) throws MemberChangeException {
     if (plan instanceof MemberPlan.Change change) {
-      LOG.info("the log of {} is getting the members {}", config.database(), change.members());
+      LOG.info("changing the Raft configuration of {} to {}", config.database(), change.members());
       await(completion -> log.changeMembers(change.members(), completion));
     } else if (plan instanceof MemberPlan.HandOver) {
       LOG.info("{} is being removed and hands over the leadership", config.node());

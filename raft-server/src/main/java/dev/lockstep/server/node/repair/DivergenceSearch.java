@@ -116,7 +116,7 @@ public final class DivergenceSearch {
           return digests;
         }
       } catch (IOException | IllegalArgumentException e) {
-        LOG.warn("{} did not tell its digests of results: {}", member.id(), e.getMessage());
+        LOG.warn("{} did not report its result digests: {}", member.id(), e.getMessage());
       }
     }
     return new TreeMap<>();

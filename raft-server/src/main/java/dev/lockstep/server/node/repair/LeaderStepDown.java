@@ -48,13 +48,14 @@ public final class LeaderStepDown implements ReplicaListener, AutoCloseable {
   public synchronized void condemned(String reason) {
     if (periodicCheck == null && !closed) {
       periodicCheck =
-          RepeatedTask.schedule(timer, POLL_MILLIS, "the look at who leads", this::checkLeadership);
+          RepeatedTask.schedule(
+              timer, POLL_MILLIS, "the periodic leadership check", this::checkLeadership);
     }
   }
 
   private void checkLeadership() {
     if (replica.condemnation().isPresent() && log.status().leads()) {
-      LOG.info("{} leads with a condemned state, and hands over", node);
+      LOG.info("{} transfers leadership because its database is known to be wrong", node);
       log.transferLeadership("", failure -> {});
     }
   }

@@ -161,7 +161,7 @@ public final class StateQuarantine {
     }
     for (Path one : kept) {
       if (!hasRoom(bytes)) {
-        LOG.warn("the condemned state in {} is deleted: the new state needs its room", one);
+        LOG.warn("the condemned state in {} is deleted: the new state needs the disk space", one);
         for (Path file : databaseFilesOf(one)) {
           disk.delete(file);
         }

@@ -269,7 +269,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       readIndex(NO_CONTEXT, read);
     } catch (RuntimeException e) {
-      read.end(-1, EngineFailures.stopped("the engine takes no read: " + e));
+      read.end(-1, EngineFailures.stopped("SOFAJRaft rejected the read: " + e));
     }
   }
 

@@ -53,7 +53,7 @@ public final class TaskQueue {
       // SOFAJRaft throws when it is stopping or its pool rejects work. The task is not queued in
       // that case, so the remaining proposals never enter the log.
       for (PendingProposal open : group.subList(given, group.size())) {
-        open.fail(EngineFailures.stopped("the engine takes no command: " + e));
+        open.fail(EngineFailures.stopped("SOFAJRaft rejected the command: " + e));
       }
     }
   }

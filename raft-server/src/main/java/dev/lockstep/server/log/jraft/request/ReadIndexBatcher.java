@@ -180,7 +180,7 @@ public final class ReadIndexBatcher {
       }
     } catch (RuntimeException e) {
       round.end(false);
-      round.fail(EngineFailures.stopped("the engine takes no read: " + e));
+      round.fail(EngineFailures.stopped("SOFAJRaft rejected the read: " + e));
     }
   }
 

@@ -143,7 +143,7 @@ final class SnapshotDownload extends SnapshotCopier {
         throw new IOException("it is not wanted any more");
       }
       if (System.nanoTime() - movedNanos > SILENCE_NANOS_MAX) {
-        throw new IOException("nothing has come for a while");
+        throw new IOException("timed out waiting for snapshot data");
       }
       try {
         return answer.get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);

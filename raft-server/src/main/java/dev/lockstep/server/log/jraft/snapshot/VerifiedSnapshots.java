@@ -92,7 +92,7 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
       download.start(task -> ThreadPoolsFactory.runInThread(copierOptions.getGroupId(), task));
       return download;
     } catch (IllegalArgumentException | RejectedExecutionException e) {
-      LOG.warn("the snapshot at {} is not asked for", uri, e);
+      LOG.warn("not downloading the snapshot at {}", uri, e);
       return null;
     }
   }

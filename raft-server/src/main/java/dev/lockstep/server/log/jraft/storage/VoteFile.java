@@ -84,7 +84,7 @@ final class VoteFile implements RaftMetaStorage {
     }
     PeerId read = new PeerId();
     if (!lines[2].isEmpty() && !read.parse(lines[2])) {
-      throw damaged("names nobody with " + lines[2]);
+      throw damaged("has a vote for the invalid address " + lines[2]);
     }
     term = Long.parseLong(lines[1]);
     vote = read;

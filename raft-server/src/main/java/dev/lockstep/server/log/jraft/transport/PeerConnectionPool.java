@@ -39,7 +39,7 @@ final class PeerConnectionPool {
     this.whenOpen = whenOpen;
     this.timeoutCheck =
         RepeatedTask.schedule(
-            eventLoop, checkMillis, "the look for late answers of members", this::failLate);
+            eventLoop, checkMillis, "the timeout check of requests to members", this::failLate);
   }
 
   EventLoop eventLoop() {
