@@ -3,6 +3,7 @@ package dev.lockstep.benchmarks;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.jraft.JRaftLog;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -77,9 +78,7 @@ public final class EngineBenchmark implements Callable<Integer> {
       for (int i = 0; i < MEMBERS; i++) {
         Process process = startMember(run, "n" + i, portList);
         members.add(process);
-        Thread reader = new Thread(() -> relay(process, done), "relay");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.create("relay", () -> relay(process, done)).start();
       }
       done.await();
     } finally {
