@@ -55,7 +55,7 @@ public final class LeaderStepDown implements ReplicaListener, AutoCloseable {
 
   private void checkLeadership() {
     if (replica.condemnation().isPresent() && log.status().leads()) {
-      LOG.info("{} transfers leadership because its database is known to be wrong", node);
+      LOG.info("{} transfers leadership because its state is condemned", node);
       log.transferLeadership("", failure -> {});
     }
   }
