@@ -23,7 +23,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
 /** Whatever a column holds and however it is written: its values are read rightly or refused. */
-final class ColumnMeaningPropertyTest {
+final class ColumnFormatPropertyTest {
   private static final List<String> LANGUAGES =
       List.of("en-US", "de-DE", "fr-FR", "de-CH", "en-IN", "sv-SE", "pt-BR", "ja-JP", "ru-RU");
 
