@@ -109,12 +109,7 @@ class EmbeddedNodeIT {
         nodes.add(
             LockstepNode.start(
                 KnownCluster.join(
-                    PeerLogin.ANONYMOUS,
-                    List.of(seed),
-                    self,
-                    directory.resolve(id),
-                    false,
-                    false)));
+                    PeerLogin.NOBODY, List.of(seed), self, directory.resolve(id), false, false)));
       }
       String served = "jdbc:lockstep://localhost:" + first.clientPort() + "/shop";
       execute(served, "INSERT INTO t VALUES (10)");

@@ -114,7 +114,7 @@ public final class LocalCluster implements AutoCloseable {
     Member added = new Member(id, "127.0.0.1", ports.get(0), ports.get(1));
     NodeConfig config =
         KnownCluster.join(
-            PeerLogin.ANONYMOUS,
+            PeerLogin.NOBODY,
             List.of(new InetSocketAddress(known.host(), known.clientPort())),
             added,
             directory.resolve(id),

@@ -59,7 +59,7 @@ public record NodeSecurity(
       return new PeerLogin("", null, tls.socketsToNodes());
     }
     return clusterSecret == null
-        ? PeerLogin.ANONYMOUS
+        ? PeerLogin.NOBODY
         : new PeerLogin(LoginOptions.NODE, clusterSecret, null);
   }
 

@@ -12,5 +12,5 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public record PeerLogin(String user, Secret password, SSLSocketFactory sockets) {
   /** An anonymous login without TLS. */
-  public static final PeerLogin ANONYMOUS = new PeerLogin("", null, null);
+  public static final PeerLogin NOBODY = new PeerLogin("", null, null);
 }

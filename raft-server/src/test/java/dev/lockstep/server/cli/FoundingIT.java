@@ -113,7 +113,7 @@ final class FoundingIT {
         "n3",
         LockstepNode.start(
             KnownCluster.join(
-                PeerLogin.ANONYMOUS,
+                PeerLogin.NOBODY,
                 List.of(new InetSocketAddress("127.0.0.1", members.get(0).clientPort())),
                 members.get(2),
                 directory.resolve("n3-anew"),

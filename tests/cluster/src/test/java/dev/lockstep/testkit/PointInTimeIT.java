@@ -166,7 +166,7 @@ final class PointInTimeIT {
     BackupManifest made =
         new ClusterBackup(
                 new ClusterBackup.Request(
-                    PeerLogin.ANONYMOUS,
+                    PeerLogin.NOBODY,
                     new InetSocketAddress(address[0], Integer.parseInt(address[1])),
                     ProcessCluster.DATABASE,
                     file,

@@ -72,7 +72,7 @@ final class RestoredClusterIT {
         nodes.add(
             LockstepNode.start(
                 KnownCluster.join(
-                    PeerLogin.ANONYMOUS,
+                    PeerLogin.NOBODY,
                     List.of(new InetSocketAddress("127.0.0.1", members.get(0).clientPort())),
                     self,
                     directory.resolve(self.id()),
@@ -119,7 +119,7 @@ final class RestoredClusterIT {
     try {
       ServerMessage.Members known =
           LeaderCall.ask(
-              PeerLogin.ANONYMOUS,
+              PeerLogin.NOBODY,
               List.of(new InetSocketAddress("127.0.0.1", members.get(0).clientPort())),
               ServerMessage.Members.class,
               new ClientMessage.GetMembers(),

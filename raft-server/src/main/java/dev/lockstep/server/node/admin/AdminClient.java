@@ -47,7 +47,7 @@ public final class AdminClient implements Closeable {
   /** Connects anonymously and without TLS. */
   public static Opened open(String host, int port, String database, int timeoutMillis)
       throws IOException {
-    return open(PeerLogin.ANONYMOUS, host, port, database, timeoutMillis);
+    return open(PeerLogin.NOBODY, host, port, database, timeoutMillis);
   }
 
   /**

@@ -24,7 +24,7 @@ public final class LeaderCall {
   public static <T extends ServerMessage> T ask(
       List<InetSocketAddress> nodes, Class<T> expected, ClientMessage request, int timeoutMillis)
       throws IOException {
-    return ask(PeerLogin.ANONYMOUS, nodes, expected, request, timeoutMillis);
+    return ask(PeerLogin.NOBODY, nodes, expected, request, timeoutMillis);
   }
 
   /**

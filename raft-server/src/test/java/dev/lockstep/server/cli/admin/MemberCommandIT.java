@@ -55,7 +55,7 @@ final class MemberCommandIT {
         new FutureTask<>(
             () ->
                 KnownCluster.join(
-                    PeerLogin.ANONYMOUS,
+                    PeerLogin.NOBODY,
                     List.of(new InetSocketAddress("127.0.0.1", first.clientPort())),
                     second,
                     directory.resolve("n2"),

@@ -122,7 +122,7 @@ final class ClusterBackupIT {
   private void backUp(ClusterBackup.Progress progress) throws IOException {
     new ClusterBackup(
             new ClusterBackup.Request(
-                PeerLogin.ANONYMOUS,
+                PeerLogin.NOBODY,
                 new InetSocketAddress("127.0.0.1", node.clientPort()),
                 TestNodes.DATABASE,
                 file,
