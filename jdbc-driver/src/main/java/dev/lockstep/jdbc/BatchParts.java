@@ -4,10 +4,11 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ParameterCodec;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +166,8 @@ final class BatchParts {
   private static long bytesAtMost(Object value) {
     if (value instanceof String text) {
       return 6 + 3L * text.length();
+    } else if (value instanceof BigDecimal) {
+      return ParameterCodec.DECIMAL_BYTES_MAX;
     }
     return value instanceof byte[] blob ? 6L + blob.length : 11;
   }
@@ -206,7 +209,7 @@ final class BatchParts {
   private int bytesOf(Object[] row) {
     measure.reset();
     try {
-      Values.writeRow(measure, row);
+      ParameterCodec.writeRow(measure, row);
       return measure.size();
     } catch (ProtocolException e) {
       return Limits.FRAME_BYTES_MAX;

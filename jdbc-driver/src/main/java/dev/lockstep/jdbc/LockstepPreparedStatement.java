@@ -25,7 +25,6 @@ import java.sql.SQLException;
 import java.sql.SQLType;
 import java.sql.Time;
 import java.sql.Timestamp;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -39,12 +38,6 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
 
-  /**
-   * The largest scale at which a decimal is formatted in plain notation. Beyond it, scientific
-   * notation is used.
-   */
-  private static final int PLAIN_SCALE_MAX = 1000;
-
   private final String sql;
   private final GeneratedKeys keys;
   private final Object[] values;
@@ -56,12 +49,6 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    * DependentValue} first needs them.
    */
   private ComparedColumns comparedColumns;
-
-  /**
-   * The parameters that the SQL converts to strings, as in {@code name || ?}. Computed on first
-   * use; null until then.
-   */
-  private TextParameters textParameters;
 
   /**
    * Whether any parameter was ever set to a {@link DependentValue}, a value whose conversion
@@ -296,34 +283,6 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     values[index - 1] = value;
   }
 
-  /**
-   * Sets a parameter, with special handling for decimals and booleans, which the wire protocol has
-   * no types for. With {@code sqlMode=standard}, a whole decimal such as 2.0 is sent as a REAL
-   * where possible. Otherwise {@code 1 / ?} would be an integer division.
-   *
-   * @param given the value that the application passed
-   * @param value the same value, converted to a SQLite type
-   */
-  private void set(int index, Object given, Object value, boolean isDecimal) throws SQLException {
-    set(index, value);
-    if (!(isDecimal || given instanceof Boolean) || !lockstepConnection().isStandardMode()) {
-      return;
-    }
-    if (textParameters == null) {
-      textParameters = new TextParameters(sql);
-    }
-    if (textParameters.contains(index) && given instanceof Boolean truth) {
-      values[index - 1] = textParameters.spell(index, truth);
-    } else if (textParameters.contains(index) && given instanceof BigDecimal decimal) {
-      values[index - 1] =
-          Math.abs((long) decimal.scale()) <= PLAIN_SCALE_MAX
-              ? decimal.toPlainString()
-              : decimal.toString();
-    } else if (isDecimal && value instanceof Long whole) {
-      values[index - 1] = LongDecimal.forStandardMode(whole);
-    }
-  }
-
   private MomentFormat moments() {
     return lockstepConnection().moments();
   }
@@ -340,7 +299,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setBoolean(int index, boolean value) throws SQLException {
-    set(index, value, value ? 1L : 0L, false);
+    setObject(index, value);
   }
 
   @Override
@@ -365,17 +324,17 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setFloat(int index, float value) throws SQLException {
-    set(index, (double) value);
+    setObject(index, value);
   }
 
   @Override
   public void setDouble(int index, double value) throws SQLException {
-    set(index, value);
+    setObject(index, value);
   }
 
   @Override
   public void setBigDecimal(int index, BigDecimal value) throws SQLException {
-    set(index, value, Parameters.ofDecimal(value), true);
+    setObject(index, value);
   }
 
   @Override
@@ -435,7 +394,11 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setObject(int index, Object value) throws SQLException {
-    set(index, value, Parameters.of(value, moments()), value instanceof BigDecimal);
+    set(
+        index,
+        lockstepConnection().isStandardMode()
+            ? TypedParameters.of(value, moments())
+            : Parameters.of(value, moments()));
   }
 
   @Override
@@ -445,11 +408,11 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setObject(int index, Object value, int jdbcType, int scale) throws SQLException {
-    boolean isDecimal = jdbcType == Types.DECIMAL || jdbcType == Types.NUMERIC;
-    boolean keepsType =
-        value instanceof Boolean ? jdbcType == Types.BOOLEAN || jdbcType == Types.BIT : scale < 0;
-    Object converted = Parameters.of(value, jdbcType, scale, moments());
-    set(index, keepsType ? value : converted, converted, isDecimal);
+    set(
+        index,
+        lockstepConnection().isStandardMode()
+            ? TypedParameters.of(value, jdbcType, scale, moments())
+            : Parameters.of(value, jdbcType, scale, moments()));
   }
 
   @Override

@@ -149,16 +149,6 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     return LargeDecimals.withoutZeros(value).precision() <= DIGITS_OF_A_REAL ? anywhere() : text;
   }
 
-  /**
-   * Converts a whole decimal, such as 2.0, to the parameter value to send with {@code
-   * sqlMode=standard}. Returns a double for up to 15 digits, and otherwise a long.
-   */
-  static Object forStandardMode(long whole) {
-    return BigDecimal.valueOf(whole).precision() <= DIGITS_OF_A_REAL
-        ? (Object) (double) whole
-        : (Object) whole;
-  }
-
   private static boolean isLong(BigDecimal value) {
     return value.compareTo(LONG_MIN) >= 0
         && value.compareTo(LONG_MAX) <= 0

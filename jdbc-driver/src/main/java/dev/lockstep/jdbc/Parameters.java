@@ -174,7 +174,7 @@ final class Parameters {
               : value instanceof Number number
                   ? (Object) real(number, jdbcType)
                   : of(value, moments);
-      case Types.DECIMAL, Types.NUMERIC -> ofDecimal(value, jdbcType, scale, moments);
+      case Types.DECIMAL, Types.NUMERIC -> of(toDecimal(value, jdbcType, scale), moments);
       case Types.BIT, Types.BOOLEAN ->
           value instanceof String text
               ? (Object) (isTrue(text, jdbcType) ? 1L : 0L)
@@ -353,8 +353,11 @@ final class Parameters {
         : Moment.ofTemporal(value);
   }
 
-  private static Object ofDecimal(Object value, int jdbcType, int scale, MomentFormat moments)
-      throws SQLException {
+  /**
+   * Converts a number or string to a decimal of at most the given scale. Returns other values
+   * unchanged.
+   */
+  static Object toDecimal(Object value, int jdbcType, int scale) throws SQLException {
     BigDecimal decimal =
         value instanceof BigDecimal given
             ? given
@@ -364,12 +367,11 @@ final class Parameters {
                     ? decimal(value.toString(), jdbcType)
                     : null;
     if (decimal == null) {
-      return of(value, moments);
+      return value;
     }
-    return ofDecimal(
-        scale < 0 || decimal.scale() <= scale
-            ? decimal
-            : LargeDecimals.round(checkedDigits(decimal, jdbcType), scale, RoundingMode.HALF_UP));
+    return scale < 0 || decimal.scale() <= scale
+        ? decimal
+        : LargeDecimals.round(checkedDigits(decimal, jdbcType), scale, RoundingMode.HALF_UP);
   }
 
   private static SQLException notOfType(Object value, int jdbcType, Exception cause) {

@@ -13,8 +13,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.InvalidValueException;
-import dev.lockstep.sql.value.ParameterCheck;
-import dev.lockstep.sql.value.ParameterCoercion;
+import dev.lockstep.sql.value.TypedValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -145,18 +144,12 @@ final class LocalQuery {
     if (parameters.length != statement.parameterCount()) {
       throw new RemoteReadException(RemoteReason.ERROR);
     }
-    Object[] converted = parameters.clone();
     try {
-      for (ParameterCheck check : statement.mode().checks()) {
-        check.check(parameters);
-      }
-      for (ParameterCoercion coercion : statement.mode().parameters()) {
-        converted[coercion.number() - 1] = coercion.convert(parameters[coercion.number() - 1]);
-      }
+      return TypedValues.convertRow(
+          parameters, statement.mode().checks(), statement.mode().parameters());
     } catch (InvalidValueException e) {
       throw new RemoteReadException(RemoteReason.ERROR);
     }
-    return converted;
   }
 
   boolean isBackingOff(long nowNanos) {

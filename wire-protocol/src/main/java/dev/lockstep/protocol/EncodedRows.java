@@ -24,15 +24,18 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   private final byte[] buffer;
   private final int columns;
   private final int rowCount;
+  private final boolean hasTypedValues;
 
   /** The offset of every {@link #ROWS_APART}th row, followed by the end offset of the last row. */
   private final int[] positions;
 
-  private EncodedRows(byte[] buffer, int columns, int rowCount, int[] positions) {
+  private EncodedRows(
+      byte[] buffer, int columns, int rowCount, int[] positions, boolean hasTypedValues) {
     this.buffer = buffer;
     this.columns = columns;
     this.rowCount = rowCount;
     this.positions = positions;
+    this.hasTypedValues = hasTypedValues;
   }
 
   /**
@@ -43,21 +46,22 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
    */
   static EncodedRows read(WireReader in, int columns, int rowCount) {
     int[] positions = new int[(rowCount + ROWS_APART - 1) / ROWS_APART + 1];
+    boolean hasTypedValues = false;
     for (int row = 0; row < rowCount; row++) {
       if (row % ROWS_APART == 0) {
         positions[row / ROWS_APART] = in.position();
       }
-      skipRow(in, columns);
+      hasTypedValues |= ParameterCodec.skipRow(in, columns);
     }
     positions[positions.length - 1] = in.position();
-    return new EncodedRows(in.buffer(), columns, rowCount, positions);
+    return new EncodedRows(in.buffer(), columns, rowCount, positions, hasTypedValues);
   }
 
   /** Encodes the given rows. All rows must have the same, non-zero number of values. */
   static EncodedRows of(List<Object[]> rows) {
     WireWriter out = new WireWriter(expectedBytes(rows), Limits.FRAME_BYTES_MAX);
     for (Object[] row : rows) {
-      Values.writeRow(out, row);
+      ParameterCodec.writeRow(out, row);
     }
     return read(new WireReader(out.buffer(), 0, out.size()), rows.get(0).length, rows.size());
   }
@@ -73,10 +77,8 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return (int) Math.min(bytes, Limits.FRAME_BYTES_MAX);
   }
 
-  private static void skipRow(WireReader in, int columns) {
-    for (int i = 0; i < columns; i++) {
-      Values.skip(in);
-    }
+  boolean hasTypedValues() {
+    return hasTypedValues;
   }
 
   int columns() {
@@ -91,9 +93,9 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     int position = positions[row / ROWS_APART];
     WireReader in = new WireReader(buffer, position, end() - position);
     for (int before = row % ROWS_APART; before > 0; before--) {
-      skipRow(in, columns);
+      ParameterCodec.skipRow(in, columns);
     }
-    return Values.readRow(in, columns);
+    return ParameterCodec.readRow(in, columns);
   }
 
   /** Decodes the rows sequentially, which avoids the scan that each {@link #get} needs. */
@@ -111,7 +113,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
         if (!hasNext()) {
           throw new NoSuchElementException();
         }
-        return Values.readRow(in, columns);
+        return ParameterCodec.readRow(in, columns);
       }
     };
   }

@@ -10,8 +10,8 @@ import java.util.List;
  * contain several statements. In a large message, the rows stay encoded until they are accessed.
  *
  * @param sql the text as the application gave it
- * @param parameterRows values in the order of the parameters; all rows have the same length. Null,
- *     {@link Long}, {@link Double}, {@link String} or {@code byte[]}; owned by this record
+ * @param parameterRows values in the order of the parameters; all rows have the same length. {@link
+ *     ParameterCodec} lists their classes; owned by this record
  */
 public record StatementCall(String sql, List<Object[]> parameterRows) {
   private static final List<Object[]> NO_PARAMETERS = List.<Object[]>of(new Object[0]);
@@ -67,11 +67,26 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     WireWriter out = new WireWriter(SMALL_MESSAGE_BYTES, Limits.FRAME_BYTES_MAX);
     int count = 0;
     for (Object[] row : parameterRows) {
-      Values.writeRow(out, mapper.map(row, count++));
+      ParameterCodec.writeRow(out, mapper.map(row, count++));
     }
     return new StatementCall(
         sql,
         EncodedRows.read(new WireReader(out.buffer(), 0, out.size()), parameterCount(), count));
+  }
+
+  /** Returns whether a parameter is a typed value, which SQLite cannot bind without conversion. */
+  public boolean hasTypedValues() {
+    if (parameterRows instanceof EncodedRows encoded) {
+      return encoded.hasTypedValues();
+    }
+    for (Object[] row : parameterRows) {
+      for (Object value : row) {
+        if (ParameterCodec.isTyped(value)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   public int parameterCount() {
@@ -117,7 +132,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
       return;
     }
     for (Object[] row : parameterRows) {
-      Values.writeRow(out, row);
+      ParameterCodec.writeRow(out, row);
     }
   }
 
@@ -143,7 +158,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     }
     List<Object[]> rows = new ArrayList<>(rowCount);
     for (int i = 0; i < rowCount; i++) {
-      rows.add(Values.readRow(in, parameters));
+      rows.add(ParameterCodec.readRow(in, parameters));
     }
     return new StatementCall(sql, rows);
   }

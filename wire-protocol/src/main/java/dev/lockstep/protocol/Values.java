@@ -71,7 +71,10 @@ public final class Values {
   }
 
   public static Object read(WireReader in) {
-    int tag = in.readByte();
+    return read(in, in.readByte());
+  }
+
+  static Object read(WireReader in, int tag) {
     return switch (tag) {
       case NULL -> null;
       case INTEGER -> in.readSignedVarLong();
@@ -84,7 +87,10 @@ public final class Values {
 
   /** Skips one value without allocating. */
   public static void skip(WireReader in) {
-    int tag = in.readByte();
+    skip(in, in.readByte());
+  }
+
+  static void skip(WireReader in, int tag) {
     switch (tag) {
       case NULL -> {}
       case INTEGER -> in.readVarLong();

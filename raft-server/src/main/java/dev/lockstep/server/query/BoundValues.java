@@ -8,8 +8,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.value.InvalidValueException;
-import dev.lockstep.sql.value.ParameterCheck;
-import dev.lockstep.sql.value.ParameterCoercion;
+import dev.lockstep.sql.value.TypedValues;
 
 /**
  * Converts bound parameter values to the types that a statement expects in the standard SQL mode.
@@ -26,7 +25,7 @@ final class BoundValues {
   static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index)
       throws RefusedException {
     ModeEffects mode = statement.mode();
-    if (mode.parameters().isEmpty() && mode.checks().isEmpty()) {
+    if (mode.parameters().isEmpty() && mode.checks().isEmpty() && !call.hasTypedValues()) {
       return call;
     }
     try {
@@ -38,17 +37,10 @@ final class BoundValues {
 
   private static Object[] converted(Object[] row, ModeEffects mode, int statement, int rowNumber)
       throws RefusedException {
-    Object[] result = row.clone();
     try {
-      for (ParameterCheck check : mode.checks()) {
-        check.check(row);
-      }
-      for (ParameterCoercion coercion : mode.parameters()) {
-        result[coercion.number() - 1] = coercion.convert(row[coercion.number() - 1]);
-      }
+      return TypedValues.convertRow(row, mode.checks(), mode.parameters());
     } catch (InvalidValueException e) {
       throw new RefusedException(Failures.statement(SqlErrors.of(e), statement, rowNumber));
     }
-    return result;
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.compute;
 
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.FloatArgument;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -85,6 +86,8 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   static TypedNumber ofAny(Object value) throws InvalidValueException {
     if (value instanceof Long integer) {
       return integer(integer);
+    } else if (value instanceof String text && FloatArgument.isEncoded(text)) {
+      return ofFloat(FloatArgument.decode(text));
     }
     BigDecimal decimal = Decimals.of(value);
     if (value instanceof Double real && toDouble(decimal) != real) {

@@ -12,6 +12,7 @@ import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.ColumnType.Variant;
 import dev.lockstep.sql.value.Decimals;
 import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCheck.Rule;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
 import java.math.BigDecimal;
 import java.util.Objects;
@@ -34,7 +35,6 @@ final class CastRules {
     Object literal = operand.literal();
     if (literal != null) {
       try {
-        Coercion.refuseIgnoredOffset(literal, type);
         Object value = use.convert(literal, type, column);
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
       } catch (InvalidValueException e) {
@@ -44,13 +44,25 @@ final class CastRules {
         && context.convertParameter(operand.node().ungrouped(), type, use, column)) {
       return operand.sql();
     }
+    restrictParameters(operand, type, use);
     String arguments = operand.sql() + ", '" + type.sql() + "'";
     return switch (use) {
       case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
-      case ADD -> throw new IllegalArgumentException("only a bound value can be an addend");
+      case ADD, COMPUTE, CONCAT -> throw new IllegalArgumentException(use + " needs a bound value");
       case CAST -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };
+  }
+
+  /**
+   * Refuses the bound values that the SQL would convert wrongly, because it cannot see their types.
+   */
+  private void restrictParameters(Operand operand, ColumnType target, Use use) {
+    if (target.kind() == ColumnType.Kind.TEXT) {
+      context.restrictParameters(operand, Rule.NO_TYPED_VALUE);
+    } else if (target.kind() == ColumnType.Kind.INTEGER && use != Use.COMPARE) {
+      context.restrictParameters(operand, Rule.NO_FLOATING_POINT);
+    }
   }
 
   private static boolean isSame(Object value, Object literal) {
@@ -73,7 +85,7 @@ final class CastRules {
     OperandType type = OperandType.of(target);
     if (type.is(Kind.ANY) || operand.is(Kind.NULL)) {
       return operand;
-    } else if (!isConvertible(operand.type(), type)) {
+    } else if (!isConvertible(operand.type(), type) || BooleanRules.clash(operand.type(), type)) {
       throw TypeErrors.mismatch(
           operand, "a value of column " + column + " of type " + target.sql());
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
@@ -132,6 +144,7 @@ final class CastRules {
       String constant = convert(operand, target, Use.CAST, null);
       return new Operand(node, TypeMarker.around(constant, type), type, null, null, constant);
     } else if (target.equals(ColumnType.NUMERIC) && operand.is(Kind.DECIMAL)) {
+      context.restrictParameters(operand, Rule.NO_FLOATING_POINT);
       return operand.at(node, "(" + operand.sql() + ")");
     } else if (target.equals(ColumnType.NUMERIC) && operand.type().isInteger()) {
       return Calculation.of(operand).toScale("round", 0).write(node, context.isPortable());
@@ -174,6 +187,7 @@ final class CastRules {
    */
   private Operand approach(Operand operand, OperandType target) throws StatementException {
     OperandType type = operand.type();
+    restrictParameters(operand, target.toColumnType(), Use.CAST);
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
     if (target.is(Kind.TEXT)) {
       return toText(target.isFixedLength() ? operand : PaddingRules.withoutPadding(operand));
@@ -234,14 +248,15 @@ final class CastRules {
 
   /**
    * Converts an operand that is used as a condition, as after WHERE or AND, to a boolean. Without
-   * this, SQLite would read the string 'true' as the number 0, which is false. Integers (see {@link
-   * OperandType#isInteger}) are left unchanged.
+   * this, SQLite would read the string 'true' as the number 0, which is false.
    */
   Operand toCondition(Operand operand) throws StatementException {
     if (operand.adapts()) {
       return operand.with(
           convert(operand, ColumnType.BOOLEAN, Use.CAST, null), OperandType.BOOLEAN);
-    } else if (operand.type().isInteger() || operand.is(Kind.ANY) || operand.is(Kind.NULL)) {
+    } else if (BooleanRules.isTruthValue(operand.type())
+        || operand.is(Kind.ANY)
+        || operand.is(Kind.NULL)) {
       return operand;
     }
     throw TypeErrors.mismatch(operand, "a condition; compare it with a value");
@@ -249,6 +264,9 @@ final class CastRules {
 
   /** Rewrites an operand so that SQLite converts it to the same string as PostgreSQL would. */
   Operand toText(Operand operand) throws StatementException {
+    if (!operand.is(Form.PARAMETER)) {
+      restrictParameters(operand, ColumnType.TEXT, Use.CAST);
+    }
     TypeErrors.refuseInterval(operand.type());
     int scale = Math.max(0, operand.type().scale());
     String sql = operand.sql();

@@ -65,7 +65,7 @@ final class CommonTableType {
       case BOOLEAN, DATE -> type;
       case INTEGER -> type.withMagnitude(OperandType.LONG_MAGNITUDE);
       case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), OperandType.TIME.scale()));
-      default -> OperandType.of(type.kind());
+      default -> OperandType.of(type.kind()).withParameters(type.parameters());
     };
   }
 

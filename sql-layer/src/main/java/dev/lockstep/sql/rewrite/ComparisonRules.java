@@ -38,6 +38,9 @@ final class ComparisonRules {
     if (anchor.is(Kind.PERIOD)) {
       TypeErrors.refuseInterval(anchor.type());
     } else if (anchor.adapts() || anchor.is(Kind.ANY) || anchor.is(Kind.NULL)) {
+      if (operands.stream().filter(operand -> !operand.is(Kind.NULL)).count() > 1) {
+        restrictUntyped(operands);
+      }
       return operands;
     }
     List<Operand> converted = new ArrayList<>();
@@ -45,9 +48,10 @@ final class ComparisonRules {
       if (!isCompatible(operand, anchor.type())) {
         throw TypeErrors.noOperator(anchor, operator, operand);
       }
-      if (operand.is(Form.PARAMETER) && anchor.is(Kind.TEXT)) {
-        boolean mayBeFlag = !anchor.is(Form.JSON_PATH) && !isOrdering(operator);
-        context.checkParameters(operand, mayBeFlag ? Rule.TEXT_OR_BOOLEAN : Rule.NO_NUMBER);
+      if (anchor.is(Kind.TEXT)) {
+        context.restrictParameters(operand, Rule.NO_NUMBER);
+      } else if (!operand.adapts() && operand.calculation() == null && operand.is(Kind.ANY)) {
+        context.restrictParameters(operand, Rule.NO_LONG_DECIMAL);
       }
       // Leave the column unconverted in comparisons like text_column > datetime('now'). Wrapping
       // the column in a conversion function would prevent SQLite from using its index.
@@ -57,8 +61,12 @@ final class ComparisonRules {
     return converted;
   }
 
-  private static boolean isOrdering(String operator) {
-    return List.of("<", "<=", ">", ">=").contains(operator) || operator.endsWith("BETWEEN");
+  /** Keeps a bound number from meeting a text among operands that are not converted. */
+  private void restrictUntyped(List<Operand> operands) {
+    boolean hasText = operands.stream().anyMatch(operand -> operand.is(Kind.TEXT));
+    for (Operand operand : operands) {
+      context.restrictParameters(operand, hasText ? Rule.NO_NUMBER : Rule.NO_LONG_DECIMAL);
+    }
   }
 
   /**
@@ -105,7 +113,7 @@ final class ComparisonRules {
       return operand.is(type.kind()) || operand.is(Kind.NULL);
     }
     return operand.adapts()
-        || operand.type().matches(type)
+        || (operand.type().matches(type) && !BooleanRules.clash(operand.type(), type))
         || (operand.type().isUntyped() && !(operand.is(Kind.TEXT) && type.isNumber()));
   }
 
@@ -144,7 +152,9 @@ final class ComparisonRules {
   OperandType unify(List<Operand> alternatives) throws StatementException {
     OperandType common = commonType(alternatives);
     if (common.isUntyped()) {
-      return PaddingRules.unify(context, alternatives, common);
+      restrictUntyped(alternatives);
+      return ParameterRules.dependingOn(
+          alternatives, PaddingRules.unify(context, alternatives, common));
     }
     OperandType result = common;
     for (Operand operand : alternatives) {
@@ -169,7 +179,7 @@ final class ComparisonRules {
         result = withUnknownValue(result, operand);
       }
     }
-    return result;
+    return ParameterRules.dependingOn(alternatives, result);
   }
 
   /** Returns whether the operand's actual type is known only at run time, from its value. */

@@ -72,7 +72,9 @@ final class ExpressionRewriter {
           passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
     }
     rewriteAll(node.clauses(), scope);
-    return context.put(apply(node, operands, scope));
+    BooleanRules.checkOperands(node, operands);
+    return context.put(
+        ParameterRules.follow(context, node, operands, apply(node, operands, scope)));
   }
 
   /**

@@ -17,9 +17,16 @@ import java.util.Set;
  * @param scale the maximum number of decimal places of a number, or of the seconds of a time
  * @param magnitude an upper bound of a number's absolute value, used to omit unnecessary overflow
  *     checks
+ * @param parameters the numbers of the parameters whose bound types decide the actual type
  */
 record OperandType(
-    Kind kind, int size, int scale, BigDecimal magnitude, Set<Trait> traits, Variant variant) {
+    Kind kind,
+    int size,
+    int scale,
+    BigDecimal magnitude,
+    Set<Trait> traits,
+    Variant variant,
+    Set<Integer> parameters) {
   /**
    * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
    * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
@@ -92,6 +99,15 @@ record OperandType(
     this(kind, size, scale, magnitude, Set.of(), Variant.PLAIN);
   }
 
+  private OperandType(
+      Kind kind, int size, int scale, BigDecimal magnitude, Set<Trait> traits, Variant variant) {
+    this(kind, size, scale, magnitude, traits, variant, Set.of());
+  }
+
+  OperandType withParameters(Set<Integer> numbers) {
+    return new OperandType(kind, size, scale, magnitude, traits, variant, numbers);
+  }
+
   static OperandType of(Kind kind) {
     return new OperandType(kind, UNLIMITED, UNLIMITED, UNBOUNDED);
   }
@@ -151,7 +167,7 @@ record OperandType(
     } else {
       changed.remove(trait);
     }
-    return new OperandType(kind, size, scale, magnitude, changed, variant);
+    return new OperandType(kind, size, scale, magnitude, changed, variant, parameters);
   }
 
   /**

@@ -138,6 +138,15 @@ final class RewriteContext {
     checks.add(new ParameterCheck(rule, List.copyOf(parametersOf(operand))));
   }
 
+  /**
+   * Registers a rule for the parameters that {@link ParameterRules} has followed to the operand.
+   */
+  void restrictParameters(Operand operand, Rule rule) {
+    if (!operand.type().parameters().isEmpty()) {
+      checks.add(new ParameterCheck(rule, List.copyOf(operand.type().parameters())));
+    }
+  }
+
   void noteUntypedColumn(Expression column) {
     untypedColumns.add(column.span().start());
   }
@@ -197,13 +206,23 @@ final class RewriteContext {
   boolean convertParameter(
       Expression parameter, ColumnType type, ParameterCoercion.Use use, String column) {
     int number = Integer.parseInt(parameter.name());
-    untypedParameters.remove(parameter.span().start());
+    if (use != ParameterCoercion.Use.COMPUTE) {
+      untypedParameters.remove(parameter.span().start());
+    }
     if (unconvertedParameters.contains(number)
         || occurrences(parameter).get(parameter.span()) != null) {
       return false;
     }
     occurrences(parameter).put(parameter.span(), new ParameterCoercion(number, type, use, column));
     return true;
+  }
+
+  /** Changes the use of a parameter, if the parameter is converted when it is bound. */
+  void changeUse(Expression parameter, ParameterCoercion.Use use) {
+    occurrences(parameter)
+        .computeIfPresent(
+            parameter.span(),
+            (span, old) -> new ParameterCoercion(old.number(), old.type(), use, old.column()));
   }
 
   private Map<Span, ParameterCoercion> occurrences(Expression parameter) {

@@ -56,7 +56,7 @@ public final class Coercion {
         && assign(value, ColumnType.TEXT, null) instanceof String text) {
       return unpadded(cut(text, type.size()), type);
     }
-    refuseIgnoredOffset(value, type);
+    refuseIgnoredOffset(value, type, null);
     return assign(value, type, null);
   }
 
@@ -65,7 +65,7 @@ public final class Coercion {
    * TIMESTAMP without time zone. PostgreSQL ignores the offset, whereas SQLite and MySQL apply it,
    * so either behavior would surprise some users.
    */
-  public static void refuseIgnoredOffset(Object value, ColumnType type)
+  static void refuseIgnoredOffset(Object value, ColumnType type, String column)
       throws InvalidValueException {
     if (type.kind() == ColumnType.Kind.TIMESTAMP
         && type.variant() != ColumnType.Variant.WITH_ZONE
@@ -74,7 +74,8 @@ public final class Coercion {
         && Timestamps.hasOffset(text)) {
       throw new InvalidValueException(
           SqlState.NOT_SUPPORTED.code(),
-          "a TIMESTAMP has no time zone; remove the offset of "
+          (column == null ? "a TIMESTAMP" : "the TIMESTAMP column " + column)
+              + " has no time zone; remove the offset of "
               + shown(text)
               + ", or cast the text to TIMESTAMPTZ to convert it to UTC");
     }

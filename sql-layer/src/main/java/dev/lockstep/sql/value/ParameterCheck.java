@@ -1,6 +1,7 @@
 package dev.lockstep.sql.value;
 
 import dev.lockstep.sql.error.SqlState;
+import java.math.BigDecimal;
 import java.util.List;
 
 /**
@@ -24,15 +25,25 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
      */
     NO_TIMESTAMP,
     /**
-     * The parameters must not be numbers, because they are compared as texts: '10' precedes '5'.
+     * The parameters must not be numbers or booleans, because they are compared as texts: '10'
+     * precedes '5'.
      */
     NO_NUMBER,
     /**
-     * The parameters are compared as text, so they must not be numbers other than 0 and 1. Those
-     * two are allowed because the driver sends booleans that way, and libraries such as Quartz
-     * store booleans in text columns.
+     * The bound values must not be typed values, because the SQL converts them to text after their
+     * types are lost: true would become '1'.
      */
-    TEXT_OR_BOOLEAN,
+    NO_TYPED_VALUE,
+    /**
+     * The bound values must not be floating-point numbers, because the SQL would compute or round
+     * them as decimals.
+     */
+    NO_FLOATING_POINT,
+    /**
+     * The bound values must not be decimals of more than 15 digits. Those are bound as texts, which
+     * SQLite sorts after all numbers.
+     */
+    NO_LONG_DECIMAL,
     /**
      * The bound values must not be decimals. In {@code coalesce(qty, ?) / 2}, a decimal parameter
      * should make the division a decimal one, but SQLite would still truncate the quotient whenever
@@ -47,11 +58,19 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
     boolean hasTimestamp = false;
     for (int number : numbers) {
       Object value = row[number - 1];
-      if (rule == Rule.NO_DECIMAL && value instanceof Double) {
+      if (rule == Rule.NO_DECIMAL && value instanceof Number && !(value instanceof Long)) {
         throw refusal(number, "is a decimal in place of an integer that may be divided", "NUMERIC");
-      } else if (value instanceof Number
-          && (rule == Rule.NO_NUMBER
-              || (rule == Rule.TEXT_OR_BOOLEAN && !value.equals(0L) && !value.equals(1L)))) {
+      } else if (rule == Rule.NO_FLOATING_POINT && TypedValues.isFloatingPoint(value)) {
+        throw refusal(
+            number, "is a floating-point number in place of a decimal", "DOUBLE PRECISION");
+      } else if (rule == Rule.NO_LONG_DECIMAL && TypedValues.isLongDecimal(value)) {
+        throw refusal(number, "has more than 15 digits", "DECIMAL(p,s)");
+      } else if (rule == Rule.NO_TYPED_VALUE
+          && (value instanceof Boolean
+              || value instanceof BigDecimal
+              || TypedValues.isFloatingPoint(value))) {
+        throw refusal(number, "loses its type before it becomes a text", "TEXT");
+      } else if (rule == Rule.NO_NUMBER && (value instanceof Number || value instanceof Boolean)) {
         throw new InvalidValueException(
             SqlState.DATATYPE_MISMATCH.code(),
             "parameter "

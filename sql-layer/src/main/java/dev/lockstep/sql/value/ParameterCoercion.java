@@ -16,24 +16,31 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
     CAST,
     COMPARE,
     /** The value is added to a decimal column or subtracted from it. */
-    ADD;
+    ADD,
+    /** The value is an operand of {@code lockstep_number()}. */
+    COMPUTE,
+    /** The value is an argument of {@code concat}, which writes booleans as t and f. */
+    CONCAT;
 
-    /**
-     * Converts a value to the form that this use (an assignment, cast, comparison or addition)
-     * requires for the given type.
-     */
+    /** Converts a value to the form that this use requires for the given type. */
     public Object convert(Object value, ColumnType type, String column)
         throws InvalidValueException {
+      // Only a user's own call of lockstep_as() names no column. That call repairs old values, and
+      // applies their offsets.
+      if (this == COMPARE || (this == ASSIGN && column != null)) {
+        Coercion.refuseIgnoredOffset(value, type, column);
+      }
       return switch (this) {
         case ASSIGN -> Coercion.assign(value, type, column);
         case ADD -> Coercion.addend(value, type, column);
         case CAST -> Coercion.cast(value, type);
-        case COMPARE -> Coercion.comparand(value, type, column);
+        case COMPUTE -> value;
+        case COMPARE, CONCAT -> Coercion.comparand(value, type, column);
       };
     }
   }
 
   public Object convert(Object value) throws InvalidValueException {
-    return use.convert(value, type, column);
+    return use.convert(TypedValues.prepare(value, this), type, column);
   }
 }

@@ -288,8 +288,8 @@ final class StatementRewriterTest {
     RewrittenStatement view =
         rewrite(
             "CREATE VIEW v AS SELECT (SELECT day FROM log) a, sqrt(qty) b, substr(name, qty) c,"
-                + " substr(name, qty, qty) d, name = 'a'::char(2) e, (qty IN (VALUES (3), (4))) *"
-                + " 0.5 f FROM t");
+                + " substr(name, qty, qty) d, name = 'a'::char(2) e, (qty IN (VALUES (3), (4)))"
+                + "::int * 0.5 f FROM t");
     answer(view.sql());
     answer("INSERT INTO log (day) VALUES ('2026-01-31')");
 
