@@ -110,7 +110,8 @@ final class EscapeFunctions {
     add(
         Kind.STRING,
         "RIGHT",
-        "CASE WHEN ($2) > 0 THEN substr($1, -($2)) WHEN ($2) <= 0 THEN substr($1, 1, 0) END");
+        "CASE WHEN ($2) > 0 THEN substr($1, max(1, length($1) - ($2) + 1)) WHEN ($2) <= 0 THEN"
+            + " substr($1, 1, 0) END");
     add(Kind.STRING, "RTRIM", "rtrim($1)");
     add(
         Kind.STRING,

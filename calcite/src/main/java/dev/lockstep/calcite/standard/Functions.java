@@ -34,15 +34,17 @@ final class Functions {
               "substr(?1, 1, CASE WHEN ?2 < 0 THEN max(0, length(?1) + (?2)) ELSE ?2 END)"),
           Map.entry(
               "right/2",
-              "CASE WHEN ?2 > 0 THEN substr(?1, -(?2)) WHEN ?2 < 0 THEN substr(?1, 1 - (?2))"
-                  + " ELSE substr(?1, 1, ?2) END"),
-          Map.entry("repeat/2", "replace(hex(zeroblob(max(?2, 0))), '00', ?1)"),
+              "CASE WHEN ?2 > 0 THEN substr(?1, max(1, length(?1) - (?2) + 1)) WHEN ?2 < 0 THEN"
+                  + " substr(?1, 1 - (?2)) ELSE substr(?1, 1, ?2) END"),
+          Map.entry(
+              "repeat/2",
+              "CASE WHEN (?2) IS NOT NULL THEN replace(hex(zeroblob(max(?2, 0))), '00', ?1) END"),
           Map.entry("lpad/2", pad("' '", true)),
           Map.entry("lpad/3", pad("?3", true)),
           Map.entry("rpad/2", pad("' '", false)),
           Map.entry("rpad/3", pad("?3", false)),
           Map.entry("chr/1", "char(?1)"),
-          Map.entry("ascii/1", "unicode(?1)"),
+          Map.entry("ascii/1", "coalesce(unicode(?1), length(?1))"),
           Map.entry("truncate/1", "trunc(?1)"),
           Map.entry("truncate/2", truncate()),
           Map.entry("trunc/2", truncate()),

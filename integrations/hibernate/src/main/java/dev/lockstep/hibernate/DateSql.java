@@ -96,7 +96,8 @@ final class DateSql {
   }
 
   private static String add(String amount, String modifier, TemporalType type) {
-    String arguments = "," + amount + "||' " + modifier + "')";
+    // The standard SQL mode refuses to concatenate a quotient, so format the amount explicitly.
+    String arguments = ",printf('%s'," + amount + ")||' " + modifier + "')";
     int point = point(type);
     return switch (type) {
       case DATE -> "date(" + whole("?3") + arguments;

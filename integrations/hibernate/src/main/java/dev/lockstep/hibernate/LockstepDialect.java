@@ -21,6 +21,7 @@ import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.CastType;
+import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardFunctionReturnTypeResolvers;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
@@ -137,6 +138,15 @@ public class LockstepDialect extends SQLiteDialect {
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
     ExtractedTime.register(contributions.getFunctionRegistry());
+    // SQLite's dialect writes right() as substr(s, -n), which the standard SQL mode refuses.
+    contributions
+        .getFunctionRegistry()
+        .patternDescriptorBuilder("right", "substr(?1,max(1,length(?1)-(?2)+1))")
+        .setInvariantType(
+            contributions.getTypeConfiguration().getBasicTypeForJavaType(String.class))
+        .setExactArgumentCount(2)
+        .setParameterTypes(FunctionParameterType.STRING, FunctionParameterType.INTEGER)
+        .register();
     // Let HQL's trunc() truncate dates, as in trunc(d, month), as well as numbers.
     // LockstepSqlAstTranslator generates the SQL for both.
     new CommonFunctionFactory(contributions).trunc_dateTrunc();

@@ -3,6 +3,7 @@ package dev.lockstep.sql.compute;
 import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.InvalidValueException;
+import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.List;
 final class Formula {
   private static final int CHARACTERS_MAX = 4000;
 
+  /** A rounded result of up to this many digits must not depend on a quotient's lost digits. */
+  private static final int CERTAIN_DIGITS_MAX = 10;
+
   private Formula() {}
 
   /** Evaluates the formula in {@code arguments[0]} with the remaining arguments as its operands. */
@@ -33,13 +37,59 @@ final class Formula {
         || formula.length() > CHARACTERS_MAX) {
       throw malformed();
     }
-    List<TypedNumber> stack = new ArrayList<>();
-    int next = 1;
     String[] steps = formula.split(" ", -1);
     String last = steps[steps.length - 1];
     boolean unrounded = last.equals("digits") || last.equals("comparand");
-    for (int i = 0; i < steps.length - (unrounded ? 1 : 0); i++) {
-      String step = steps[i];
+    List<String> operations = List.of(steps).subList(0, steps.length - (unrounded ? 1 : 0));
+    TypedNumber number = compute(operations, arguments);
+    if (number == null) {
+      return null;
+    }
+    if (formula.contains("q")
+        && !number.approximate()
+        && number.value().precision() <= CERTAIN_DIGITS_MAX) {
+      requireCertainRounding(operations, arguments, number);
+    }
+    if (!unrounded || number.kind() == TypedNumber.Kind.FLOAT) {
+      return number.result();
+    }
+    return last.equals("digits")
+        ? number.value().stripTrailingZeros().toPlainString()
+        : Coercion.comparand(number.value(), ColumnType.NUMERIC, null);
+  }
+
+  /**
+   * Fails if a rounded result depends on digits that an argument has lost. For example, a view may
+   * return 1 / 7.0 with 15 digits as x. The lost digits decide whether {@code floor(x * 7)} is 0 or
+   * 1.
+   */
+  private static void requireCertainRounding(
+      List<String> steps, Object[] arguments, TypedNumber result) throws InvalidValueException {
+    List<String> letters =
+        steps.stream()
+            .filter(step -> step.length() == 1 && Character.isLetter(step.charAt(0)))
+            .toList();
+    for (int i = 1; i < arguments.length; i++) {
+      if (letters.get(i - 1).equals("q") && arguments[i] instanceof Double real) {
+        for (BigDecimal bound : TypedNumber.ofUnscaled(real).boundsBeforeRounding()) {
+          Object[] varied = arguments.clone();
+          varied[i] = bound;
+          if (compute(steps, varied).value().compareTo(result.value()) != 0) {
+            throw new InvalidValueException(
+                InvalidValueException.OUT_OF_RANGE,
+                "the result depends on more than 15 digits of a quotient; divide last, or round the"
+                    + " quotient first");
+          }
+        }
+      }
+    }
+  }
+
+  private static TypedNumber compute(List<String> steps, Object[] arguments)
+      throws InvalidValueException {
+    List<TypedNumber> stack = new ArrayList<>();
+    int next = 1;
+    for (String step : steps) {
       stack.add(
           switch (step) {
             case "i", "d", "q", "f", "x" -> argument(step, arguments, next++);
@@ -55,15 +105,7 @@ final class Formula {
     if (stack.size() != 1 || next != arguments.length) {
       throw malformed();
     }
-    TypedNumber number = stack.get(0);
-    if (number == null) {
-      return null;
-    } else if (!unrounded || number.kind() == TypedNumber.Kind.FLOAT) {
-      return number.result();
-    }
-    return last.equals("digits")
-        ? number.value().stripTrailingZeros().toPlainString()
-        : Coercion.comparand(number.value(), ColumnType.NUMERIC, null);
+    return stack.get(0);
   }
 
   private static TypedNumber argument(String letter, Object[] arguments, int index)

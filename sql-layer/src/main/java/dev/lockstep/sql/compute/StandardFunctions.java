@@ -51,6 +51,7 @@ public final class StandardFunctions {
         1,
         a -> a[0] instanceof Double real ? Decimals.realText(real) : text(a[0]));
     strict.add("lockstep_substring_bound", 1, a -> substringBound(a[0]));
+    strict.add("lockstep_within", 2, a -> ValueRange.check(a[0], a[1]));
     strict.add("lockstep_datetime", 3, a -> DateArithmetic.apply(text(a[0]), a[1], a[2]));
     strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));
     strict.add("lockstep_date_trunc", 2, a -> DateFields.truncate(text(a[0]), text(a[1])));

@@ -7,6 +7,7 @@ import dev.lockstep.sql.value.InvalidValueException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.List;
 
 /**
  * An intermediate result of a calculation, with PostgreSQL's arithmetic for its type.
@@ -43,6 +44,9 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
    * division. Such a result has 15 digits, but trailing zeros may have been stripped.
    */
   private static final int QUOTIENT_DIGITS_MIN = 11;
+
+  /** Amounts of money and seconds are exact with up to this many decimal places. */
+  private static final int EXACT_SCALE_MAX = 6;
 
   static TypedNumber integer(long value) {
     return new TypedNumber(Kind.INTEGER, BigDecimal.valueOf(value), false);
@@ -100,6 +104,19 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
 
   private static boolean looksRounded(BigDecimal decimal) {
     return decimal.scale() > 0 && decimal.precision() >= QUOTIENT_DIGITS_MIN;
+  }
+
+  /**
+   * Returns the least and the greatest number that round to this one at 15 digits. Returns an empty
+   * list if this number has too few digits to be a rounded quotient.
+   */
+  List<BigDecimal> boundsBeforeRounding() {
+    if (!approximate || value.scale() <= EXACT_SCALE_MAX) {
+      return List.of();
+    }
+    BigDecimal half =
+        BigDecimal.valueOf(5, Decimals.DIGITS_MAX + 1 - value.precision() + value.scale());
+    return List.of(value.subtract(half), value.add(half));
   }
 
   /** Applies one of {@code + - * / %}. */

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.value.Decimals;
 import java.math.BigDecimal;
@@ -127,12 +128,15 @@ record Calculation(
   }
 
   /**
-   * Creates a calculation from SQL that yields a scaled integer. For example, with a scale of 2,
-   * {@code units} yields cents and the calculation's value is {@code units / 100}.
+   * Creates a calculation from SQL that yields a scaled integer. For example, if {@code term} has
+   * scale 2, {@code units} yields cents and the calculation's value is {@code units / 100}.
    */
-  static Calculation ofUnits(String units, int scale, boolean repeatable) {
+  static Calculation ofUnits(String units, OperandType term, boolean repeatable) {
+    int scale = term.scale();
     String unit = scale == 0 ? "1." : BigDecimal.ONE.movePointLeft(scale).toPlainString();
-    OperandType type = OperandType.decimal(scale, OperandType.LONG_MAGNITUDE.movePointLeft(scale));
+    OperandType type =
+        OperandType.decimal(scale, OperandType.LONG_MAGNITUDE.movePointLeft(scale))
+            .with(Trait.MIXED_SCALE, term.hasMixedScale());
     return new Calculation(type, "i " + unit + " *", List.of(units), units, true, repeatable);
   }
 
@@ -173,7 +177,8 @@ record Calculation(
         operator.equals("*") ? left.scale() + right.scale() : Math.max(left.scale(), right.scale());
     return operator.equals("/") || left.scale() < 0 || right.scale() < 0 || scale > SCALE_MAX
         ? OperandType.NUMERIC
-        : OperandType.decimal(scale, magnitude);
+        : OperandType.decimal(scale, magnitude)
+            .with(Trait.MIXED_SCALE, left.hasMixedScale() || right.hasMixedScale());
   }
 
   /**

@@ -1,9 +1,13 @@
 package dev.lockstep.sql.rewrite;
 
+import dev.lockstep.sql.compute.ValueRange;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.ColumnType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -21,6 +25,10 @@ import java.util.stream.IntStream;
 final class CallRules {
   private static final int REPEATED_ARGUMENTS_MAX = 4;
 
+  /** Turns 53 bits of SQLite's random integer into a number that is at least 0 and below 1. */
+  private static final String RANDOM_FRACTION =
+      "(random() & 9007199254740991) / 9007199254740992.0";
+
   /** The fixed result types of functions that need no rewriting. The default is ANY. */
   private static final Map<String, OperandType> RESULTS = new HashMap<>();
 
@@ -29,20 +37,21 @@ final class CallRules {
     define(
         OperandType.integer(Long.SIZE, OperandType.largest(14, 0)),
         "count row_number rank dense_rank changes total_changes regr_count");
-    define(OperandType.BIGINT, "random nextval last_insert_rowid");
+    define(OperandType.BIGINT, "nextval last_insert_rowid");
     define(OperandType.BOOLEAN, "like glob regexp json_valid");
     define(OperandType.NUMERIC, "lockstep_avg");
     define(
         OperandType.REAL,
         "total julianday pi sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh"
             + " degrees radians log2 percent_rank cume_dist stddev stddev_pop stddev_samp var_pop"
-            + " var_samp variance covar_pop covar_samp corr median percentile percentile_cont"
-            + " bm25");
+            + " var_samp variance covar_pop covar_samp corr median percentile percentile_cont bm25"
+            + " cot regr_avgx regr_avgy regr_intercept regr_r2 regr_slope regr_sxx regr_sxy"
+            + " regr_syy");
     define(
         OperandType.TEXT,
         "substr substring trim ltrim rtrim replace printf format hex quote char typeof strftime"
             + " lockstep_upper lockstep_lower lockstep_digits lockstep_time_text lockstep_glob"
-            + " lockstep_real_text");
+            + " lockstep_real_text reverse unistr");
 
     define(OperandType.of(Kind.UUID), "gen_random_uuid");
   }
@@ -76,10 +85,14 @@ final class CallRules {
    */
   Operand call(Expression node, List<Operand> arguments) throws StatementException {
     if (arguments.isEmpty()) {
-      return unchanged(node, arguments);
+      Operand call = unchanged(node, arguments);
+      return node.isCallOf("random") ? call.marked(RANDOM_FRACTION, OperandType.REAL) : call;
     }
     Operand first = arguments.get(0);
     Operand last = arguments.get(arguments.size() - 1);
+    if (node.isCallOf("abs") || node.isCallOf("hex")) {
+      TypeErrors.refuseRandomAsInteger(first);
+    }
     return switch (node.name() + "/" + arguments.size()) {
       case "sum/1" -> numbers.sum(node, first);
       case "avg/1" -> numbers.average(node, first);
@@ -92,17 +105,28 @@ final class CallRules {
       case "mod/2" -> numbers.arithmetic(node, "%", first, last);
       case "pow/2", "power/2", "sqrt/1", "exp/1", "ln/1", "log/1", "log/2", "log10/1" ->
           numbers.transcendental(node, arguments);
-      case "asin/1", "acos/1", "acosh/1", "atanh/1" ->
+      case "asin/1", "acos/1", "acosh/1", "atanh/1", "degrees/1" ->
           DomainRules.finite(unchanged(node, arguments), arguments);
       case "substr/2", "substr/3", "substring/2", "substring/3" -> {
         DomainRules.substring(context, node, arguments);
         yield textFunction(node, arguments);
       }
-      case "length/1", "instr/2", "replace/3" -> textFunction(node, arguments);
+      case "octet_length/1" ->
+          textFunction(node, List.of(context.put(PaddingRules.withPadding(first))));
+      case "variance/1" -> new Operand(node, context.renamed(node, "var_samp"), OperandType.REAL);
+      case "percentile_disc/2" ->
+          DomainRules.discretePercentile(context.keep(node, first.type()), last);
+      case "json_array_length/1" -> DomainRules.arrayLength(node, first);
+      case "date/1" -> date(node, first);
+      case "like/2" ->
+          throw Refusal.unsupported(
+              "SQLite and PostgreSQL order the arguments of like() differently; write x LIKE"
+                  + " pattern");
+      case "json_object/2", "jsonb_object/2" -> jsonObject(node, arguments);
       case "sign/1" -> context.keep(node, OperandType.decimal(0, BigDecimal.ONE));
       case "upper/1", "lower/1" -> changeCase(node, first);
       case "nullif/2" -> nullIf(node, first, last);
-      case "lag/3", "lead/3" -> context.keep(node, comparisons.unify(List.of(first, last)));
+      case "lag/2", "lead/2", "lag/3", "lead/3" -> offsetRow(node, arguments);
       case "lockstep_interval/1" -> dates.interval(node, first);
       case "lockstep_extract/2" -> dates.extract(node, first, last);
       case "lockstep_date_part/2" -> {
@@ -117,8 +141,14 @@ final class CallRules {
 
   private Operand variadic(Expression node, List<Operand> arguments) throws StatementException {
     return switch (node.name()) {
-      case "coalesce", "ifnull" -> context.keep(node, comparisons.unify(arguments));
-      case "iif", "if" -> context.keep(node, comparisons.unify(results(arguments)));
+      case "coalesce", "ifnull" -> choice(node, arguments);
+      case "iif", "if" -> choice(node, results(arguments));
+      case "length", "instr", "replace", "trim", "ltrim", "rtrim", "reverse" ->
+          textFunction(node, arguments);
+      case "format" -> {
+        DomainRules.checkFormat(arguments);
+        yield concatenate(node, arguments);
+      }
       case "min", "max" -> context.keep(node, orderedType(arguments).with(Trait.VARYING, false));
       case "lockstep_greatest" -> extreme(node, "max", arguments);
       case "lockstep_least" -> extreme(node, "min", arguments);
@@ -127,7 +157,6 @@ final class CallRules {
           "first_value",
           "last_value",
           "nth_value",
-          "percentile_disc",
           "likely",
           "unlikely",
           "likelihood" ->
@@ -139,8 +168,46 @@ final class CallRules {
   }
 
   private Operand textFunction(Expression node, List<Operand> arguments) throws StatementException {
-    context.put(PaddingRules.withoutPadding(arguments.get(0)));
+    Operand text = arguments.get(0);
+    if (text.type().isNumber() && text.type().scale() != 0) {
+      throw TypeErrors.mismatch(text, "the argument of " + node.name() + "(); cast it to TEXT");
+    }
+    for (Operand argument : arguments) {
+      if (argument.type().isFixedLength() && !node.isCallOf("octet_length")) {
+        context.put(PaddingRules.withoutPadding(argument));
+      }
+    }
     return unchanged(node, arguments);
+  }
+
+  /** Rewrites an expression that returns one of several results, such as a CASE. */
+  Operand choice(Expression node, List<Operand> results) throws StatementException {
+    return numbers.choice(node, results, comparisons.unify(results));
+  }
+
+  private Operand date(Expression node, Operand value) throws StatementException {
+    Operand call = unchanged(node, List.of(value));
+    boolean isNow = value.literal() instanceof String text && SqlNames.same("now", text);
+    return (value.is(Kind.TEXT) || value.adapts()) && !isNow
+        ? DomainRules.dateOfText(call, value)
+        : call;
+  }
+
+  private Operand jsonObject(Expression node, List<Operand> arguments) throws StatementException {
+    if (arguments.get(0).literal() instanceof String key && key.startsWith("{")) {
+      throw Refusal.unsupported(node.name() + "() takes no arrays; list each key before its value");
+    }
+    return unchanged(node, arguments);
+  }
+
+  /** Rewrites {@code lag} or {@code lead}, which miss rows in SQLite if the offset is negative. */
+  private Operand offsetRow(Expression node, List<Operand> arguments) throws StatementException {
+    List<Operand> results = new ArrayList<>(arguments);
+    Operand offset = results.remove(1);
+    if (!RuntimeCheck.isRangeCheck(offset.node())) {
+      context.put(RuntimeCheck.within(offset, ValueRange.ROW_OFFSET));
+    }
+    return context.keep(node, comparisons.unify(results));
   }
 
   private Operand unchanged(Expression node, List<Operand> arguments) throws StatementException {
@@ -204,7 +271,12 @@ final class CallRules {
 
   private Operand concatenate(Expression node, List<Operand> parts) throws StatementException {
     for (Operand part : parts) {
-      Operand text = casts.toText(part);
+      // PostgreSQL keeps the padding of a CHAR, except in aggregates and separators.
+      boolean trims =
+          AggregateNames.ALL.contains(node.name())
+              || (node.isCallOf("concat_ws") && part.equals(parts.get(0)));
+      Operand text =
+          casts.toText(trims ? PaddingRules.withoutPadding(part) : PaddingRules.withPadding(part));
       // PostgreSQL's concatenation functions write booleans as t and f.
       context.put(
           part.is(Kind.BOOLEAN)

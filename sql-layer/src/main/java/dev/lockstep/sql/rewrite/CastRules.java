@@ -192,6 +192,7 @@ final class CastRules {
     if (target.is(Kind.TEXT)) {
       return toText(target.isFixedLength() ? operand : PaddingRules.withoutPadding(operand));
     } else if (type.is(Kind.REAL) && target.is(Kind.INTEGER)) {
+      TypeErrors.refuseRandomAsInteger(operand);
       return Calculation.of(operand).then("nearest", type, null).write(operand.node(), false);
     } else if (rounds
         && (type.is(Kind.DECIMAL) || operand.calculation() != null)
@@ -268,6 +269,7 @@ final class CastRules {
       restrictParameters(operand, ColumnType.TEXT, Use.CAST);
     }
     TypeErrors.refuseInterval(operand.type());
+    TypeErrors.requireFixedScale(operand);
     int scale = Math.max(0, operand.type().scale());
     String sql = operand.sql();
     return switch (operand.type().kind()) {

@@ -1,9 +1,13 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.compute.StandardFunctions;
+import dev.lockstep.sql.compute.ValueRange;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.value.InvalidValueException;
 import java.util.List;
 
 /**
@@ -35,21 +39,24 @@ final class DomainRules {
 
   /**
    * Rewrites {@code substr} and {@code substring} so that a negative start or length does not count
-   * backwards, as it would in SQLite. Two forms are left unchanged, because frameworks rely on
-   * them:
-   *
-   * <ul>
-   *   <li>{@code substr(s, -n)}, with which they emulate {@code right}
-   *   <li>{@code substr(s, 1, n)}, which is empty for a negative n, and with which they emulate
-   *       {@code lpad}
-   * </ul>
+   * backwards, as it would in SQLite. Refuses {@code substr(s, -n)}, whose author expects the last
+   * n characters.
    */
-  static void substring(RewriteContext context, Expression call, List<Operand> arguments) {
+  static void substring(RewriteContext context, Expression call, List<Operand> arguments)
+      throws StatementException {
     Operand start = arguments.get(1);
     boolean hasMinusSign =
         (start.is(Form.SIGN) || start.is(Form.NUMBER))
             && start.node().ungrouped().name().startsWith("-");
-    if (call.isCallOf("substr") && (hasMinusSign || Long.valueOf(1).equals(start.literal()))) {
+    if (call.isCallOf("substr") && hasMinusSign) {
+      throw Refusal.unsupported(
+          "substr() with a negative start counts from the end in SQLite, but not in PostgreSQL;"
+              + " write right(s, n)");
+    } else if (call.isCallOf("substring") && start.is(Kind.TEXT)) {
+      throw Refusal.unsupported("substring() cannot take a pattern; give the start as an integer");
+    } else if (call.operand(0).contains(part -> part.isCallOf("zeroblob"))) {
+      // Hibernate and jOOQ emulate lpad() with zeroblob(), which PostgreSQL lacks. They expect an
+      // empty string for a negative length.
       return;
     }
     for (Operand bound : arguments.subList(1, arguments.size())) {
@@ -59,6 +66,51 @@ final class DomainRules {
             bound.with(clamps ? "max(" + bound.sql() + ", 1)" : notNegative(bound), bound.type()));
       }
     }
+  }
+
+  /** Makes {@code json_array_length} fail for a value that is no array, instead of returning 0. */
+  static Operand arrayLength(Expression call, Operand json) {
+    // Appending an element changes only arrays, so any other value gives -1.
+    String sql = "json_array_length(json_insert(" + json.sql() + ", '$[#]', 0)) - 1";
+    return RuntimeCheck.within(
+        new Operand(call, sql, OperandType.INTEGER), ValueRange.ARRAY_LENGTH);
+  }
+
+  /** Makes {@code date(text)} fail where SQLite would return NULL or another day than written. */
+  static Operand dateOfText(Operand call, Operand text) {
+    if (!call.isRepeatable()) {
+      return call.marked("lockstep_cast(" + text.sql() + ", 'DATE')", OperandType.DATE);
+    }
+    InvalidValueException error =
+        new InvalidValueException(
+            InvalidValueException.DATETIME_FORMAT,
+            "the argument of date() is no valid date in UTC; cast it to DATE or TIMESTAMPTZ");
+    String violation = call.sql() + " IS NOT substr(" + text.sql() + ", 1, 10)";
+    return call.marked(RuntimeCheck.around(call.sql(), violation, error), OperandType.DATE);
+  }
+
+  /** Accepts {@code percentile_disc} for the fractions at which SQLite picks PostgreSQL's row. */
+  static Operand discretePercentile(Operand call, Operand fraction) throws StatementException {
+    if (fraction.literal() instanceof Number number
+        && List.of(0.0, 0.5, 1.0).contains(number.doubleValue())) {
+      return call.marked(call.sql(), call.type());
+    }
+    throw Refusal.unsupported(
+        "percentile_disc() supports only 0, 0.5 and 1; use percentile_cont(), or select the least"
+            + " value whose cume_dist() reaches the fraction");
+  }
+
+  /** Refuses a call of {@code format} unless each placeholder is {@code %s} and has a value. */
+  static void checkFormat(List<Operand> arguments) throws StatementException {
+    if (arguments.get(0).literal() instanceof String format && !format.isEmpty()) {
+      String[] texts = format.replace("%%", "").split("%s", -1);
+      if (texts.length <= arguments.size() && !String.join("", texts).contains("%")) {
+        return;
+      }
+    }
+    throw Refusal.unsupported(
+        "format() needs a literal with only %s and %%, and a value for each %s; for SQLite's"
+            + " formats, write printf()");
   }
 
   private static String notNegative(Operand bound) {

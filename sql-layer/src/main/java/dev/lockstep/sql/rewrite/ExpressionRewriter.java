@@ -59,6 +59,8 @@ final class ExpressionRewriter {
    * its inferred type.
    */
   Operand rewrite(Expression node, NameScope scope) throws StatementException, SQLException {
+    refuseOtherPrecedence(node);
+    scope.noteUse(node);
     OperandType marked = node.form() == Form.CAST ? TypeMarker.read(node.name()) : null;
     if (marked != null) {
       checkRewritten(node, scope);
@@ -113,15 +115,16 @@ final class ExpressionRewriter {
       case COLLATE -> context.keep(node, operands.get(0).type().withCollation(node.name()));
       case SIGN -> sign(node, operands.get(0));
       case ARITHMETIC -> arithmetic(node, operands.get(0), operands.get(1));
-      case BITWISE -> bitwise(node, operands);
+      case BITWISE -> numbers.bitwise(node, operands);
       case CONCATENATION -> concatenation(node, operands);
-      case LIKE -> LikeRules.like(node, toTexts(operands));
+      case LIKE -> LikeRules.like(node, toTexts(PaddingRules.forLike(operands)));
       case PREDICATE, COMPARISON -> context.keep(node, OperandType.BOOLEAN);
       case SIMPLE_CASE -> simpleCase(node, operands);
       case SEARCHED_CASE -> {
         Relation.Column element = LateralRows.elementReadBy(node, scope);
-        yield context.keep(
-            node, element == null ? comparisons.unify(caseResults(operands)) : element.type());
+        yield element == null
+            ? calls.choice(node, caseResults(operands))
+            : context.keep(node, element.type());
       }
       case CAST ->
           SqlNames.same("INTERVAL", node.name())
@@ -169,6 +172,7 @@ final class ExpressionRewriter {
    */
   private void checkRewritten(Expression node, NameScope scope)
       throws StatementException, SQLException {
+    scope.noteUse(node);
     if (node.query() != null) {
       queries.query(node.query(), scope);
     } else if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER) {
@@ -213,8 +217,7 @@ final class ExpressionRewriter {
   private Operand arithmetic(Expression node, Operand left, Operand right)
       throws StatementException {
     if (node.operands().stream().anyMatch(side -> side.form() == Form.CONCATENATION)) {
-      throw Refusal.unsupported(
-          "SQLite computes || before " + node.name() + ", and PostgreSQL after; add parentheses");
+      throw otherPrecedence("||", node.name());
     }
     if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
       // SQLite turns an integer that overflows into a REAL, and the overflow check tests for that.
@@ -227,13 +230,33 @@ final class ExpressionRewriter {
         : numbers.arithmetic(node, node.name(), left, right);
   }
 
-  private Operand bitwise(Expression node, List<Operand> operands) throws StatementException {
-    for (Operand operand : operands) {
-      if (DateTimeRules.isTemporal(operand) || operand.type().scale() > 0) {
-        throw TypeErrors.noFunction(node.name(), operand);
-      }
+  /** Refuses adjacent operators that SQLite and PostgreSQL apply in different orders. */
+  private static void refuseOtherPrecedence(Expression node) throws StatementException {
+    if (node.operands().size() < 2) {
+      return;
     }
-    return context.keep(node, OperandType.INTEGER.withMagnitude(OperandType.LONG_MAGNITUDE));
+    Expression left = node.operand(0);
+    boolean differs =
+        switch (node.form()) {
+          case ARITHMETIC -> left.form() == Form.BITWISE;
+          case COMPARISON, LIKE ->
+              left.form() == Form.COMPARISON
+                  && left.name().matches("[<>=!]+")
+                  && node.name().matches(".*(IN|BETWEEN|LIKE)");
+          default -> false;
+        };
+    if (differs) {
+      throw otherPrecedence(left.name(), node.name());
+    }
+  }
+
+  private static StatementException otherPrecedence(String first, String second) {
+    return Refusal.unsupported(
+        "SQLite computes "
+            + first
+            + " before "
+            + second
+            + ", and PostgreSQL after; add parentheses");
   }
 
   /**
@@ -275,7 +298,7 @@ final class ExpressionRewriter {
       compared.add(operands.get(when));
     }
     comparisons.compare("=", compared);
-    return context.keep(node, comparisons.unify(caseResults(operands.subList(1, operands.size()))));
+    return calls.choice(node, caseResults(operands.subList(1, operands.size())));
   }
 
   /** Returns the results of a CASE with ELSE first, because PostgreSQL prefers the type of ELSE. */

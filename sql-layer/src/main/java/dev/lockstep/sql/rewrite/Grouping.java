@@ -32,12 +32,16 @@ final class Grouping {
   }
 
   /** Returns whether the select list calls an aggregate function, apart from window functions. */
-  static boolean hasAggregate(Select select) {
+  static boolean hasAggregate(Select select, NameScope scope) {
     return select.outputs().stream()
-        .anyMatch(output -> output.expression().contains(Grouping::isAggregate));
+        .map(Output::expression)
+        .anyMatch(
+            value ->
+                value.contains(scope::isLocalAggregate)
+                    || scope.usedBy(value).stream().anyMatch(Grouping::isAggregate));
   }
 
-  private static boolean isAggregate(Expression node) {
+  static boolean isAggregate(Expression node) {
     boolean isScalarExtreme =
         (node.isCallOf("min") || node.isCallOf("max")) && node.operands().size() > 1;
     return node.form() == Form.CALL
@@ -49,7 +53,7 @@ final class Grouping {
   /** Checks the select list, HAVING, WINDOW and ORDER BY of one SELECT. */
   static void check(Select select, List<Expression> orderBy, NameScope scope)
       throws StatementException {
-    if (!select.groupBy().isEmpty() || hasAggregate(select)) {
+    if (!select.groupBy().isEmpty() || hasAggregate(select, scope)) {
       // Check ORDER BY only if there is a GROUP BY. Without one, an aggregate query returns a
       // single row, so its ORDER BY has no effect.
       new Grouping(select, scope).checkClauses(select.groupBy().isEmpty() ? List.of() : orderBy);
@@ -57,6 +61,11 @@ final class Grouping {
   }
 
   private void checkClauses(List<Expression> orderBy) throws StatementException {
+    for (Output output : select.outputs()) {
+      if (output.expression().form() == Form.STAR) {
+        requireDistinctNames(scope.expand(output.expression()));
+      }
+    }
     for (Expression value : selectedValues()) {
       requireGrouped(value);
     }
@@ -68,6 +77,22 @@ final class Grouping {
     for (Expression key : orderBy) {
       if (!namesResultColumn(key.operand(0).bare())) {
         requireGrouped(key);
+      }
+    }
+  }
+
+  /**
+   * Refuses {@code *} if two of its columns cannot be told apart, even with their tables' names.
+   */
+  private void requireDistinctNames(List<Expression> columns) throws StatementException {
+    for (int i = 0; i < columns.size(); i++) {
+      Expression column = columns.get(i);
+      if (columns.subList(0, i).stream().anyMatch(earlier -> isSame(earlier, column))) {
+        throw Refusal.of(
+            SqlState.GROUPING_ERROR,
+            "* has several columns named "
+                + column.name()
+                + "; give them different aliases to group by them");
       }
     }
   }
@@ -90,13 +115,7 @@ final class Grouping {
     for (Output output : select.outputs()) {
       Expression value = output.expression();
       if (value.form() == Form.STAR) {
-        scope.relation(value.qualifier()).columns().stream()
-            .filter(column -> !column.hidden())
-            .forEach(
-                column ->
-                    values.add(
-                        Expression.ofName(
-                            Form.COLUMN, value.span(), value.qualifier(), column.name())));
+        values.addAll(scope.expand(value));
       } else {
         values.add(value);
       }
@@ -139,7 +158,7 @@ final class Grouping {
               + source.relation().column(node.name()).label()
               + " must appear in GROUP BY or in an aggregate function such as min()");
     }
-    for (List<Expression> children : List.of(node.operands(), node.clauses())) {
+    for (List<Expression> children : List.of(operandsOf(node), node.clauses())) {
       for (Expression child : children) {
         requireGrouped(child);
       }
@@ -157,6 +176,13 @@ final class Grouping {
         || node.isCallOf("lockstep_number");
   }
 
+  /**
+   * Returns a node's operands. Those of a subquery are the values that it takes from this query.
+   */
+  private List<Expression> operandsOf(Expression node) {
+    return node.query() == null ? node.operands() : scope.usedBy(node);
+  }
+
   private boolean isGroupedByPrimaryKey(NameScope.Entry source) {
     List<String> primaryKey = source.relation().primaryKey();
     return !primaryKey.isEmpty()
@@ -172,7 +198,7 @@ final class Grouping {
   private boolean isSame(Expression first, Expression second) {
     Expression one = first.ungrouped();
     Expression other = second.ungrouped();
-    if (one.form() != other.form() || one.operands().size() != other.operands().size()) {
+    if (one.form() != other.form() || operandsOf(one).size() != operandsOf(other).size()) {
       return false;
     }
     if (isExtract(one) && isExtract(other)) {
@@ -186,8 +212,8 @@ final class Grouping {
       case COLUMN -> scope.isColumn(one, sourceOf(other), other.name());
       default ->
           SqlNames.same(canonicalName(one), canonicalName(other))
-              && IntStream.range(0, one.operands().size())
-                  .allMatch(i -> isSame(one.operand(i), other.operand(i)));
+              && IntStream.range(0, operandsOf(one).size())
+                  .allMatch(i -> isSame(operandsOf(one).get(i), operandsOf(other).get(i)));
     };
   }
 

@@ -2,13 +2,18 @@ package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.Relation.Column;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Resolves the table and column names that an expression can use. A name is looked up first in the
@@ -30,6 +35,18 @@ final class NameScope {
    */
   private final List<Column> columns = new ArrayList<>();
 
+  /** The FROM item of each element of {@link #columns}. */
+  private final List<Entry> columnSources = new ArrayList<>();
+
+  /** The FROM items that supply the USING columns of RIGHT and FULL joins, by lower-case name. */
+  private final Map<String, Entry> joinColumnSources = new HashMap<>();
+
+  /** The columns and aggregates of this query that its subqueries use, by offset in the SQL. */
+  private final NavigableMap<Integer, Expression> subqueryUses = new TreeMap<>();
+
+  /** The aggregates that belong to an enclosing query. All scopes of a statement share the set. */
+  private final Set<Span> outerAggregates;
+
   private Relation aliases = Relation.UNKNOWN;
   private boolean complete = true;
 
@@ -43,6 +60,7 @@ final class NameScope {
    */
   NameScope(NameScope outer) {
     this.outer = outer;
+    this.outerAggregates = outer == null ? new HashSet<>() : outer.outerAggregates;
   }
 
   /**
@@ -57,6 +75,7 @@ final class NameScope {
     for (Column column : relation.columns()) {
       if (merged.stream().noneMatch(name -> SqlNames.same(name, column.name()))) {
         columns.add(column);
+        columnSources.add(entries.get(entries.size() - 1));
       }
     }
   }
@@ -74,6 +93,78 @@ final class NameScope {
     // The parenthesized join may itself be part of an outer join, which can fill its columns with
     // NULL. So treat them all as nullable.
     nested.entries.forEach(entry -> addQualified(entry.alias(), entry.relation().nullable()));
+  }
+
+  /**
+   * Records that a USING column of the last join does not come from the left table. A RIGHT join
+   * takes the value from the right table, and a FULL join from either table.
+   */
+  void redirectJoinColumn(String name, boolean fullJoin) {
+    Entry right = entries.get(entries.size() - 1);
+    Entry either = new Entry(null, new Relation(List.of(new Column(name, OperandType.ANY)), true));
+    joinColumnSources.put(SqlNames.lower(name), fullJoin ? either : right);
+  }
+
+  /** Returns a column reference for each column of {@code *} or {@code table.*}. */
+  List<Expression> expand(Expression star) {
+    List<Column> all = relation(star.qualifier()).columns();
+    List<Expression> references = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (int i = 0; i < all.size(); i++) {
+      String name = all.get(i).name();
+      boolean repeated = !names.add(SqlNames.lower(name));
+      String qualifier =
+          repeated && star.qualifier() == null ? columnSources.get(i).alias() : star.qualifier();
+      if (!all.get(i).hidden()) {
+        references.add(Expression.ofName(Form.COLUMN, star.span(), qualifier, name));
+      }
+    }
+    return references;
+  }
+
+  /** Tells an enclosing query if the node is one of that query's columns or aggregates. */
+  void noteUse(Expression node) {
+    boolean isAggregate = Grouping.isAggregate(node);
+    if (!isAggregate && node.form() != Form.COLUMN) {
+      return;
+    }
+    NameScope owner = this;
+    while (owner != null && !node.contains(owner::mayDefine)) {
+      owner = owner.outer;
+    }
+    if (owner != null && owner != this) {
+      owner.subqueryUses.put(node.span().start(), node);
+      if (isAggregate) {
+        outerAggregates.add(node.span());
+      }
+    }
+  }
+
+  /** Returns whether the node may read a column or alias of this query, as any subquery may. */
+  boolean mayDefine(Expression node) {
+    return node.query() != null
+        || (node.form() == Form.COLUMN
+            && (resolveLocally(node.qualifier(), node.name()) != null
+                || !relation(node.qualifier()).complete()));
+  }
+
+  /** Returns whether the node is an aggregate over the rows of the query in which it stands. */
+  boolean isLocalAggregate(Expression node) {
+    return Grouping.isAggregate(node) && !outerAggregates.contains(node.span());
+  }
+
+  /** Returns this query's aggregates, and its columns outside them, that a subquery uses. */
+  List<Expression> usedBy(Expression subquery) {
+    List<Expression> uses = new ArrayList<>();
+    int end = 0;
+    for (Expression use :
+        subqueryUses.subMap(subquery.span().start(), subquery.span().end()).values()) {
+      if (use.span().start() >= end) {
+        uses.add(use);
+        end = use.span().end();
+      }
+    }
+    return uses;
   }
 
   void retype(Column column, OperandType type) {
@@ -144,6 +235,9 @@ final class NameScope {
    * @param qualifier the table name or alias written before the column name, or null
    */
   Entry sourceOf(String qualifier, String name) {
+    if (qualifier == null && joinColumnSources.containsKey(SqlNames.lower(name))) {
+      return joinColumnSources.get(SqlNames.lower(name));
+    }
     for (Entry entry : entries) {
       if ((qualifier == null || SqlNames.same(qualifier, entry.alias()))
           && entry.relation().column(name) != null) {
@@ -171,6 +265,16 @@ final class NameScope {
    * such column.
    */
   Column resolve(String qualifier, String name) {
+    Column column = resolveLocally(qualifier, name);
+    if (column == null && outer != null) {
+      column = outer.resolve(qualifier, name);
+    }
+    return column == null && !relation(qualifier).complete()
+        ? new Column(name, OperandType.ANY)
+        : column;
+  }
+
+  private Column resolveLocally(String qualifier, String name) {
     Relation relation = relation(qualifier);
     Column column = relation.column(name);
     if (column == null && !relation.columns().isEmpty() && ROWID.contains(SqlNames.lower(name))) {
@@ -184,9 +288,6 @@ final class NameScope {
     if (column == null && qualifier == null) {
       column = aliases.column(name);
     }
-    if (column == null && outer != null) {
-      column = outer.resolve(qualifier, name);
-    }
-    return column == null && !relation.complete() ? new Column(name, OperandType.ANY) : column;
+    return column;
   }
 }

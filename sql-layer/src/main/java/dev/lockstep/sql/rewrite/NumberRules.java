@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rewrite;
 
+import dev.lockstep.sql.compute.ValueRange;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
@@ -13,6 +14,7 @@ import java.util.List;
 /** Rewrites the operators, functions and aggregates of numbers. */
 final class NumberRules {
   private final RewriteContext context;
+  private final FloatRules floats = new FloatRules();
 
   NumberRules(RewriteContext context) {
     this.context = context;
@@ -39,6 +41,9 @@ final class NumberRules {
     } else if (left.is(Kind.NULL) || right.is(Kind.NULL)) {
       return context.keep(node, OperandType.NULL);
     }
+    if (operator.equals("%")) {
+      TypeErrors.refuseRandomAsInteger(left);
+    }
     Calculation second = Calculation.of(right);
     Calculation result = Calculation.of(left).apply(operator, second);
     OperandType type = result.type();
@@ -48,12 +53,10 @@ final class NumberRules {
     boolean divides = operator.equals("/") || operator.equals("%");
     boolean cannotFail = !divides || second.isNonZeroConstant() || isNullIfZero(right);
     if (cannotFail && node.form() == Expression.Form.ARITHMETIC) {
-      if (type.is(Kind.INTEGER) || (type.is(Kind.REAL) && !divides) || staysDynamic(type)) {
+      if (type.is(Kind.INTEGER) || staysDynamic(type)) {
         return context.keep(node, type);
-      } else if (type.is(Kind.REAL) && operator.equals("/")) {
-        // Avoid integer division: both values may be integers, as in coalesce(weight, 1) / 2.
-        String sql = "CAST(" + left.sql() + " AS REAL) / " + right.sql();
-        return new Operand(node, TypeMarker.around(sql, type), type);
+      } else if (type.is(Kind.REAL) && !operator.equals("%")) {
+        return floats.arithmetic(node, left, right);
       }
     }
     return write(node, result);
@@ -158,8 +161,10 @@ final class NumberRules {
 
   Operand sum(Expression node, Operand term) throws StatementException {
     OperandType type = term.type();
-    if (type.is(Kind.REAL) || type.is(Kind.DURATION)) {
-      return context.keep(node, OperandType.of(type.kind()));
+    if (type.is(Kind.REAL)) {
+      return RuntimeCheck.within(context.keep(node, OperandType.REAL), ValueRange.FINITE);
+    } else if (type.is(Kind.DURATION)) {
+      return context.keep(node, OperandType.DURATION);
     } else if (type.isInteger()) {
       // SQLite's sum() already raises an error on overflow, so it can usually be kept. The result
       // type follows PostgreSQL: a decimal for BIGINT arguments, and BIGINT for smaller integers.
@@ -185,7 +190,7 @@ final class NumberRules {
     // sum. Views and table definitions prefer that form, because other programs can evaluate it. If
     // false, it calls lockstep_number(), which gives shorter SQL and runs only once per group.
     boolean repeatable = context.isPortable() && units.isRepeatable();
-    return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
+    return write(node, Calculation.ofUnits(units.sql(), type, repeatable));
   }
 
   Operand average(Expression node, Operand term) throws StatementException {
@@ -194,8 +199,10 @@ final class NumberRules {
       return micros.marked(
           "CAST(lockstep_number('f nearest', " + micros.sql() + ") AS INTEGER)",
           OperandType.DURATION);
-    } else if (term.is(Kind.REAL) || term.type().isInteger()) {
-      return context.keep(node, term.is(Kind.REAL) ? OperandType.REAL : OperandType.NUMERIC);
+    } else if (term.is(Kind.REAL)) {
+      return RuntimeCheck.within(context.keep(node, OperandType.REAL), ValueRange.FINITE);
+    } else if (term.type().isInteger()) {
+      return context.keep(node, OperandType.NUMERIC);
     }
     requireNumber(node, term);
     Operand units = overUnits(node, term);
@@ -228,6 +235,50 @@ final class NumberRules {
     if (term.isQuotient()) {
       context.put(term.with(term.calculation().unrounded("digits"), term.type()));
     }
+  }
+
+  /**
+   * Returns a CASE or {@code coalesce} as an operand. If one of its results is a quotient, an
+   * enclosing operation receives all digits of the quotient instead of 15.
+   */
+  Operand choice(Expression node, List<Operand> results, OperandType type) {
+    Operand rounded = context.keep(node, type);
+    if (!type.is(Kind.DECIMAL) || results.stream().noneMatch(Operand::isQuotient)) {
+      return rounded;
+    }
+    results.forEach(this::keepAllDigits);
+    // Dividing by one marks the calculation as a quotient.
+    Calculation exact =
+        Calculation.of(context.keep(node, type)).apply("/", Calculation.constant(1L));
+    return new Operand(node, rounded.sql(), type, exact, null, null);
+  }
+
+  /** Rewrites {@code & | ~ << >>}. Refuses a shift that would wrap around in PostgreSQL. */
+  Operand bitwise(Expression node, List<Operand> operands) throws StatementException {
+    for (Operand operand : operands) {
+      TypeErrors.refuseRandomAsInteger(operand);
+      boolean isWhole = operand.type().isNumber() && operand.type().scale() == 0;
+      if (!isWhole && !operand.is(Kind.ANY) && !operand.is(Kind.NULL)) {
+        throw TypeErrors.noFunction(node.name(), operand);
+      }
+    }
+    int bits = bitsOf(operands.get(0));
+    Operand last = operands.get(operands.size() - 1);
+    if (!node.name().equals("<<") && !node.name().equals(">>")) {
+      return context.keep(
+          node, OperandType.integer(Math.max(bits, bitsOf(last)), OperandType.LONG_MAGNITUDE));
+    }
+    context.put(
+        RuntimeCheck.within(last, bits == Long.SIZE ? ValueRange.SHIFT_64 : ValueRange.SHIFT_32));
+    Operand shifted = context.keep(node, OperandType.integer(bits, OperandType.LONG_MAGNITUDE));
+    return bits == Long.SIZE || node.name().equals(">>")
+        ? shifted.marked(shifted.sql(), shifted.type())
+        : RuntimeCheck.within(
+            shifted, bits == Short.SIZE ? ValueRange.SHIFTED_16 : ValueRange.SHIFTED_32);
+  }
+
+  private static int bitsOf(Operand operand) {
+    return operand.type().isInteger() ? operand.type().size() : Long.SIZE;
   }
 
   private Operand write(Expression node, Calculation calculation) {

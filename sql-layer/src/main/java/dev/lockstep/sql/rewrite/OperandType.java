@@ -59,7 +59,7 @@ record OperandType(
     PERIOD
   }
 
-  /** A property that affects comparisons, but not how a value is stored or returned. */
+  /** A property that affects comparisons or casts, but not how a value is stored or returned. */
   enum Trait {
     /** The collation is NOCASE. */
     IGNORES_CASE,
@@ -69,7 +69,9 @@ record OperandType(
      * The value counts as a timestamp with time zone, because it is computed from {@code now()} or
      * from a TIMESTAMPTZ.
      */
-    ZONED
+    ZONED,
+    /** PostgreSQL's number of decimal places varies by row, as in {@code coalesce(price, 0)}. */
+    MIXED_SCALE
   }
 
   static final int UNLIMITED = ColumnType.UNLIMITED;
@@ -149,7 +151,7 @@ record OperandType(
   }
 
   OperandType withMagnitude(BigDecimal bound) {
-    return new OperandType(kind, size, scale, bound);
+    return new OperandType(kind, size, scale, bound).with(Trait.MIXED_SCALE, hasMixedScale());
   }
 
   OperandType withScale(int digits) {
@@ -180,6 +182,10 @@ record OperandType(
 
   boolean ignoresCase() {
     return traits.contains(Trait.IGNORES_CASE);
+  }
+
+  boolean hasMixedScale() {
+    return traits.contains(Trait.MIXED_SCALE);
   }
 
   boolean isVarying() {
@@ -264,7 +270,10 @@ record OperandType(
             traits,
             variant == other.variant ? variant : Variant.PLAIN)
         .with(Trait.IGNORES_CASE, ignoresCase() || other.ignoresCase())
-        .with(Trait.ZONED, hasZone() || other.hasZone());
+        .with(Trait.ZONED, hasZone() || other.hasZone())
+        .with(
+            Trait.MIXED_SCALE,
+            isNumber() && (scale != other.scale || hasMixedScale() || other.hasMixedScale()));
   }
 
   private static int wider(int one, int other) {

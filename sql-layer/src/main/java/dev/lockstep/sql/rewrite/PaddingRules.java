@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -99,16 +100,60 @@ final class PaddingRules {
     }
     if (isChar(first)) {
       return common.isFixedLength()
+              && values.stream().allMatch(value -> value.type().size() == common.size())
           ? common
           : ANY_CHAR.with(Trait.IGNORES_CASE, common.ignoresCase());
+    }
+    if (common.is(Kind.ANY)
+        && first.is(Kind.TEXT)
+        && !isVarchar(first)
+        && values.stream().allMatch(value -> value.is(Kind.TEXT) || value.adapts())) {
+      return OperandType.TEXT;
     }
     return common.with(Trait.VARYING, common.is(Kind.TEXT) && isVarchar(first));
   }
 
+  /** Restores the trailing spaces of a {@code CHAR(n)}. Returns other operands unchanged. */
+  static Operand withPadding(Operand operand) throws StatementException {
+    if (!isChar(operand) || isSingleChar(operand)) {
+      return operand;
+    }
+    int length = operand.type().size();
+    if (length == ANY_CHAR.size()) {
+      throw Refusal.unsupported(
+          "the trailing blanks of a mix of CHAR and other texts are unknown; cast it to TEXT or"
+              + " CHAR(n)");
+    }
+    String sql =
+        "substr((%1$s) || printf('%%%2$ss', ''), 1, %2$s)".formatted(operand.sql(), length);
+    return withCollationOf(operand, operand.marked(sql, OperandType.TEXT));
+  }
+
+  /**
+   * Pads the tested value of a LIKE, and trims the pattern. A pattern such as 'ab%' cannot match
+   * padding, so the value then stays unchanged and its index remains usable.
+   */
+  static List<Operand> forLike(List<Operand> operands) throws StatementException {
+    List<Operand> converted = new ArrayList<>(operands);
+    boolean ignoresPadding =
+        operands.size() == 2
+            && operands.get(1).literal() instanceof String pattern
+            && pattern.matches("[^_ \\\\]*%");
+    if (!ignoresPadding) {
+      converted.set(0, withPadding(operands.get(0)));
+    }
+    converted.set(1, withoutPadding(operands.get(1)));
+    return converted;
+  }
+
   private static Operand trimmed(Operand operand) {
-    Operand result = operand.marked("rtrim(" + operand.sql() + ")", ANY_CHAR);
+    return withCollationOf(operand, operand.marked("rtrim(" + operand.sql() + ")", ANY_CHAR));
+  }
+
+  private static Operand withCollationOf(Operand operand, Operand result) {
     return operand.type().ignoresCase()
-        ? result.with("(" + result.sql() + " COLLATE NOCASE)", ANY_CHAR.withCollation("NOCASE"))
+        ? result.with(
+            "(" + result.sql() + " COLLATE NOCASE)", result.type().withCollation("NOCASE"))
         : result;
   }
 

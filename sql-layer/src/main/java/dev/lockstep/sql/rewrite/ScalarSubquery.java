@@ -32,13 +32,13 @@ public final class ScalarSubquery {
   static boolean hasAtMostOneRow(RewriteContext context, QueryTree query, NameScope scope) {
     // A lookup by primary key also returns at most one row. Do not rely on that inside a view or
     // trigger, because its SQL is stored and the key may be dropped later.
-    return hasOneRowByForm(query)
+    return hasOneRowByForm(query, scope)
         || (context.destination == Destination.STATEMENT
             && query.selects().size() == 1
             && selectsByPrimaryKey(query.selects().get(0), scope));
   }
 
-  private static boolean hasOneRowByForm(QueryTree query) {
+  private static boolean hasOneRowByForm(QueryTree query, NameScope scope) {
     List<Expression> limits = query.limits();
     if (limits.size() == 1
         && limits.get(0).form() == Form.NUMBER
@@ -47,13 +47,13 @@ public final class ScalarSubquery {
     }
     Select select = query.selects().get(0);
     return query.selects().size() == 1
-        && ((select.groupBy().isEmpty() && Grouping.hasAggregate(select))
+        && ((select.groupBy().isEmpty() && Grouping.hasAggregate(select, scope))
             || select.from().stream()
                 .allMatch(
                     join ->
                         !join.isRightOuter()
                             && join.source() instanceof QueryTree.Derived derived
-                            && hasOneRowByForm(derived.query())));
+                            && hasOneRowByForm(derived.query(), scope)));
   }
 
   private static boolean selectsByPrimaryKey(Select select, NameScope scope) {
@@ -91,7 +91,7 @@ public final class ScalarSubquery {
   private static boolean isSameForAllRows(Expression value, NameScope scope) {
     return switch (value.form()) {
       case PARAMETER, NUMBER, STRING, BLOB -> true;
-      case COLUMN -> scope.sourceOf(value.qualifier(), value.name()) == null;
+      case COLUMN -> !scope.mayDefine(value);
       default -> false;
     };
   }

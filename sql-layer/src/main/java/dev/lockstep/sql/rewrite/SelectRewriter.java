@@ -79,7 +79,6 @@ final class SelectRewriter {
       NameScope scope = new NameScope(common);
       scopes.add(scope);
       selects.add(select(select, scope, common));
-      Grouping.check(select, query.selects().size() == 1 ? query.orderBy() : List.of(), scope);
       if (selects.size() == 1) {
         afterFirstSelect.accept(selects.get(0).relation());
       }
@@ -87,6 +86,10 @@ final class SelectRewriter {
     Relation result = union(selects);
     for (Expression key : query.orderBy()) {
       sortBy(key, result, scopes);
+    }
+    for (int i = 0; i < scopes.size(); i++) {
+      Grouping.check(
+          query.selects().get(i), scopes.size() == 1 ? query.orderBy() : List.of(), scopes.get(i));
     }
     expressions.rewriteAll(query.limits(), common);
     if (!query.selects().get(0).isValues()) {
@@ -204,7 +207,11 @@ final class SelectRewriter {
         scope.addQualified(nested);
         relation = nested.relation(null);
       }
-      scope.add(alias, optional ? relation.nullable() : relation, merge(join, relation, scope));
+      List<String> merged = merge(join, relation, scope);
+      scope.add(alias, optional ? relation.nullable() : relation, merged);
+      if (join.isRightOuter()) {
+        merged.forEach(name -> scope.redirectJoinColumn(name, join.isLeftOuter()));
+      }
       if (join.on() != null) {
         pending.add(join.on());
       }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.rewrite;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.value.InvalidValueException;
 
 /** Creates the exceptions for type errors, with PostgreSQL's SQLSTATEs. */
@@ -39,6 +40,26 @@ final class TypeErrors {
               ? "an interval that may have months can only be added to a date or subtracted from it"
               : "an interval cannot be returned, stored or used in this place;"
                   + " EXTRACT(EPOCH FROM interval) gives its seconds");
+    }
+  }
+
+  /** Throws if the operand is a decimal whose trailing zeros in PostgreSQL are unknown. */
+  static void requireFixedScale(Operand operand) throws StatementException {
+    OperandType type = operand.type();
+    if (type.is(Kind.DECIMAL) && (type.scale() < 0 || type.hasMixedScale())) {
+      throw Refusal.unsupported(
+          describe(operand)
+              + " has no fixed number of decimal places, so it cannot become a text; use round(x,"
+              + " 2) or cast it to DECIMAL(p,s)");
+    }
+  }
+
+  /** Refuses idioms such as {@code random() % 10}, which expect SQLite's random integer. */
+  static void refuseRandomAsInteger(Operand operand) throws StatementException {
+    if (operand.node() != null && operand.node().ungrouped().isCallOf("random")) {
+      throw Refusal.unsupported(
+          "random() is between 0 and 1 in the standard mode; for an integer below n, write"
+              + " floor(random() * n)");
     }
   }
 

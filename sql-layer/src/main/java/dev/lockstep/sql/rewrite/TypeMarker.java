@@ -19,8 +19,8 @@ final class TypeMarker {
   private static final Pattern NAME =
       Pattern.compile(
           "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD"
-              + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)"
-              + "(?:_TEXT)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:, ?(\\d{1,3}))?\\))?");
+              + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)(?:_TEXT|_MIXED)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:,"
+              + " ?(\\d{1,3}))?\\))?");
 
   private TypeMarker() {}
 
@@ -39,7 +39,14 @@ final class TypeMarker {
           case BOOLEAN, REAL, TEXT -> "";
           case DURATION -> type.scale() < 0 ? "" : "(" + type.scale() + ")";
           case INTEGER -> "(" + type.toColumnType().size() + ")";
-          case DECIMAL -> type.scale() < 0 ? "" : "(" + type.precision() + "," + type.scale() + ")";
+          case DECIMAL ->
+              type.scale() < 0
+                  ? ""
+                  : (type.hasMixedScale() ? "_MIXED(" : "(")
+                      + type.precision()
+                      + ","
+                      + type.scale()
+                      + ")";
           case UUID, PERIOD, DATE, TIME, TIMESTAMP ->
               type.scale() < 0 ? "_TEXT" : "_TEXT(" + type.scale() + ")";
         };
@@ -76,7 +83,8 @@ final class TypeMarker {
       case DECIMAL ->
           first < 0
               ? OperandType.NUMERIC
-              : OperandType.decimal(scale, OperandType.largest(first, scale));
+              : OperandType.decimal(scale, OperandType.largest(first, scale))
+                  .with(Trait.MIXED_SCALE, typeName.contains("_MIXED"));
       default -> OperandType.of(kind).withScale(first);
     };
   }

@@ -55,6 +55,11 @@ public final class StandardSyntax {
               + " MATCH ESCAPE CASE WHEN THEN ELSE LIMIT OFFSET RETURNING DEFAULT USING FROM FOR"
               + " SET JOIN QUALIFY");
 
+  /** The tokens that can follow a GROUP BY clause. */
+  private static final Set<String> AFTER_GROUPING =
+      words(
+          "HAVING WINDOW QUALIFY ORDER LIMIT OFFSET FETCH UNION INTERSECT EXCEPT ON RETURNING ) ;");
+
   private final String sql;
   private final List<SqlToken> tokens;
   private final EditedText text;
@@ -130,6 +135,7 @@ public final class StandardSyntax {
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral(i);
       case ")" -> is(partners[i] - 1, "POSITION") ? position(partners[i] - 1, i) : i;
+      case "BY" -> is(i - 1, "GROUP") ? groupingKeys(i) : i;
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
       case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
@@ -167,6 +173,34 @@ public final class StandardSyntax {
       }
     }
     return last;
+  }
+
+  /**
+   * Removes the parentheses of {@code GROUP BY (a, b)}, which SQLite would take for a row value.
+   */
+  private int groupingKeys(int by) {
+    for (int i = by + 1; !endsGrouping(i); i = Math.max(i, partners[i]) + 1) {
+      int close = partners[i];
+      if ((i == by + 1 || is(i - 1, ","))
+          && isRow(i)
+          && (is(close + 1, ",") || endsGrouping(close + 1))) {
+        text.replace(span(i, i), " ");
+        text.replace(span(close, close), " ");
+      }
+    }
+    return by;
+  }
+
+  private boolean endsGrouping(int i) {
+    return i >= tokens.size() || AFTER_GROUPING.contains(word(i));
+  }
+
+  /** Returns whether the token opens a parenthesized list of several expressions. */
+  private boolean isRow(int open) {
+    return is(open, "(")
+        && !Set.of("SELECT", "WITH", "VALUES").contains(word(open + 1))
+        && IntStream.iterate(open + 1, i -> i < partners[open], i -> Math.max(i, partners[i]) + 1)
+            .anyMatch(i -> is(i, ","));
   }
 
   private boolean isIndexedTable(int i) {

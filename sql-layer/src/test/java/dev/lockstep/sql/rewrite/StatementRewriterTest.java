@@ -138,7 +138,7 @@ final class StatementRewriterTest {
           sqrt((SELECT 6.25))                                 => 2.5
           substr(name, qty - 4)                               => Ölmann
           substring(name, -1)                                 => Ölmann
-          substr(name, -qty)                                  => ann
+          substr(name, -qty)                                  => 0AL01
           substr(name, qty, -1)                               => 22023
           substr(name, (SELECT -1), 3)                        => 22023
           (weight * 2) || ' ' || (weight / 100000)            => 5 2.5e-05

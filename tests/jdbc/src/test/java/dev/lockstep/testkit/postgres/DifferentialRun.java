@@ -66,6 +66,25 @@ final class DifferentialRun {
     onBoth("DROP TABLE audit");
   }
 
+  /**
+   * Runs one statement.
+   *
+   * @param outcome {@code same} if both systems must return the same rows; otherwise the SQLSTATE
+   *     with which Lockstep must refuse the statement
+   */
+  void expect(String outcome, String sql) {
+    Answer expected = answer(postgres, plain(sql));
+    Answer actual = answer(lockstep, plain(sql));
+    boolean holds =
+        actual.failure() == null
+            ? outcome.equals("same") && isEqual(expected.rows(), actual.rows())
+            : outcome.equals(actual.failure().getSQLState());
+    if (!holds) {
+      differences.add(
+          "%s %s%n  PostgreSQL: %s%n  Lockstep:   %s%n".formatted(outcome, sql, expected, actual));
+    }
+  }
+
   private void compareView(TypedSqlGenerator generator) throws SQLException {
     String query = generator.text("SELECT id, $n AS x, $d AS y, $t AS z FROM item");
     onBoth("CREATE VIEW report AS " + query);
