@@ -177,7 +177,7 @@ class ImportedValuesIT {
 
     assertThat(failed(load("a.sql", dump))).contains("1 large object", "--large-objects");
     succeeded(load("a.sql", dump, "--large-objects", "t.body"));
-    assertAnswer("SELECT length(body) || substr(body, -1) FROM t", "560000ä");
+    assertAnswer("SELECT length(body) || substr(body, length(body)) FROM t", "560000ä");
   }
 
   @Test

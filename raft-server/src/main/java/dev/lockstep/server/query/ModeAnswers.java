@@ -7,8 +7,10 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.OneTimeWarning;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,11 +29,32 @@ public final class ModeAnswers {
   public static void attach(Request request, Plan plan) {
     for (Plan.Statement statement : plan.statements()) {
       AnalyzedStatement analyzed = statement.analyzed();
-      if (!analyzed.mode().warnings().isEmpty() || hasTypedExpression(analyzed)) {
-        request.decorateAnswer(answer -> completed(answer, plan));
+      if (!analyzed.mode().warnings().isEmpty()
+          || hasPendingWarning(analyzed)
+          || hasTypedExpression(analyzed)) {
+        List<OneTimeWarning> pending = pendingWarnings(plan);
+        request.decorateAnswer(answer -> completed(answer, plan, pending));
         return;
       }
     }
+  }
+
+  private static boolean hasPendingWarning(AnalyzedStatement statement) {
+    for (OneTimeWarning warning : statement.mode().oneTimeWarnings()) {
+      if (warning.isPending()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<OneTimeWarning> pendingWarnings(Plan plan) {
+    List<OneTimeWarning> pending = new ArrayList<>();
+    for (Plan.Statement statement : plan.statements()) {
+      pending.addAll(statement.analyzed().mode().oneTimeWarnings());
+    }
+    pending.removeIf(warning -> !warning.isPending());
+    return pending;
   }
 
   private static boolean hasTypedExpression(AnalyzedStatement statement) {
@@ -45,20 +68,24 @@ public final class ModeAnswers {
     return false;
   }
 
-  private static ServerMessage completed(ServerMessage answer, Plan plan) {
+  private static ServerMessage completed(
+      ServerMessage answer, Plan plan, List<OneTimeWarning> pending) {
     if (answer instanceof Stepped step && step.executed() != null) {
-      return new Stepped(step.receipt(), executed(step.executed(), plan), null);
+      return new Stepped(step.receipt(), executed(step.executed(), plan, pending), null);
     }
-    return answer instanceof Executed executed ? executed(executed, plan) : answer;
+    return answer instanceof Executed executed ? executed(executed, plan, pending) : answer;
   }
 
-  private static Executed executed(Executed answer, Plan plan) {
+  private static Executed executed(Executed answer, Plan plan, List<OneTimeWarning> pending) {
     List<StatementResult> results = new ArrayList<>(answer.results());
     String warning = "";
     for (int i = 0; i < Math.min(results.size(), plan.statements().size()); i++) {
       AnalyzedStatement statement = plan.statements().get(i).analyzed();
       results.set(i, typed(results.get(i), statement.columns()));
       warning = warning.isEmpty() ? String.join("; ", statement.mode().warnings()) : warning;
+    }
+    if (!pending.isEmpty()) {
+      warning += (warning.isEmpty() ? "" : "; ") + ModeWarnings.deliver(pending);
     }
     return new Executed(
         answer.appliedIndex(),

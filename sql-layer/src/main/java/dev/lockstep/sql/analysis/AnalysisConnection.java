@@ -8,6 +8,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
@@ -36,6 +37,7 @@ final class AnalysisConnection implements AutoCloseable {
   record Description(DescribedStatement statement, int schemaVersion) {}
 
   private final SQLiteConnection connection;
+  private final ModeWarnings warnings;
   private CancellationHandler cancellationHandler;
   private ReplacedFunctions functions;
   private ReusableStatement begin;
@@ -48,12 +50,13 @@ final class AnalysisConnection implements AutoCloseable {
   private Schema schema;
   private int compilerSchemaVersion;
 
-  private AnalysisConnection(SQLiteConnection connection) {
+  private AnalysisConnection(SQLiteConnection connection, ModeWarnings warnings) {
+    this.warnings = warnings;
     this.connection = connection;
   }
 
-  static AnalysisConnection open(Path file) throws SQLException {
-    AnalysisConnection analysis = new AnalysisConnection(Connections.reader(file));
+  static AnalysisConnection open(Path file, ModeWarnings warnings) throws SQLException {
+    AnalysisConnection analysis = new AnalysisConnection(Connections.reader(file), warnings);
     try {
       StatementContext context = new StatementContext();
       context.begin(0, 0, 0);
@@ -217,7 +220,7 @@ final class AnalysisConnection implements AutoCloseable {
   private int readSchema() throws SQLException {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {
-      compiler = new StatementCompiler(connection);
+      compiler = new StatementCompiler(connection, warnings);
       compilerSchemaVersion = version;
       schema = null;
       closeCopies();

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.mode.ModeWarnings;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -20,6 +21,9 @@ import java.util.function.BooleanSupplier;
 final class AnalysisPool {
   /** The pool size. */
   private static final int CONNECTIONS = 3;
+
+  /** The one-time warnings of the database, which all connections share. */
+  final ModeWarnings warnings = new ModeWarnings();
 
   /** The maximum number of connections that may analyse long SQL strings at the same time. */
   private static final int LONG_MAX = 2;
@@ -59,7 +63,7 @@ final class AnalysisPool {
     int schemaVersion;
     try {
       for (int i = 0; i < CONNECTIONS; i++) {
-        opened.add(AnalysisConnection.open(file));
+        opened.add(AnalysisConnection.open(file, warnings));
       }
       schemaVersion = opened.get(0).schemaVersion();
     } catch (SQLException | RuntimeException | Error failure) {

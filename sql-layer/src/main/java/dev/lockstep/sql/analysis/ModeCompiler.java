@@ -8,6 +8,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.mode.ColumnDeclarations;
 import dev.lockstep.sql.mode.ModeSwitch;
+import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.mode.TypedDefinitions;
 import dev.lockstep.sql.rewrite.RewrittenStatement;
@@ -19,6 +20,7 @@ import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
+import dev.lockstep.sql.statement.OneTimeWarning;
 import dev.lockstep.sql.syntax.StandardSyntax;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
@@ -46,19 +48,25 @@ final class ModeCompiler {
   private final Connection connection;
   private final Sqlite sqlite;
   private final boolean standard;
+  private final ModeWarnings warnings;
   private final StatementRewriter rewriter;
   private final TypedDefinitions definitions;
 
   /** The cached schema digest; 0 until first computed. */
   private int schemaDigest;
 
-  ModeCompiler(Connection connection, Sqlite sqlite) throws SQLException {
+  ModeCompiler(Connection connection, Sqlite sqlite, ModeWarnings warnings) throws SQLException {
     SqlCatalog catalog = new SqlCatalog(connection);
     this.connection = connection;
     this.sqlite = sqlite;
+    this.warnings = warnings;
     this.standard = SqlMode.isStandard(connection);
     this.rewriter = new StatementRewriter(catalog);
     this.definitions = new TypedDefinitions(connection, catalog, rewriter);
+  }
+
+  ModeWarnings warnings() {
+    return warnings;
   }
 
   boolean isStandard() {
@@ -181,7 +189,11 @@ final class ModeCompiler {
     }
     return compiled.withMode(
         new ModeEffects(
-            original.sql(), rewritten.parameters(), rewritten.checks(), rewritten.warnings()),
+            original.sql(),
+            rewritten.parameters(),
+            rewritten.checks(),
+            rewritten.warnings(),
+            List.of()),
         columns);
   }
 
@@ -212,10 +224,13 @@ final class ModeCompiler {
           case QUERY, DML -> quotedNameWarning(shape);
           default -> null;
         };
-    return warning == null
+    List<OneTimeWarning> pending = warnings.pendingFor(shape);
+    return warning == null && pending.isEmpty()
         ? compiled
         : compiled.withMode(
-            new ModeEffects(null, List.of(), List.of(), List.of(warning)), compiled.columns());
+            new ModeEffects(
+                null, List.of(), List.of(), Stream.ofNullable(warning).toList(), pending),
+            compiled.columns());
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.mode.ModeWarnings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -232,8 +233,8 @@ final class SchemaCopy implements AutoCloseable {
     return connection;
   }
 
-  StatementCompiler compiler() throws SQLException {
-    return new StatementCompiler(connection);
+  StatementCompiler compiler(ModeWarnings warnings) throws SQLException {
+    return new StatementCompiler(connection, warnings);
   }
 
   @Override

@@ -289,7 +289,8 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyzeWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
-    return TextAnalysis.of(sql, writer.connection(), new StatementCompiler(writer.connection()));
+    return TextAnalysis.of(
+        sql, writer.connection(), new StatementCompiler(writer.connection(), pool.warnings));
   }
 
   /**
@@ -299,7 +300,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public Analysis analyzeIn(SqliteReader reader, String sql)
       throws StatementException, SQLException {
     int schemaVersion = reader.begin();
-    StatementCompiler compiler = new StatementCompiler(reader.connection());
+    StatementCompiler compiler = new StatementCompiler(reader.connection(), pool.warnings);
     Analysis analysis = TextAnalysis.of(sql, reader.connection(), compiler);
     return analysis.withSchemaVersion(schemaVersion);
   }

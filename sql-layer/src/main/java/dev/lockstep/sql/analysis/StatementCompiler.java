@@ -11,6 +11,7 @@ import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.StatementCost;
@@ -74,9 +75,13 @@ public final class StatementCompiler {
   private boolean hasSystem;
 
   public StatementCompiler(Connection connection) throws SQLException {
+    this(connection, new ModeWarnings());
+  }
+
+  StatementCompiler(Connection connection, ModeWarnings warnings) throws SQLException {
     this.connection = connection;
     this.costs = new StatementCosts(connection);
-    this.mode = new ModeCompiler(connection, this::compile);
+    this.mode = new ModeCompiler(connection, this::compile, warnings);
     this.virtualTables = new VirtualTables(connection);
     try (Statement statement = connection.createStatement();
         ResultSet rows =

@@ -72,7 +72,7 @@ public final class TextAnalysis {
     List<List<AnalyzedStatement>> byPart = new ArrayList<>();
     try {
       byPart.add(present.analyze(parts.get(0)));
-      analyzeOnCopy(parts, connection, byPart, Cancellation.ENDLESS);
+      analyzeOnCopy(parts, connection, byPart, Cancellation.ENDLESS, present.mode().warnings());
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
@@ -99,7 +99,7 @@ public final class TextAnalysis {
       Cancellation cancellation)
       throws StatementException, SQLException {
     try (SchemaCopy copy = SchemaCopy.of(connection, cancellation)) {
-      StatementCompiler compiler = copy.compiler();
+      StatementCompiler compiler = copy.compiler(warnings);
       while (true) {
         check(cancellation);
         List<AnalyzedStatement> analyzed = byPiece.get(byPiece.size() - 1);
@@ -129,7 +129,7 @@ public final class TextAnalysis {
       }
       known &= compiler.knows(shape);
     }
-    return known ? compiler : copy.compiler();
+    return known ? compiler : copy.compiler(compiler.mode().warnings());
   }
 
   /**

@@ -2,11 +2,14 @@ package dev.lockstep.sql.mode;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.value.ColumnType;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -76,6 +79,44 @@ public final class ColumnDeclarations {
       }
     }
     return null;
+  }
+
+  /** Returns what SQLite's mode ignores in the declared columns, apart from {@link #warning}. */
+  static Set<ModeDifference> differences(Words words) {
+    Set<ModeDifference> found = EnumSet.noneOf(ModeDifference.class);
+    List<Words.Range> columns = columns(words);
+    for (Words.Range column : columns) {
+      int type = column.begin() + 1;
+      switch (ColumnType.of(words.unquoted(type)).kind()) {
+        case INTEGER, REAL -> found.add(ModeDifference.NUMBER);
+        case BOOLEAN -> found.add(ModeDifference.BOOLEAN);
+        case UUID -> found.add(ModeDifference.UUID);
+        case TIME -> found.add(ModeDifference.TIME);
+        case TEXT -> {
+          if (words.isSymbol(words.are(type + 1, "VARYING") ? type + 2 : type + 1, '(')) {
+            found.add(ModeDifference.LENGTH);
+          }
+        }
+        case DECIMAL, DATE, TIMESTAMP, ANY -> {}
+      }
+    }
+    if (!columns.isEmpty() && words.are(0, "CREATE")) {
+      TableElements table = new TableElements(words.sql());
+      if (table.isStrict()) {
+        return Set.of();
+      } else if (hasNullableKey(table)) {
+        found.add(ModeDifference.NULL_KEY);
+      }
+    }
+    return found;
+  }
+
+  private static boolean hasNullableKey(TableElements table) {
+    return table.rowidAlias() == null
+        && !table.words().are(table.words().size() - 2, "WITHOUT", "ROWID")
+        && table.clauses(TableElements.Kind.PRIMARY_KEY).stream()
+            .flatMap(key -> key.columns().stream())
+            .anyMatch(column -> table.clause(TableElements.Kind.NOT_NULL, column) == null);
   }
 
   /** Returns the token index of the column's SERIAL, AUTO_INCREMENT or IDENTITY keyword, or -1. */

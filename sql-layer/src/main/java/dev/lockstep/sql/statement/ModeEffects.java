@@ -11,19 +11,22 @@ import java.util.List;
  *     the statement
  * @param parameters the conversions of bound values
  * @param checks the conditions that bound values must satisfy
- * @param warnings messages for the client
+ * @param warnings messages for the client, at every execution
+ * @param oneTimeWarnings messages that only the first client receives
  */
 public record ModeEffects(
     String originalSql,
     List<ParameterCoercion> parameters,
     List<ParameterCheck> checks,
-    List<String> warnings) {
-  static final ModeEffects NONE = new ModeEffects(null, List.of(), List.of(), List.of());
+    List<String> warnings,
+    List<OneTimeWarning> oneTimeWarnings) {
+  static final ModeEffects NONE = new ModeEffects(null, List.of(), List.of(), List.of(), List.of());
 
   public ModeEffects {
     parameters = List.copyOf(parameters);
     checks = List.copyOf(checks);
     warnings = List.copyOf(warnings);
+    oneTimeWarnings = List.copyOf(oneTimeWarnings);
   }
 
   public boolean isRewritten() {

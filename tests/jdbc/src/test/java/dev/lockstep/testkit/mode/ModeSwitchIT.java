@@ -107,6 +107,37 @@ final class ModeSwitchIT {
   }
 
   @Test
+  void sqliteModeReportsEachOtherDifferenceOnce() throws Exception {
+    start(1);
+    String[][] cases = {
+      {"CREATE TABLE IF NOT EXISTS a (s VARCHAR(3) NOT NULL PRIMARY KEY)", "lengths"},
+      {"CREATE TABLE IF NOT EXISTS b (id INTEGER PRIMARY KEY, f BOOLEAN)", "BOOLEAN"},
+      {"CREATE TABLE IF NOT EXISTS c (u UUID PRIMARY KEY) WITHOUT ROWID", "UUID"},
+      {"CREATE TABLE IF NOT EXISTS d (s TEXT, PRIMARY KEY (s))", "primary key"},
+      {"SELECT upper('like / order')", "upper()"},
+      {"DELETE FROM a WHERE s LIKE 'z%'", "LIKE"},
+      {"SELECT greatest(NULL, 7)", "greatest()"},
+      {"SELECT 1 / 0", "division"},
+      {"SELECT 0.30 - 0.10", "floating point"},
+      {"SELECT s FROM a ORDER BY s", "NULL sorts"},
+      {"SELECT (SELECT s FROM a)", "subquery"}
+    };
+    sql.connection().getMetaData().getColumns(null, null, "%", "%").close();
+    try (Statement statement = sql.connection().createStatement()) {
+      for (String[] each : cases) {
+        statement.execute(each[0]);
+        assertThat((Throwable) statement.getWarnings())
+            .as(each[0])
+            .hasMessageContainingAll(each[1], SWITCH);
+        statement.execute(each[0]);
+        assertThat((Throwable) statement.getWarnings()).as(each[0]).isNull();
+      }
+      statement.execute("CREATE TABLE e (s VARCHAR(9)); SELECT lower(s) FROM e");
+      assertThat((Throwable) statement.getWarnings()).isNull();
+    }
+  }
+
+  @Test
   void clientsThatPredateTheSwitchCannotGetAroundIt() throws Exception {
     start(1);
     String berlin = url + "&timeZone=Europe/Berlin";

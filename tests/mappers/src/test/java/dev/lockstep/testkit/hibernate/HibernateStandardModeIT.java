@@ -93,6 +93,21 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
   }
 
   @Test
+  void rightAndLpadNeedNoNegativePosition() {
+    try (SessionFactory wallets = wallets("none")) {
+      String query = "select right('abc', :n), right('abc', 5), lpad('abc', 4, '*')";
+      wallets.inSession(
+          session ->
+              assertThat(
+                      session
+                          .createSelectionQuery(query, Object[].class)
+                          .setParameter("n", 2)
+                          .getSingleResult())
+                  .containsExactly("bc", "abc", "*abc"));
+    }
+  }
+
+  @Test
   void nullsSortLastUnlessTheQuerySaysOtherwise() {
     try (SessionFactory wallets = wallets("create")) {
       update(
