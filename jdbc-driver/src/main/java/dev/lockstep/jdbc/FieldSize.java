@@ -6,17 +6,31 @@ import java.sql.Types;
 import java.util.Arrays;
 
 /**
- * The limit of {@link java.sql.Statement#setMaxFieldSize}. Longer values of character and binary
- * columns are truncated, as JDBC requires. CLOBs, BLOBs and other types are not affected.
+ * Fits values to their columns. Pads {@code CHAR(n)} values, and applies the limit of {@link
+ * java.sql.Statement#setMaxFieldSize}. Longer values of character and binary columns are truncated,
+ * as JDBC requires. CLOBs, BLOBs and other types are not affected.
  *
  * @param bytesMax 0 for no limit
+ * @param pads whether to restore the trailing blanks that the standard mode does not store
  */
-record FieldSize(int bytesMax) {
-  static final FieldSize UNLIMITED = new FieldSize(0);
+record FieldSize(int bytesMax, boolean pads) {
+  static final FieldSize UNLIMITED = new FieldSize(0, false);
+
+  /** Pads or truncates the value as its column type requires. */
+  @SuppressWarnings("unchecked") // Safe: a String stays a String.
+  <T> T fit(T value, DeclaredType type) {
+    if (pads
+        && (type.jdbcType() == Types.CHAR || type.jdbcType() == Types.NCHAR)
+        && value instanceof String text) {
+      int missing = type.precision() - text.codePointCount(0, text.length());
+      return cut((T) (text + " ".repeat(Math.max(0, missing))), type);
+    }
+    return cut(value, type);
+  }
 
   /** Truncates the value if the limit applies to its column type. */
   @SuppressWarnings("unchecked") // Safe: a String stays a String, and a byte[] a byte[].
-  <T> T cut(T value, DeclaredType type) {
+  private <T> T cut(T value, DeclaredType type) {
     if (bytesMax == 0 || !isLimited(type)) {
       return value;
     }

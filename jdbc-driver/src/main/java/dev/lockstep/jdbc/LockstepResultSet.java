@@ -129,7 +129,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   @Override
   public String getString(int column) throws SQLException {
-    return fieldSize.cut(Conversions.toText(cell(column)), cell.type());
+    return fieldSize.fit(Conversions.toText(cell(column)), cell.type());
   }
 
   @Override
@@ -180,7 +180,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   @Override
   public byte[] getBytes(int column) throws SQLException {
-    return fieldSize.cut(Conversions.toBytes(cell(column)), cell.type());
+    return fieldSize.fit(Conversions.toBytes(cell(column)), cell.type());
   }
 
   @Override
@@ -224,7 +224,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
     }
     return value instanceof String text && text.length() == UUID_LENGTH && isUuid(cell.type())
         ? Conversions.uuidOrText(text)
-        : fieldSize.cut(value, cell.type());
+        : fieldSize.fit(value, cell.type());
   }
 
   /**
@@ -240,7 +240,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   @Override
   public <T> T getObject(int column, Class<T> type) throws SQLException {
-    return fieldSize.cut(Conversions.toClass(cell(column), type, moments), cell.type());
+    return fieldSize.fit(Conversions.toClass(cell(column), type, moments), cell.type());
   }
 
   /**

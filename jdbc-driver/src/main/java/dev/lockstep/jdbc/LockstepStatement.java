@@ -31,7 +31,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   private int fetchSize;
   private long maxRows;
   private int queryTimeoutSeconds;
-  private FieldSize fieldSize = FieldSize.UNLIMITED;
+  private int fieldBytesMax;
   private boolean escapeProcessing = true;
   private boolean scrolls;
   private boolean updatable;
@@ -456,7 +456,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   @Override
   public int getMaxFieldSize() throws SQLException {
     checkOpen();
-    return fieldSize.bytesMax();
+    return fieldBytesMax;
   }
 
   /**
@@ -466,11 +466,11 @@ class LockstepStatement implements Statement, SelfWrapper {
   @Override
   public void setMaxFieldSize(int max) throws SQLException {
     checkOpen();
-    fieldSize = new FieldSize(nonNegative(max, "field size"));
+    fieldBytesMax = nonNegative(max, "field size");
   }
 
   final FieldSize fieldSize() {
-    return fieldSize;
+    return new FieldSize(fieldBytesMax, connection.isStandardMode());
   }
 
   @Override

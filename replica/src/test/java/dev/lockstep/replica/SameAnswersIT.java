@@ -167,6 +167,8 @@ final class SameAnswersIT {
 
   private static void compare(Connection node, Connection replica) throws SQLException {
     for (Query query : QUERIES) {
+      // Only nodes give the warnings that appear once, so receive those before comparing.
+      answer(node, query, 0);
       for (int maxRows : new int[] {0, 1}) {
         List<Object> expected = answer(node, query, maxRows);
         assertThat(Replicas.locally(replica, () -> answer(replica, query, maxRows)))

@@ -3,8 +3,10 @@ package dev.lockstep.kafka;
 import dev.lockstep.jdbc.ChangeFeed;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -27,6 +29,7 @@ final class InitialCopyReader implements RecordReader {
   private final SourceTables tables;
   private final SourceOffset offset;
   private final Iterator<String> remainingTables;
+  private final boolean standardMode;
   private TableTopic topic;
   private ResultSet rows;
   private long pageLength;
@@ -46,6 +49,7 @@ final class InitialCopyReader implements RecordReader {
     connection.setAutoCommit(false);
     long end = ChangeFeed.endPosition(connection, config.feed());
     this.config = config;
+    this.standardMode = "standard".equals(connection.getClientInfo("sqlMode"));
     this.statement = connection.createStatement();
     this.tables = SourceTables.read(connection, config.feed());
     this.offset = interrupted != null ? interrupted : new SourceOffset(end, 0, true, tables);
@@ -88,9 +92,24 @@ final class InitialCopyReader implements RecordReader {
     T value = rows.getObject(column, type);
     if (value instanceof String text) {
       pageLength += text.length();
+      if (standardMode && text.endsWith(" ") && isPadded(column)) {
+        // The feed carries CHAR values without padding, and the copy must have the same keys.
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+          end--;
+        }
+        return type.cast(text.substring(0, end));
+      }
     } else if (value instanceof byte[] blob) {
       pageLength += blob.length;
     }
     return value;
+  }
+
+  private boolean isPadded(String column) throws SQLException {
+    ResultSetMetaData columns = rows.getMetaData();
+    int index = rows.findColumn(column);
+    int type = columns.getColumnType(index);
+    return (type == Types.CHAR || type == Types.NCHAR) && columns.getPrecision(index) > 1;
   }
 }

@@ -60,12 +60,16 @@ public final class ModeAnswers {
   private static boolean hasTypedExpression(AnalyzedStatement statement) {
     if (statement.mode().isRewritten()) {
       for (ColumnInfo column : statement.columns()) {
-        if (column.table().isEmpty() && !column.declaredType().isEmpty()) {
+        if (isTypedExpression(column)) {
           return true;
         }
       }
     }
     return false;
+  }
+
+  private static boolean isTypedExpression(ColumnInfo column) {
+    return column.table().isEmpty() && !column.declaredType().isEmpty();
   }
 
   private static ServerMessage completed(
@@ -101,7 +105,7 @@ public final class ModeAnswers {
     }
     List<Column> columns = new ArrayList<>(rows.columns());
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).declaredType().isEmpty()) {
+      if (columns.get(i).declaredType().isEmpty() || isTypedExpression(analyzed.get(i))) {
         columns.set(
             i,
             new Column(

@@ -212,8 +212,21 @@ final class ModeCompiler {
           column.declaredType().isEmpty()
               ? new ColumnInfo(column.label(), column.table(), type.sql())
               : column;
-      case INTEGER, REAL, TEXT, ANY -> column;
+      case TEXT, ANY -> withPaddedLength(column, type);
+      case INTEGER, REAL -> column;
     };
+  }
+
+  /**
+   * Declares a column as {@code CHAR(n)} exactly if the driver must pad it. SQLite declares no type
+   * for an expression, and for a UNION only the type of one SELECT.
+   */
+  private static ColumnInfo withPaddedLength(ColumnInfo column, ColumnType type) {
+    ColumnType declared = ColumnType.of(column.declaredType());
+    boolean pads =
+        type.variant() == ColumnType.Variant.FIXED_LENGTH
+            || declared.variant() == ColumnType.Variant.FIXED_LENGTH;
+    return pads && !declared.equals(type) ? new ColumnInfo(column.label(), "", type.sql()) : column;
   }
 
   private AnalyzedStatement withWarning(StatementShape shape, AnalyzedStatement compiled)

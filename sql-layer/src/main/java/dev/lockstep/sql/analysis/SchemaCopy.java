@@ -233,6 +233,10 @@ final class SchemaCopy implements AutoCloseable {
     return connection;
   }
 
+  StatementCompiler compiler() throws SQLException {
+    return compiler(new ModeWarnings());
+  }
+
   StatementCompiler compiler(ModeWarnings warnings) throws SQLException {
     return new StatementCompiler(connection, warnings);
   }

@@ -7,6 +7,7 @@ import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.FeedStatement;
+import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -54,7 +55,7 @@ public final class TextAnalysis {
         List<AnalyzedStatement> analyzed = present.analyze(pieces.get(i));
         byPiece.add(analyzed);
         if (analyzed.get(0).kind() == StatementKind.DDL && i + 1 < pieces.size()) {
-          analyzeOnCopy(pieces, connection, byPiece, cancellation);
+          analyzeOnCopy(pieces, connection, byPiece, cancellation, present.mode().warnings());
           break;
         }
       }
@@ -96,7 +97,8 @@ public final class TextAnalysis {
       List<String> pieces,
       Connection connection,
       List<List<AnalyzedStatement>> byPiece,
-      Cancellation cancellation)
+      Cancellation cancellation,
+      ModeWarnings warnings)
       throws StatementException, SQLException {
     try (SchemaCopy copy = SchemaCopy.of(connection, cancellation)) {
       StatementCompiler compiler = copy.compiler(warnings);

@@ -116,7 +116,20 @@ public final class ColumnDeclarations {
         && !table.words().are(table.words().size() - 2, "WITHOUT", "ROWID")
         && table.clauses(TableElements.Kind.PRIMARY_KEY).stream()
             .flatMap(key -> key.columns().stream())
-            .anyMatch(column -> table.clause(TableElements.Kind.NOT_NULL, column) == null);
+            .anyMatch(column -> !isNotNull(table, column));
+  }
+
+  private static boolean isNotNull(TableElements table, String column) {
+    return table.clauses().stream()
+        .anyMatch(
+            clause ->
+                clause.covers(column)
+                    && table
+                        .words()
+                        .are(
+                            clause.tokens().begin() + (clause.name() == null ? 0 : 2),
+                            "NOT",
+                            "NULL"));
   }
 
   /** Returns the token index of the column's SERIAL, AUTO_INCREMENT or IDENTITY keyword, or -1. */

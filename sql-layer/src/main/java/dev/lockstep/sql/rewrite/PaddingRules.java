@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.value.ColumnType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -87,10 +88,13 @@ final class PaddingRules {
     if (first == null) {
       return common;
     }
-    if (isChar(first) && values.stream().allMatch(PaddingRules::fitsSingleChar)) {
+    if (isChar(first) && values.stream().allMatch(value -> hasLength(value, 1))) {
       return first.type();
     }
     for (Operand value : values) {
+      if (value.literal() instanceof String text && !text.endsWith(" ")) {
+        continue;
+      }
       Operand converted = isChar(first) && !isChar(value) ? trimmed(value) : withoutPadding(value);
       if (value.node() == null && !converted.sql().equals(value.sql())) {
         throw TypeErrors.mismatch(
@@ -99,9 +103,8 @@ final class PaddingRules {
       context.put(converted);
     }
     if (isChar(first)) {
-      return common.isFixedLength()
-              && values.stream().allMatch(value -> value.type().size() == common.size())
-          ? common
+      return values.stream().allMatch(value -> hasLength(value, first.type().size()))
+          ? first.type().with(Trait.IGNORES_CASE, common.ignoresCase())
           : ANY_CHAR.with(Trait.IGNORES_CASE, common.ignoresCase());
     }
     if (common.is(Kind.ANY)
@@ -146,6 +149,13 @@ final class PaddingRules {
     return converted;
   }
 
+  /** Returns the type of a result column. A CHAR of unknown length is a TEXT, and is not padded. */
+  static ColumnType resultType(OperandType type) {
+    return type.isFixedLength() && type.size() == ANY_CHAR.size()
+        ? ColumnType.TEXT
+        : type.toColumnType();
+  }
+
   private static Operand trimmed(Operand operand) {
     return withCollationOf(operand, operand.marked("rtrim(" + operand.sql() + ")", ANY_CHAR));
   }
@@ -165,9 +175,10 @@ final class PaddingRules {
     return isChar(operand) && operand.type().size() == 1;
   }
 
-  private static boolean fitsSingleChar(Operand operand) {
-    return isSingleChar(operand)
-        || (operand.literal() instanceof String text && text.length() == 1);
+  private static boolean hasLength(Operand operand, int length) {
+    return (isChar(operand) && operand.type().size() == length)
+        || (operand.literal() instanceof String text
+            && text.codePointCount(0, text.length()) == length);
   }
 
   /**

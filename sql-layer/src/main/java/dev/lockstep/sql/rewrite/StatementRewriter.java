@@ -63,7 +63,7 @@ public final class StatementRewriter {
     List<ColumnType> types = new ArrayList<>();
     for (Relation.Column column : result.columns()) {
       TypeErrors.refuseInterval(column.type());
-      types.add(column.type().toColumnType());
+      types.add(PaddingRules.resultType(column.type()));
     }
     String rewritten = context.text.current();
     return new RewrittenStatement(

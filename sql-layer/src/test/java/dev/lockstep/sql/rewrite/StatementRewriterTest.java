@@ -300,6 +300,27 @@ final class StatementRewriterTest {
     assertThat(answer("SELECT a FROM v")).isEqualTo("21000");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "random()",
+        "weight * weight / 2 - weight * qty",
+        "sum(weight * 2)",
+        "qty << qty >> 1",
+        "lag(qty, qty) OVER ()",
+        "date(name)",
+        "json_array_length(name)",
+        "'a'::char(9) LIKE '%a'",
+        "concat('a'::char(9), '.')",
+        "substr(name, 1, qty)"
+      })
+  void checkedFunctionInAViewIsPortableAndRewrittenOnce(String value) throws Exception {
+    RewrittenStatement view = rewrite("CREATE VIEW v AS SELECT " + value + " AS x FROM t");
+
+    assertThat(view.warnings()).isEmpty();
+    assertThat(rewrite(view.sql())).isEqualTo(view);
+  }
+
   @Test
   void castOfAKeyBecomesAConversionOfTheParameter() throws Exception {
     RewrittenStatement delete = rewrite("DELETE FROM t WHERE tag = ?::uuid");

@@ -200,10 +200,7 @@ final class DifferentialRun {
       return new BigDecimal(value.toString()).stripTrailingZeros();
     }
     String text = result.getString(column);
-    if (text != null && result.getMetaData().getColumnTypeName(column).equals("bpchar")) {
-      // Only PostgreSQL pads a CHAR of several characters.
-      return result.getMetaData().getPrecision(column) == 1 ? text : text.stripTrailing();
-    }
+
     return text != null && TIMESTAMP.matcher(text).matches() ? text.replaceFirst("0+$", "") : text;
   }
 
