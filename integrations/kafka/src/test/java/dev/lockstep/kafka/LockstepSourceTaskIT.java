@@ -136,11 +136,11 @@ final class LockstepSourceTaskIT {
     createTable(
         TestedMode.selected().choose("a INT", "a BIGINT")
             + ", b BOOLEAN, c DECIMAL(10,2), d NUMERIC, e REAL, f DATE, g TIME, h TIMESTAMP, i"
-            + " BLOB, j JSON, k INT, l DECIMAL(10,2), m bytea, n uuid");
+            + " BLOB, j JSON, k INT, l DECIMAL(10,2), m bytea, n uuid, o CHAR(4)");
     String insert =
         "INSERT INTO T VALUES (9223372036854775807, 1, 19.9, 0.125, 0.1, '1970-01-03',"
             + " '00:00:01.5', '9999-12-31 23:59:59.123456', x'00ff', '7', NULL, 0.3 - 0.1,"
-            + " x'01', x'123e4567e89b12d3a456426614174000')";
+            + " x'01', x'123e4567e89b12d3a456426614174000', 'ab')";
     execute(insert);
     SourceRecord copied = startAndRead(null, 2).get(0);
     execute(insert);
@@ -163,7 +163,8 @@ final class LockstepSourceTaskIT {
               null,
               new BigDecimal("0.20"),
               new byte[] {1},
-              "123e4567-e89b-12d3-a456-426614174000");
+              "123e4567-e89b-12d3-a456-426614174000",
+              "ab");
     }
   }
 

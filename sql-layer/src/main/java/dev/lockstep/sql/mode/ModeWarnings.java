@@ -31,6 +31,8 @@ public final class ModeWarnings {
     return pending.stream()
         .map(OneTimeWarning::deliver)
         .distinct()
-        .collect(Collectors.joining("; ", "without " + SqlMode.SWITCH + ": ", ""));
+        .collect(
+            Collectors.joining(
+                "; ", "in SQLite's mode, ", "; " + SqlMode.SWITCH + " changes that"));
   }
 }

@@ -389,6 +389,7 @@ final class DBeaverIT {
 
   @Test
   void aTableIsShown() throws Exception {
+
     try (Statement statement =
         main.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY)) {
       statement.setEscapeProcessing(false);
@@ -419,7 +420,9 @@ final class DBeaverIT {
       }
       assertThat(statement.getMoreResults()).isFalse();
       assertThat(statement.getLargeUpdateCount()).isEqualTo(-1);
-      assertThat((Throwable) statement.getWarnings()).isNull();
+      // Each node warns at its first ORDER BY, which may be this one.
+      assertThat(String.valueOf(statement.getWarnings()))
+          .matches("null|.* mode, NULL sorts first; ALTER DATABASE .*");
     }
   }
 
