@@ -189,7 +189,14 @@ final class DateSql {
         "(" + day("?3") + ">" + day("?2") + " and " + time("?3") + "<" + time("?2") + ")";
     String after =
         "(" + day("?3") + "<" + day("?2") + " and " + time("?3") + ">" + time("?2") + ")";
-    String end = "date(" + whole("?3") + ",(" + after + "-" + before + ")||' days')";
+    String end =
+        "date("
+            + whole("?3")
+            + ",(cast("
+            + after
+            + " as integer)-cast("
+            + before
+            + " as integer))||' days')";
     return "((" + position(end) + "-" + position("?2") + ")/" + months * DAYS_OF_A_MONTH + ")";
   }
 
