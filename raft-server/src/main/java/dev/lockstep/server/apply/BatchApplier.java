@@ -10,7 +10,6 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.execute.BudgetExceeded;
-import dev.lockstep.server.execute.NotInPlace;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
@@ -318,7 +317,7 @@ final class BatchApplier {
         pending.setOutcome(e.result());
         rollback(commands);
         return null;
-      } catch (NotInPlace e) {
+      } catch (RetryBatch e) {
         rollback(commands);
         return null;
       } catch (BudgetExceeded e) {

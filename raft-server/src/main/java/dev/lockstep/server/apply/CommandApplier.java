@@ -17,12 +17,12 @@ import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.SetMembers;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.server.execute.NotInPlace;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
@@ -57,6 +57,9 @@ final class CommandApplier {
 
   private static final int BUFFER_BYTES_KEPT = 1 << 20;
 
+  /** For how many log entries after a conflict every transaction gets a savepoint. */
+  private static final int SAVEPOINT_ENTRIES = 1_000;
+
   private final StateConnection connection;
   private final ScriptRunner runner;
   private final SessionTable sessions;
@@ -69,6 +72,9 @@ final class CommandApplier {
 
   /** The digest of the committed schema's triggers and views. */
   private int triggerDigest;
+
+  /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
+  private long savepointsUntil;
 
   CommandApplier(
       StateConnection connection,
@@ -91,14 +97,14 @@ final class CommandApplier {
    * @return the state after this entry
    * @throws TransactionAbortedException if the command rolled back the SQLite transaction; carries
    *     the command's result
-   * @throws NotInPlace if the leader ran the command before proposing it, but that run cannot be
-   *     reused
+   * @throws RetryBatch if the leader's earlier run of the command cannot be reused, or if a
+   *     transaction must be undone and has no savepoint
    * @throws BudgetExceeded if the command exceeded its limit of SQLite operations. It must then be
    *     rerun outside a batch for an exact count; if this was that rerun, the exception carries its
    *     result
    */
   AppliedState apply(PendingCommand pending, AppliedState before)
-      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     Command command = pending.command();
     long clock = command.clockAfter(before.clockMillis());
     if (clock / EXPIRY_INTERVAL_MILLIS != before.clockMillis() / EXPIRY_INTERVAL_MILLIS) {
@@ -125,7 +131,7 @@ final class CommandApplier {
   }
 
   private CommandResult dispatch(PendingCommand pending, long clock)
-      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     Command command = pending.command();
     return switch (command.type()) {
       case OPEN_SESSION -> open((OpenSession) command, pending.index(), clock);
@@ -229,7 +235,7 @@ final class CommandApplier {
   }
 
   private CommandResult write(PendingCommand pending, SessionId id, long sequence, long clock)
-      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     Session session = sessions.get(id);
     ExecutedEntry inPlace = pending.inPlace();
     if (inPlace != null) {
@@ -283,12 +289,12 @@ final class CommandApplier {
    */
   private CommandResult record(
       PendingCommand pending, ExecutedEntry inPlace, Session session, long sequence, long clock)
-      throws NotInPlace {
+      throws RetryBatch {
     if (session == null
         || sequence <= session.lastSequence()
         || !session.values().equals(inPlace.before())
         || hasOutdatedTriggers(pending.command())) {
-      throw new NotInPlace();
+      throw new RetryBatch();
     }
     inPlace.result().encode(encoded);
     if (pending.command() instanceof ExecuteCommand) {
@@ -328,7 +334,7 @@ final class CommandApplier {
 
   private CommandResult run(
       PendingCommand pending, ScriptContext script, Session session, long clock)
-      throws SQLException, TransactionAbortedException, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     Command command = pending.command();
     if (hasOutdatedTriggers(command)) {
       return new OverBudget(0);
@@ -342,7 +348,7 @@ final class CommandApplier {
       CommandResult result =
           command instanceof ExecuteCommand execute
               ? execute(execute, script, session, clock)
-              : certify((TransactionCommand) command, script);
+              : certify((TransactionCommand) command, pending.index(), script);
       if (!writer.isOverLimit()) {
         return result;
       }
@@ -388,22 +394,52 @@ final class CommandApplier {
 
   /**
    * Replays a transaction, and keeps its effects only if every result matches what the client saw.
+   *
+   * <p>A savepoint makes SQLite copy each changed page, and beyond 64 KiB create a temporary file
+   * for the copies. While conflicts are rare, it is cheaper to omit the savepoint and to repeat the
+   * batch after a conflict.
    */
-  private CommandResult certify(TransactionCommand command, ScriptContext script)
-      throws SQLException, TransactionAbortedException, Interrupted {
-    connection.savepoint();
+  private CommandResult certify(TransactionCommand command, long index, ScriptContext script)
+      throws SQLException, TransactionAbortedException, Interrupted, RetryBatch {
+    boolean savepoint = index <= savepointsUntil || !onlyReadsAndChangesRows(command);
+    if (savepoint) {
+      connection.savepoint();
+    }
     int different = runner.firstDifference(command.steps(), script);
-    counters.certified(different < 0);
     if (different < 0) {
-      connection.releaseSavepoint();
+      if (savepoint) {
+        connection.releaseSavepoint();
+      }
+      counters.certified(index, true);
       return Done.INSTANCE;
     }
+    savepointsUntil = index + SAVEPOINT_ENTRIES;
+    if (!savepoint) {
+      throw new RetryBatch();
+    }
+    counters.certified(index, false);
     runner.schemaMayHaveChanged();
     Failed changed = ScriptRunner.changed(different);
     if (!connection.rollbackToSavepoint()) {
       throw new TransactionAbortedException(changed);
     }
     return changed;
+  }
+
+  /**
+   * Whether the transaction has neither DDL nor savepoints of its own. A client may leave a
+   * savepoint open, and only releasing an enclosing savepoint hides it from the next transaction in
+   * the batch.
+   */
+  private static boolean onlyReadsAndChangesRows(TransactionCommand command) {
+    for (TransactionCommand.Step step : command.steps()) {
+      for (StatementCommand statement : step.statements()) {
+        if (statement.kind() != Kind.QUERY && statement.kind() != Kind.CHANGE) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private static WireWriter newBuffer() {

@@ -8,13 +8,17 @@ final class CommitCounters {
   private final AtomicLong inPlace = new AtomicLong();
   private final AtomicLong certified = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
+  private final AtomicLong lastIndex = new AtomicLong();
 
   void committedInPlace() {
     inPlace.incrementAndGet();
   }
 
-  void certified(boolean same) {
-    (same ? certified : refused).incrementAndGet();
+  /** Counts the commit at this log index once, even if its batch is applied a second time. */
+  void certified(long index, boolean same) {
+    if (lastIndex.getAndAccumulate(index, Math::max) < index) {
+      (same ? certified : refused).incrementAndGet();
+    }
   }
 
   void describe(Map<String, String> values) {

@@ -659,7 +659,7 @@ public final class Replica implements StateMachine, AutoCloseable {
    */
   private void stepFailed(ReplicaFault e) {
     if (e.isNoMemory()) {
-      writer.beginAnew();
+      writer.restart();
       return;
     }
     LOG.error("a step of a transaction failed", e);

@@ -228,7 +228,7 @@ final class StateWriter {
     } catch (ReplicaFault e) {
       throw unfinished(e);
     } catch (OutOfMemoryError e) {
-      beginAnew();
+      restart();
       throw e;
     } finally {
       // Clear the on-disk record of which entry is being applied. Otherwise a later crash would be
@@ -276,7 +276,7 @@ final class StateWriter {
 
   private ReplicaFault unfinished(ReplicaFault fault) {
     if (fault.isNoMemory()) {
-      beginAnew();
+      restart();
     }
     return fault;
   }
@@ -286,7 +286,7 @@ final class StateWriter {
    * transaction inconsistent. The caller must hold the write connection's lock, so that no client
    * request sees the inconsistent data.
    */
-  void beginAnew() {
+  void restart() {
     StateConnection former = access.connection();
     access.use(null);
     if (former != null) {
