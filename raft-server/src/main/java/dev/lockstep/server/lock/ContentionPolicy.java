@@ -183,12 +183,17 @@ public final class ContentionPolicy {
       char c = sql.charAt(i);
       boolean digit = c >= '0' && c <= '9';
       inString ^= c == '\'';
-      inName = !inString && (Character.isLetter(c) || c == '_' || (inName && digit));
+      inName = !inString && (isLetter(c) || c == '_' || (inName && digit));
       if (inName || !(inString || digit || c == '\'')) {
         hash = 31 * hash + c;
       }
     }
     return hash;
+  }
+
+  /** Whether the character is a letter for SQLite's tokenizer, as every non-ASCII character is. */
+  private static boolean isLetter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c >= 0x80;
   }
 
   /**

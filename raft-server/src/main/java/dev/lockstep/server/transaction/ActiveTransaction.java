@@ -73,6 +73,9 @@ public final class ActiveTransaction {
   private final StepExecutor executor;
   private final Committer committer;
 
+  /** The last applied log index when the transaction began. It never sees an older state. */
+  final long startIndex;
+
   /**
    * Supplies the destination for result rows that do not fit in one response; null unless results
    * of unlimited size are enabled.
@@ -115,6 +118,7 @@ public final class ActiveTransaction {
     this.context = context;
     this.start = start;
     this.limits = limits;
+    this.startIndex = context.replica.appliedIndex();
     this.state = new TransactionState(context.nanoTime, () -> release(host));
     this.steps = new ExecutedSteps(limits, bytes -> host.takeRoom(id, bytes));
     this.locks = new TransactionLocks(context, id, start.mode());
@@ -682,38 +686,16 @@ public final class ActiveTransaction {
    * release the snapshot of an idle transaction. Called periodically.
    */
   void sweep(long now) {
-    LockManager.Wait wait = context.locks.waitOf(locks.owner());
-    Phase phase = state.phase();
-    if (phase == Phase.COMMITTING) {
+    if (state.phase() == Phase.COMMITTING) {
       return;
     }
-    if (wait != null && isOver(now, wait.sinceNanos(), limits.turnMillisMax())) {
-      state.end(
-          new TransactionLostException(
-              SqlState.LOCK_NOT_AVAILABLE.code(),
-              "the transaction waited for its turn for more than "
-                  + limits.turnMillisMax()
-                  + " ms: other transactions take too long"));
-    } else if (phase == Phase.IDLE && isOver(now, state.activeNanos(), limits.idleMillisMax())) {
-      state.end(
-          new TransactionLostException(
-              SqlState.IDLE_IN_TRANSACTION_TIMEOUT.code(),
-              "the transaction was idle for more than " + limits.idleMillisMax() + " ms"));
-    } else if (isOver(now, state.beganNanos(), limits.totalMillisMax())) {
-      state.end(
-          new TransactionLostException(
-              SqlState.TRANSACTION_TIMEOUT.code(),
-              "the transaction took more than " + limits.totalMillisMax() + " ms"));
-    } else if (!confinedToSnapshot
+    state.endIfTimedOut(now, limits, context.locks.waitOf(locks.owner()));
+    if (!confinedToSnapshot
         && context.readers.areScarce()
-        && isOver(now, state.activeNanos(), SNAPSHOT_IDLE_MILLIS)) {
+        && state.isInactiveFor(SNAPSHOT_IDLE_MILLIS, now)) {
       view.dropSnapshot();
     }
     longWork.look();
-  }
-
-  private static boolean isOver(long now, long since, long millisMax) {
-    return now - since > TimeUnit.MILLISECONDS.toNanos(millisMax);
   }
 
   /** The {@code transaction_id} in {@code lockstep.transactions}. */

@@ -86,11 +86,22 @@ final class AppliedChanges {
       bytes += entryBytes;
       lastIndex = index;
       while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
-        Entry oldest = entries.remove();
-        bytes -= oldest.bytes;
-        forgottenIndex = oldest.index;
+        evictOldest();
       }
     }
+  }
+
+  /** Evicts the entries up to this log index, against which no transaction will be validated. */
+  synchronized void evictThrough(long index) {
+    while (!entries.isEmpty() && entries.peek().index <= index) {
+      evictOldest();
+    }
+  }
+
+  private void evictOldest() {
+    Entry oldest = entries.remove();
+    bytes -= oldest.bytes;
+    forgottenIndex = oldest.index;
   }
 
   private static List<StatementCommand> writesOf(Command command) {

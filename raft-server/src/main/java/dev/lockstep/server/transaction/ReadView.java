@@ -212,7 +212,7 @@ final class ReadView {
     if (step.cost().loops() != Loops.NONE) {
       locks.setScanning();
     }
-    long began = ProcessorTime.nanos();
+    long began = ProcessorTime.coarseNanos();
     ScriptContext script;
     List<StatementCommand> tried;
     StepResult result;
@@ -228,7 +228,7 @@ final class ReadView {
         new ExecutedStep(
             new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
     taken.ranAt = snapshot.index();
-    steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
+    steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.coarseNanos() - began);
     if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
       // The transaction has only read, and its queries are slow. Keep it on this snapshot without
       // locks: rerunning the queries on a newer snapshot would be costly, and locks would block

@@ -268,7 +268,7 @@ final class StepExecutor {
     context.counters.count(Event.WRITER_STEP);
     ScriptRunner runner = context.writer.runner();
     ScriptContext script = session.script();
-    long began = ProcessorTime.nanos();
+    long began = ProcessorTime.coarseNanos();
     while (true) {
       List<StatementCommand> statements = step.large().form(step.statements());
       script.setStatementsRun(steps.nextStatement());
@@ -297,7 +297,7 @@ final class StepExecutor {
             taken,
             script.statementsRun(),
             runner.stepOperations(),
-            ProcessorTime.nanos() - began);
+            ProcessorTime.coarseNanos() - began);
       }
     }
   }

@@ -197,10 +197,18 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     open.values().forEach(transaction -> transaction.sweep(now));
     context.keys.expire(now);
     context.readers.sweep();
+    evictOldChanges();
     if (!hangs && context.writer.lock().isHanging()) {
       hangs = true;
       context.writer.giveUpHanging();
     }
+  }
+
+  /** Frees the recorded changes that are older than every open transaction. */
+  private synchronized void evictOldChanges() {
+    open.values().stream()
+        .findFirst()
+        .ifPresent(oldest -> context.applied.evictThrough(oldest.startIndex));
   }
 
   /**

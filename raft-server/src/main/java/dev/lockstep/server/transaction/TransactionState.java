@@ -1,6 +1,9 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.sql.error.SqlState;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -104,6 +107,39 @@ final class TransactionState {
   TransactionLostException lose(TransactionLostException reason) {
     end(reason);
     return reason;
+  }
+
+  /**
+   * Aborts the transaction if it has exceeded one of its time limits.
+   *
+   * @param wait the lock for which the transaction is waiting, or null
+   */
+  void endIfTimedOut(long now, TransactionLimits limits, LockManager.Wait wait) {
+    if (wait != null && exceeds(now - wait.sinceNanos(), limits.turnMillisMax())) {
+      abort(
+          SqlState.LOCK_NOT_AVAILABLE,
+          "waited for its turn for more than "
+              + limits.turnMillisMax()
+              + " ms: other transactions take too long");
+    } else if (phase == Phase.IDLE && isInactiveFor(limits.idleMillisMax(), now)) {
+      abort(
+          SqlState.IDLE_IN_TRANSACTION_TIMEOUT,
+          "was idle for more than " + limits.idleMillisMax() + " ms");
+    } else if (exceeds(now - beganNanos, limits.totalMillisMax())) {
+      abort(SqlState.TRANSACTION_TIMEOUT, "took more than " + limits.totalMillisMax() + " ms");
+    }
+  }
+
+  boolean isInactiveFor(long millis, long now) {
+    return exceeds(now - activeNanos, millis);
+  }
+
+  private static boolean exceeds(long nanos, long millisMax) {
+    return nanos > TimeUnit.MILLISECONDS.toNanos(millisMax);
+  }
+
+  private void abort(SqlState sqlState, String reason) {
+    end(new TransactionLostException(sqlState.code(), "the transaction " + reason));
   }
 
   /** Throws if the transaction has ended. */

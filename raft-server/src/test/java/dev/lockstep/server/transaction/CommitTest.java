@@ -11,6 +11,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.sql.rows.KeyRange;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,56 @@ final class CommitTest extends TransactionFixture {
     assertThat(cluster.registry().count()).isZero();
     assertThat(stored("SELECT balance FROM account")).containsExactly("99", "101", "100");
     cluster.assertEqual();
+  }
+
+  @Test
+  void refusedCommitIsUndoneWithoutLosingOrDoublingItsBatch() throws Exception {
+    given("INSERT INTO account VALUES (4, 100), (5, 100), (6, 100)");
+    // The first conflict repeats the batch; the second is undone through a savepoint.
+    for (int round = 1; round <= 2; round++) {
+      TestTransaction before = transfer(alice, 1, 2);
+      proposeAutocommit("UPDATE account SET balance = balance + 1 WHERE id = 3");
+      TestTransaction refused =
+          begin(
+              bob,
+              "UPDATE account SET balance = 0 WHERE id = 4",
+              "SELECT balance FROM account WHERE id = 3");
+      assertThat(refused.commit()).isTrue();
+      TestTransaction after = transfer(sessions.get(3), 5, 6);
+
+      cluster.deliverAll();
+
+      assertThat(before.committed()).isEqualTo(Done.INSTANCE);
+      assertRefused(refused.committed());
+      assertThat(after.committed()).isEqualTo(Done.INSTANCE);
+      assertThat(cluster.counter("certified")).isEqualTo(2L * round);
+      assertThat(cluster.counter("lostAtCommit")).isEqualTo(round);
+    }
+    assertThat(stored("SELECT balance FROM account"))
+        .containsExactly("98", "102", "102", "100", "98", "102");
+    cluster.assertEqual();
+  }
+
+  @Test
+  void changesAreKeptForTheOldestOpenTransactionAndNoLonger() throws Exception {
+    TransactionContext context = cluster.registry().context();
+    long start = context.replica.appliedIndex();
+    TestTransaction oldest = begin(alice, "SELECT 1");
+    given("UPDATE account SET balance = 1 WHERE id = 1");
+    begin(bob, "SELECT 1");
+    given("UPDATE account SET balance = 2 WHERE id = 2");
+
+    cluster.registry().expire(context.nanoTime.getAsLong());
+    assertThat(context.changesAfter(start))
+        .map(KeyRange::describe)
+        .containsExactly("account [1]", "account [2]");
+
+    assertThat(oldest.commit()).isFalse();
+    cluster.registry().expire(context.nanoTime.getAsLong());
+    assertThat(context.changesAfter(start)).containsExactly(KeyRange.EVERYTHING);
+    assertThat(context.changesAfter(start + 1))
+        .map(KeyRange::describe)
+        .containsExactly("account [2]");
   }
 
   @Test
