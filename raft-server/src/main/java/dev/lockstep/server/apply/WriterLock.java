@@ -23,7 +23,7 @@ public final class WriterLock {
    */
   private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private static final long NOT_TOLD = -1;
+  private static final long NOT_INTERRUPTED = -1;
 
   static final String HANGS =
       "SQLite does not end a call of a function on two long values; start this node again";
@@ -50,7 +50,7 @@ public final class WriterLock {
    */
   private long thread;
 
-  private long toldNanos = NOT_TOLD;
+  private long interruptedAtCpuNanos = NOT_INTERRUPTED;
 
   /**
    * When the thread that holds the lock started its current work. Guarded by {@link #monitor}, as
@@ -58,7 +58,7 @@ public final class WriterLock {
    */
   private long runningSinceNanos;
 
-  private long lookedNanos;
+  private long polledNanos;
 
   /** Work on the writing connection that can be asked to end early. */
   public interface Interruptible {
@@ -114,7 +114,7 @@ public final class WriterLock {
           if (isHanging()) {
             throw new ReplicaFault(HANGS);
           }
-          lookAfterHolder(start);
+          interruptHolderIfOverdue(start);
         } catch (InterruptedException e) {
           interrupted = true;
         }
@@ -127,15 +127,15 @@ public final class WriterLock {
     }
   }
 
-  private void lookAfterHolder(long waitsSinceNanos) {
+  private void interruptHolderIfOverdue(long waitsSinceNanos) {
     synchronized (monitor) {
       long now = System.nanoTime();
       long waited = now - waitsSinceNanos;
       // Several threads may be waiting for the lock. Count only the time since any of them last
       // checked, so that the lock holder is not charged twice for the same period.
-      long sinceLook = Math.min(waited, now - lookedNanos);
-      lookedNanos = now;
-      if (running != null && running.isOver(Math.min(waited, now - runningSinceNanos), sinceLook)) {
+      long sincePoll = Math.min(waited, now - polledNanos);
+      polledNanos = now;
+      if (running != null && running.isOver(Math.min(waited, now - runningSinceNanos), sincePoll)) {
         interruptRunning();
       }
     }
@@ -164,7 +164,7 @@ public final class WriterLock {
     long start = System.nanoTime();
     try {
       while (!lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
-        lookAfterHolder(start);
+        interruptHolderIfOverdue(start);
       }
     } catch (InterruptedException e) {
       lock.lock();
@@ -239,9 +239,9 @@ public final class WriterLock {
     synchronized (monitor) {
       running = work;
       runningSinceNanos = System.nanoTime();
-      lookedNanos = runningSinceNanos;
+      polledNanos = runningSinceNanos;
       thread = Thread.currentThread().getId();
-      toldNanos = NOT_TOLD;
+      interruptedAtCpuNanos = NOT_INTERRUPTED;
     }
   }
 
@@ -255,8 +255,8 @@ public final class WriterLock {
   }
 
   private void interruptRunning() {
-    if (toldNanos == NOT_TOLD && running.mayHang()) {
-      toldNanos = processorNanos();
+    if (interruptedAtCpuNanos == NOT_INTERRUPTED && running.mayHang()) {
+      interruptedAtCpuNanos = processorNanos();
     }
     running.interrupt();
   }
@@ -272,12 +272,13 @@ public final class WriterLock {
   }
 
   private boolean hangs() {
-    return toldNanos != NOT_TOLD && processorNanos() - toldNanos > HANGS_NANOS;
+    return interruptedAtCpuNanos != NOT_INTERRUPTED
+        && processorNanos() - interruptedAtCpuNanos > HANGS_NANOS;
   }
 
   /**
    * Returns the CPU time of the thread that is running statements on the write connection, or
-   * {@link #NOT_TOLD} if unavailable.
+   * {@link #NOT_INTERRUPTED} if unavailable.
    */
   private long processorNanos() {
     return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread);

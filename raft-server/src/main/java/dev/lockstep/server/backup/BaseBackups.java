@@ -116,15 +116,15 @@ final class BaseBackups implements AutoCloseable {
 
   private void run() {
     boolean looked = false;
-    long lookedNanos = 0;
+    long polledNanos = 0;
     boolean hasOld = false;
     while (!isClosed()) {
       long pauseMillis = POLL_MILLIS;
       try {
-        if (looked && isLongAgo(lookedNanos)) {
+        if (looked && isLongAgo(polledNanos)) {
           looked = false;
           looked = isNewestThere();
-          lookedNanos = System.nanoTime();
+          polledNanos = System.nanoTime();
         }
         if (!looked) {
           PrivateFiles.createDirectories(directory);
@@ -134,7 +134,7 @@ final class BaseBackups implements AutoCloseable {
           made(bases.isEmpty() ? null : bases.get(bases.size() - 1));
           require(GapMarkers.newest(directory));
           looked = true;
-          lookedNanos = System.nanoTime();
+          polledNanos = System.nanoTime();
         }
         distrust();
         if (isDue()) {

@@ -25,7 +25,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** Free disk space is checked each time the temporary file has grown by this many bytes. */
-  private static final int LOOK_BYTES = 4 << 20;
+  private static final int CHECK_INTERVAL_BYTES = 4 << 20;
 
   private final Path directory;
   private final FileOperations disk;
@@ -67,7 +67,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   @Override
   public void add(byte[] row, int length) throws StatementRefused {
     try {
-      takeRoom(Integer.BYTES + length);
+      reserveMemory(Integer.BYTES + length);
       if (buffer.remaining() < Integer.BYTES) {
         flush();
       }
@@ -90,11 +90,11 @@ public final class RowSpool implements RowSink, AutoCloseable {
    * Records that the temporary file grows by {@code more} bytes. Throws if the free disk space is
    * less than about the file's size, so that a query cannot fill the disk.
    */
-  private void takeRoom(int more) throws IOException {
+  private void reserveMemory(int more) throws IOException {
     bytes += more;
     if (bytes > allowedBytes) {
-      allowedBytes = bytes + LOOK_BYTES;
-      DiskSpace.require(disk, directory, allowedBytes + LOOK_BYTES + more, "a result");
+      allowedBytes = bytes + CHECK_INTERVAL_BYTES;
+      DiskSpace.require(disk, directory, allowedBytes + CHECK_INTERVAL_BYTES + more, "a result");
     }
   }
 

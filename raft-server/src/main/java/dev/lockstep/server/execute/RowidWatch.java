@@ -19,7 +19,7 @@ import java.sql.SQLException;
  * <p>Rows that exist only during an execution are detected by temporary triggers, which cost many
  * times more. The triggers are mostly needed for a multi-row {@code INSERT OR REPLACE} with
  * explicit keys into a table with another UNIQUE column. A failed statement may be rerun with the
- * triggers; see {@link RowidDoubt}.
+ * triggers; see {@link RowidCheckNeeded}.
  *
  * <p>One case goes unnoticed: a single execution adds the row to a virtual table, inserts another
  * row, and removes the first.
@@ -111,7 +111,7 @@ final class RowidWatch {
       farFromIt = plain && lastInsertRowid < GreatestRowid.FAR_FROM_IT;
     }
     if (!isHarmless(changes, total - totalBefore)) {
-      look();
+      poll();
     }
     totalBefore = total;
   }
@@ -129,7 +129,7 @@ final class RowidWatch {
     return behind ? connection.lastInsertRowid() : lastInsertRowid;
   }
 
-  private void look() throws SQLException, StatementRefused {
+  private void poll() throws SQLException, StatementRefused {
     String table = rowids.holder(sql, risk);
     if (table != null) {
       throw StatementRefused.greatestRowid(table);
@@ -142,7 +142,8 @@ final class RowidWatch {
    *
    * @return {@code failure}, for the caller to report
    */
-  SQLException failed(SQLException failure) throws SQLException, StatementRefused, RowidDoubt {
+  SQLException failed(SQLException failure)
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     SqlFailure.Kind kind = SqlErrors.classify(failure).kind();
     boolean full = kind == SqlFailure.Kind.DISK_FULL;
     if (risk == null || !full && kind != SqlFailure.Kind.STATEMENT) {
@@ -155,10 +156,10 @@ final class RowidWatch {
     if (!full && connection.totalChanges() != totalBefore) {
       // The statement failed, but with OR FAIL it keeps the rows that it had already changed. Check
       // that none of them has the maximum possible rowid, which is forbidden.
-      look();
+      poll();
     }
     if (!careful && !watching && rowids.needsWatch(risk)) {
-      throw new RowidDoubt(failure);
+      throw new RowidCheckNeeded(failure);
     }
     return failure;
   }
@@ -169,7 +170,7 @@ final class RowidWatch {
    */
   void refused() throws SQLException, StatementRefused {
     if (risk != null && connection.totalChanges() != totalBefore) {
-      look();
+      poll();
     }
   }
 

@@ -272,7 +272,7 @@ public final class ScriptRunner {
             savepoint,
             mayTake,
             statements.begin(script, resultBytesMax, connection.writer().totalChanges()));
-      } catch (RowidDoubt doubt) {
+      } catch (RowidCheckNeeded doubt) {
         script.setValues(before);
         script.setStatementsRun(statementsRun);
       }
@@ -282,7 +282,7 @@ public final class ScriptRunner {
           savepoint,
           mayTake,
           statements.beginCarefully(script, resultBytesMax, connection.writer().totalChanges()));
-    } catch (RowidDoubt impossible) {
+    } catch (RowidCheckNeeded impossible) {
       throw new ReplicaFault("a statement was run carefully, and is still in doubt", impossible);
     } catch (SQLException e) {
       throw ReplicaFault.of(e);
@@ -292,8 +292,8 @@ public final class ScriptRunner {
   /**
    * Makes one attempt to run the statements atomically.
    *
-   * @throws RowidDoubt if a statement may have used the largest possible rowid, which is forbidden.
-   *     The statements were rolled back, and must be rerun with a slower, exact check
+   * @throws RowidCheckNeeded if a statement may have used the largest possible rowid, which is
+   *     forbidden. The statements were rolled back, and must be rerun with a slower, exact check
    */
   private CommandResult runOnce(
       List<StatementCommand> list,
@@ -301,7 +301,7 @@ public final class ScriptRunner {
       boolean savepoint,
       Predicate<String> mayTake,
       StatementRunner.Run run)
-      throws SQLException, TransactionAbortedException, Interrupted, RowidDoubt {
+      throws SQLException, TransactionAbortedException, Interrupted, RowidCheckNeeded {
     SessionValues before = script.values();
     numbers = new StepNumbers(list.get(0).numbers());
     connection.writer().setNumbers(numbers);
@@ -329,7 +329,7 @@ public final class ScriptRunner {
       Failed failed = failed(e, run);
       undo(failed, savepoint, run);
       return failed;
-    } catch (RowidDoubt doubt) {
+    } catch (RowidCheckNeeded doubt) {
       script.setValues(before);
       if (!isUndone(savepoint, run)) {
         throw new TransactionAbortedException(failed(doubt.failure(), run));
@@ -352,7 +352,7 @@ public final class ScriptRunner {
   }
 
   private List<StatementResult> runAll(List<StatementCommand> list, StatementRunner.Run run)
-      throws SQLException, StatementRefused, RowidDoubt, Interrupted {
+      throws SQLException, StatementRefused, RowidCheckNeeded, Interrupted {
     if (list.size() == 1) {
       return List.of(run(list.get(0), run));
     }
@@ -367,7 +367,7 @@ public final class ScriptRunner {
   }
 
   private StatementResult run(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementRefused, RowidDoubt, Interrupted {
+      throws SQLException, StatementRefused, RowidCheckNeeded, Interrupted {
     if (statement.kind() == Kind.SAVEPOINT) {
       connection.undoing();
     }
@@ -388,7 +388,7 @@ public final class ScriptRunner {
    * that the change feeds record those deletions too.
    */
   private StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     boolean replaces = connection.feeds().beginReplace(statement.call().sql());
     try {
       return statements.run(statement, run);
@@ -401,7 +401,7 @@ public final class ScriptRunner {
 
   /** Runs a DDL statement, and adapts the change feeds to the new schema. */
   private StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     if (!connection.hasAgreedOn(Feed.FORMAT)) {
       return define(statement, run);
     }
@@ -439,7 +439,7 @@ public final class ScriptRunner {
   }
 
   private StatementResult define(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     String sql = statement.call().sql();
     if (AccessStatements.mustRemove(sql)) {
       return removeUser(statement, run);
@@ -458,7 +458,7 @@ public final class ScriptRunner {
   }
 
   private StatementResult removeUser(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     int before = connection.cluster().readUsers().entries().size();
     StatementResult result = statements.run(statement, run);
     if (connection.cluster().readUsers().entries().size() == before) {

@@ -178,7 +178,7 @@ public final class StatementRunner {
   /**
    * Begins a slower run in which temporary triggers detect any use of the largest possible rowid,
    * which is forbidden. Used when a normal run could not rule that out and threw {@link
-   * RowidDoubt}.
+   * RowidCheckNeeded}.
    */
   Run beginCarefully(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
@@ -193,12 +193,12 @@ public final class StatementRunner {
   }
 
   public StatementResult run(StatementCommand command, Run run)
-      throws SQLException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     run.advance();
     if (command.kind() == Kind.CHANGE) {
       return runChange(command, run);
     }
-    giveSession(command, false, run);
+    restoreSessionValues(command, false, run);
     if (command.kind() == Kind.DEFINITION) {
       schema.defining();
     }
@@ -225,7 +225,7 @@ public final class StatementRunner {
    * @param needsRowid whether the caller will read {@code last_insert_rowid()} after the statement,
    *     so that it must be restored in any case
    */
-  private void giveSession(StatementCommand command, boolean needsRowid, Run run)
+  private void restoreSessionValues(StatementCommand command, boolean needsRowid, Run run)
       throws SQLException {
     SessionValues values = run.script.values();
     String text = command.call().sql().toLowerCase(Locale.ROOT);
@@ -253,7 +253,7 @@ public final class StatementRunner {
   }
 
   private StatementResult runChange(StatementCommand command, Run run)
-      throws SQLException, StatementRefused, RowidDoubt {
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     String sql = command.call().sql();
     fullText.readBefore(sql);
     boolean mayInsert = mayInsert(sql);
@@ -263,7 +263,7 @@ public final class StatementRunner {
       // setup runs SQL of its own, which would alter the restored counters.
       watch.begin();
       boolean followsChanges = mayInsert && inserted.followsChanges(sql);
-      giveSession(command, mayInsert && !followsChanges, run);
+      restoreSessionValues(command, mayInsert && !followsChanges, run);
       watch.count(run.script.values().lastInsertRowid(), followsChanges, inserted.appends(sql));
       StatementResult result = runRows(command, watch, run);
       SessionValues values = run.script.values();

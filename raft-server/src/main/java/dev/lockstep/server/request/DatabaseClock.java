@@ -37,7 +37,7 @@ public final class DatabaseClock {
    * How long a single-node cluster ignores a very large forward jump of the system clock before
    * accepting the new time.
    */
-  private static final long FAR_LEAP_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long FAR_LEAP_WAIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /**
    * 2026-01-01. A system clock showing an earlier time has not been set, and is expected to jump.
@@ -190,7 +190,7 @@ public final class DatabaseClock {
     long expected = now(ownMillis, nanoTime);
     long leap = ownMillis - expected;
     boolean far = leap > FAR_LEAP_MILLIS && expected >= SET_MILLIS_MIN;
-    if (leap == 0 || (hadLeapt && (!far || nanoTime - leaptNanos >= FAR_LEAP_PATIENCE_NANOS))) {
+    if (leap == 0 || (hadLeapt && (!far || nanoTime - leaptNanos >= FAR_LEAP_WAIT_NANOS))) {
       believe(ownMillis, nanoTime);
       return 0;
     }

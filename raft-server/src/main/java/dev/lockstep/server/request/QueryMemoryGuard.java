@@ -39,7 +39,7 @@ public final class QueryMemoryGuard {
           SqlState.OUT_OF_MEMORY.code(),
           "other queries are using the memory of this node");
 
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   /**
    * The minimum age at which a query may be cancelled. A younger query has not allocated much, and
@@ -113,7 +113,7 @@ public final class QueryMemoryGuard {
   private volatile long roomBytes = Long.MAX_VALUE;
 
   private final Set<Query> running = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
   /** Whether a query has started since the last periodic check. */
   private volatile boolean used;
@@ -201,7 +201,7 @@ public final class QueryMemoryGuard {
     private boolean awaitPermit(Permits wanted) throws RefusedException {
       CompletableFuture<Boolean> admitted = wanted.take(nanoTime.getAsLong());
       try {
-        keepLooking();
+        keepPolling();
         return request.await(admitted);
       } finally {
         // Withdraw the request for a permit. If the permit has already been granted, record it;
@@ -240,7 +240,7 @@ public final class QueryMemoryGuard {
       beganNanos = nanoTime.getAsLong();
       grownBefore = grownBytes;
       running.add(this);
-      keepLooking();
+      keepPolling();
     }
 
     /** Releases the query's permit and memory, once SQLite has stopped running it. */
@@ -252,7 +252,7 @@ public final class QueryMemoryGuard {
       }
       if (running.remove(this) && !isModest()) {
         freed.set(true);
-        lookLater();
+        schedulePoll();
       }
     }
 
@@ -293,7 +293,7 @@ public final class QueryMemoryGuard {
     return new QueryMemoryGuard(
         ProcessMemory.ofThisProcess().orElse(null),
         System::nanoTime,
-        look -> timer.schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS));
+        poll -> timer.schedule(poll, POLL_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   /**
@@ -352,20 +352,20 @@ public final class QueryMemoryGuard {
     large.refuseSince(nanos);
   }
 
-  private void keepLooking() {
+  private void keepPolling() {
     if (!used) {
       used = true;
     }
-    lookLater();
+    schedulePoll();
   }
 
-  private void lookLater() {
-    if (looking.get() || !looking.compareAndSet(false, true)) {
+  private void schedulePoll() {
+    if (pollScheduled.get() || !pollScheduled.compareAndSet(false, true)) {
       return;
     }
     boolean scheduled = false;
     try {
-      later.execute(this::look);
+      later.execute(this::poll);
       scheduled = true;
     } catch (RejectedExecutionException e) {
       // The timer rejects tasks because the node has stopped. Fail the queries that wait for
@@ -373,25 +373,25 @@ public final class QueryMemoryGuard {
       refuseSince(nanoTime.getAsLong());
     } finally {
       if (!scheduled) {
-        looking.set(false);
+        pollScheduled.set(false);
       }
     }
   }
 
-  private void look() {
+  private void poll() {
     boolean wasUsed = used;
     used = false;
     try {
       judge(nanoTime.getAsLong());
     } finally {
       rested = running.isEmpty();
-      looking.set(false);
+      pollScheduled.set(false);
       if (wasUsed
           || freed.get()
           || !running.isEmpty()
           || medium.hasWaiters()
           || large.hasWaiters()) {
-        lookLater();
+        schedulePoll();
       }
     }
   }

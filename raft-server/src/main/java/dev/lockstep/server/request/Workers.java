@@ -26,7 +26,7 @@ public final class Workers {
   private static final long QUICK_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
   /** How often to check for slow workers while tasks are queued. */
-  private static final long LOOK_MILLIS = 2;
+  private static final long POLL_MILLIS = 2;
 
   private static final int BACKLOG_MIN = 3;
 
@@ -49,7 +49,7 @@ public final class Workers {
   /** Whether an additional worker is being woken. */
   private boolean waking;
 
-  private boolean lookScheduled;
+  private boolean pollScheduled;
 
   /**
    * Whether a task has had to wait, since the last periodic check, because {@link #quickMax}
@@ -159,7 +159,7 @@ public final class Workers {
       }
       if (areEnoughQuick(nanoTime.getAsLong())) {
         keptWaiting = true;
-        scheduleLook();
+        schedulePoll();
         return true;
       }
       waking = true;
@@ -187,11 +187,11 @@ public final class Workers {
     return quick >= quickMax;
   }
 
-  private void scheduleLook() {
+  private void schedulePoll() {
     try {
-      if (!lookScheduled) {
-        var unused = timer.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        lookScheduled = true;
+      if (!pollScheduled) {
+        var unused = timer.schedule(this::poll, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        pollScheduled = true;
       }
     } catch (RejectedExecutionException | OutOfMemoryError e) {
       // Ignore the failure to start the timer. Whether another worker is needed is also checked
@@ -204,12 +204,12 @@ public final class Workers {
    * it reschedules itself, which saves the threads that submit tasks the cost of waking the timer
    * thread.
    */
-  private void look() {
+  private void poll() {
     synchronized (this) {
-      lookScheduled = false;
+      pollScheduled = false;
       if (keptWaiting) {
         keptWaiting = false;
-        scheduleLook();
+        schedulePoll();
       }
     }
     wakeIfWanted();

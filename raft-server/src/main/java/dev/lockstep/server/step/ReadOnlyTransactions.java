@@ -277,7 +277,7 @@ public final class ReadOnlyTransactions {
     for (ScriptStep step : resume.steps()) {
       Execute execute = Steps.executeOf(resume, step);
       if (request.isOver()
-          || !isAsBefore(execute, step, snapshot, lease, results.others(), indexMin)) {
+          || !replaysIdentically(execute, step, snapshot, lease, results.others(), indexMin)) {
         snapshot.end();
         return Failures.transactionLost(Steps.CHANGED);
       }
@@ -285,7 +285,7 @@ public final class ReadOnlyTransactions {
     return database.done();
   }
 
-  private boolean isAsBefore(
+  private boolean replaysIdentically(
       Execute execute,
       ScriptStep step,
       SnapshotTransaction snapshot,

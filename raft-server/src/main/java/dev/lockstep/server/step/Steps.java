@@ -92,7 +92,7 @@ public final class Steps {
    * The result of planning a single-statement request before it runs, which shows whether sequence
    * values must be reserved for it. The plan is based on the committed schema.
    */
-  private record Foreseen(Analysis analysis, Plan plan) {}
+  private record EarlyPlan(Analysis analysis, Plan plan) {}
 
   /**
    * Runs one request of a transaction, and retries it if it runs out of reserved sequence values.
@@ -100,17 +100,17 @@ public final class Steps {
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
       throws RefusedException {
     ActiveTransaction provisional = transaction.provisional();
-    Foreseen foreseen = foresee(request, execute, provisional);
+    EarlyPlan earlyPlan = planEarly(request, execute, provisional);
     SequenceSteps sequences =
         new SequenceSteps(
             database, writes.draws(), request, execute.calls(), provisional.numbers());
     try {
       ServerMessage answer =
-          foreseen == null ? null : reserve(foreseen, sequences, provisional.isLong());
+          earlyPlan == null ? null : reserve(earlyPlan, sequences, provisional.isLong());
       if (answer != null) {
         return answer;
       }
-      boolean reads = foreseen != null && !foreseen.plan().writes();
+      boolean reads = earlyPlan != null && !earlyPlan.plan().writes();
       do {
         List<NumberRange> numbers = sequences.ranges();
 
@@ -129,9 +129,9 @@ public final class Steps {
    * @return null if the statement must still be run. A statement that only asks for a sequence's
    *     next value is answered here, and its response is returned
    */
-  private ServerMessage reserve(Foreseen foreseen, SequenceSteps sequences, boolean isLong)
+  private ServerMessage reserve(EarlyPlan earlyPlan, SequenceSteps sequences, boolean isLong)
       throws RefusedException, SQLException {
-    Plan plan = foreseen.plan();
+    Plan plan = earlyPlan.plan();
     if (!plan.writes()) {
       return null;
     }
@@ -145,7 +145,7 @@ public final class Steps {
     if (query == null && (access == null || access.numbers().isEmpty())) {
       return null;
     }
-    permissions.check(List.of(foreseen.analysis()));
+    permissions.check(List.of(earlyPlan.analysis()));
     writes.check(plan, zone);
     if (query != null) {
       return sequences.answer(query);
@@ -202,7 +202,7 @@ public final class Steps {
    * Plans a simple single-statement request before it runs. Returns null for any other request, and
    * on an error, which is reported later when the request runs.
    */
-  private Foreseen foresee(Request request, Execute execute, ActiveTransaction provisional) {
+  private EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction provisional) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
     if (execute.calls().size() > 1
@@ -215,7 +215,7 @@ public final class Steps {
       Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
       return analysis.statements().size() != 1 || analysis.statements().get(0).access() != null
           ? null
-          : new Foreseen(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
+          : new EarlyPlan(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
     } catch (StatementException | RefusedException | SQLException e) {
       return null;
     }
@@ -308,7 +308,8 @@ public final class Steps {
           refresh(
               request, transaction.provisional()::cancel, NodeValueRule.PLACEHOLDER, transaction);
           for (ScriptStep step : resume.steps()) {
-            if (request.isOver() || !isAsBefore(executeOf(resume, step), step, transaction)) {
+            if (request.isOver()
+                || !replaysIdentically(executeOf(resume, step), step, transaction)) {
               transaction.rollback();
               return Failures.transactionLost(CHANGED);
             }
@@ -380,8 +381,8 @@ public final class Steps {
     if (plan.joinsSystemTables()) {
       refresh(request, interrupt, NodeValueRule.PLACEHOLDER, transaction);
     }
-    if (runsBeside(plan, transaction.provisional())) {
-      return runBeside(execute, plan, transaction, query);
+    if (needsOwnConnection(plan, transaction.provisional())) {
+      return runOnOwnConnection(execute, plan, transaction, query);
     }
     writes.check(plan, zone);
     List<StatementCommand> commands =
@@ -426,13 +427,13 @@ public final class Steps {
    * connection. That is so for queries of system tables, and for some other queries whose results
    * differ from node to node.
    */
-  private static boolean runsBeside(Plan plan, ActiveTransaction provisional) {
+  private static boolean needsOwnConnection(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
         || (plan.isOfTheNode() && provisional.isConfinedToSnapshot());
   }
 
-  private ServerMessage runBeside(
+  private ServerMessage runOnOwnConnection(
       Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction provisional = transaction.provisional();
@@ -519,7 +520,7 @@ public final class Steps {
         : Failures.answer(index, result);
   }
 
-  private boolean isAsBefore(Execute execute, ScriptStep step, OpenTransaction transaction)
+  private boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction provisional = transaction.provisional();
     StepResult result;

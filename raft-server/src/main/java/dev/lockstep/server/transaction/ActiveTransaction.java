@@ -103,7 +103,7 @@ public final class ActiveTransaction {
      * Sets the transaction's total memory reservation. Returns false if the node's budget is used
      * up.
      */
-    boolean takeRoom(long id, long bytes);
+    boolean reserveMemory(long id, long bytes);
 
     void ended(long id);
   }
@@ -120,7 +120,7 @@ public final class ActiveTransaction {
     this.limits = limits;
     this.startIndex = context.replica.appliedIndex();
     this.state = new TransactionState(context.nanoTime, () -> release(host));
-    this.steps = new ExecutedSteps(limits, bytes -> host.takeRoom(id, bytes));
+    this.steps = new ExecutedSteps(limits, bytes -> host.reserveMemory(id, bytes));
     this.locks = new TransactionLocks(context, id, start.mode());
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
     this.view = new ReadView(context, start, state, steps, locks);
@@ -467,7 +467,7 @@ public final class ActiveTransaction {
         statements,
         () -> {
           if (steps.onlyPlainReads()) {
-            session.beginAnew();
+            session.restart();
           } else {
             session.validate();
             session.replay(steps.neededBy(List.of(KeyRange.EVERYTHING), steps.count(), Set.of()));
@@ -568,7 +568,7 @@ public final class ActiveTransaction {
    * Whether {@link #commit} will not block, because there is nothing to log and no query to rerun.
    */
   public boolean commitsAtOnce() {
-    return hasReadOneState() && steps.haveRunTogether();
+    return hasReadOneState() && steps.ranOnSameSnapshot();
   }
 
   /** Whether other transactions are waiting for this transaction's locks. */
@@ -695,7 +695,7 @@ public final class ActiveTransaction {
         && state.isInactiveFor(SNAPSHOT_IDLE_MILLIS, now)) {
       view.dropSnapshot();
     }
-    longWork.look();
+    longWork.poll();
   }
 
   /** The {@code transaction_id} in {@code lockstep.transactions}. */

@@ -179,7 +179,7 @@ final class Committer {
     // interrupted.
     if (session.isLong()
         || session.hasOldSchema()
-        || steps.areHitBy(context.changesAfter(steps.validAt()))) {
+        || steps.conflictWith(context.changesAfter(steps.validAt()))) {
       validate();
     }
   }
@@ -231,7 +231,7 @@ final class Committer {
     while (context.holds != null && !session.holdLog(next)) {
       if (longWork.budget().isUsedUp()) {
         throw state.lose(longWork.budget().exceeded());
-      } else if (state.isUnwanted()) {
+      } else if (state.isCancelledOrEnded()) {
         throw new Interrupted();
       }
       Blocking.run(() -> LockSupport.parkNanos(HOLD_RETRY_NANOS));

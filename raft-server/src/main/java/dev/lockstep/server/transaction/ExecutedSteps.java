@@ -45,7 +45,7 @@ final class ExecutedSteps {
   private static final int ROOM_BYTES = 64 << 10;
 
   private final TransactionLimits limits;
-  private final LongPredicate takeRoom;
+  private final LongPredicate reserveMemory;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
   private volatile int count;
@@ -69,11 +69,12 @@ final class ExecutedSteps {
   /**
    * Creates an empty record of the requests (steps) that one transaction executes.
    *
-   * @param takeRoom tries to set the transaction's memory reservation to the given number of bytes
+   * @param reserveMemory tries to set the transaction's memory reservation to the given number of
+   *     bytes
    */
-  ExecutedSteps(TransactionLimits limits, LongPredicate takeRoom) {
+  ExecutedSteps(TransactionLimits limits, LongPredicate reserveMemory) {
     this.limits = limits;
-    this.takeRoom = takeRoom;
+    this.reserveMemory = reserveMemory;
   }
 
   /**
@@ -105,7 +106,7 @@ final class ExecutedSteps {
     }
     long needed = (long) bytes + stepBytes;
     if (needed > roomBytes) {
-      if (!takeRoom.test(needed + ROOM_BYTES)) {
+      if (!reserveMemory.test(needed + ROOM_BYTES)) {
         return NO_ROOM;
       }
       roomBytes = needed + ROOM_BYTES;
@@ -236,7 +237,7 @@ final class ExecutedSteps {
   /**
    * Whether any of these changes could alter a result that the transaction has already returned.
    */
-  boolean areHitBy(List<KeyRange> changes) {
+  boolean conflictWith(List<KeyRange> changes) {
     for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
       if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
         return true;
@@ -249,7 +250,7 @@ final class ExecutedSteps {
    * Returns whether all of the transaction's requests last ran in the same place: on the write
    * connection, or on read-only connections that showed one and the same committed state.
    */
-  boolean haveRunTogether() {
+  boolean ranOnSameSnapshot() {
     List<ExecutedStep> all = steps;
     for (ExecutedStep step : all) {
       if (step.ranAt != all.get(0).ranAt) {

@@ -20,10 +20,10 @@ public interface LogHold extends AutoCloseable {
      * @param session the transaction's session, or {@link SessionId#NONE}
      * @param sql the long statement, to show to waiting clients
      * @param wanted polled every few milliseconds; false aborts the wait
-     * @param look a callback that runs every few milliseconds until the hold is closed
+     * @param poll a callback that runs every few milliseconds until the hold is closed
      * @return the hold, or null if none is possible now
      */
-    LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look);
+    LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable poll);
   }
 
   /**

@@ -58,12 +58,12 @@ final class LongWork implements WriterLock.Interruptible {
 
   // When the time spent blocking other writes was last deducted from the budget. This field and the
   // following ones are guarded by {@code this}.
-  private long lookedNanos;
+  private long polledNanos;
   private boolean working;
   private boolean worksUntilProposal;
   private boolean rested;
-  private long restsSinceNanos;
-  private long restsNanosMax;
+  private long idleSinceNanos;
+  private long idleNanosMax;
   private long pauseNanos;
 
   LongWork(
@@ -110,14 +110,14 @@ final class LongWork implements WriterLock.Interruptible {
     synchronized (this) {
       long now = context.nanoTime.getAsLong();
       working = true;
-      pauseNanos = rested ? now - restsSinceNanos : 0;
-      lookedNanos = hold == null ? now : lookedNanos;
+      pauseNanos = rested ? now - idleSinceNanos : 0;
+      polledNanos = hold == null ? now : polledNanos;
     }
     if (ScriptContext.containsDefinition(statements)) {
       budget.allow(BlockingBudget.LONGEST_MILLIS);
     }
     if (lastHold != null) {
-      lastHold.expect(statements, () -> !state.isUnwanted());
+      lastHold.expect(statements, () -> !state.isCancelledOrEnded());
     }
   }
 
@@ -132,9 +132,9 @@ final class LongWork implements WriterLock.Interruptible {
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
     rested = true;
-    restsSinceNanos = context.nanoTime.getAsLong();
+    idleSinceNanos = context.nanoTime.getAsLong();
     long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
-    restsNanosMax =
+    idleNanosMax =
         pauseNanos < replayNanos
             ? Math.min(replayNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
             : 0;
@@ -225,9 +225,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   private void takeHold(LogHold.Source source, List<StatementCommand> statements) {
-    BooleanSupplier wanted = () -> !state.isUnwanted();
+    BooleanSupplier wanted = () -> !state.isCancelledOrEnded();
     LogHold made =
-        source.hold(session, statements.get(0).call().sql(), wanted, this::lookAfterHold);
+        source.hold(session, statements.get(0).call().sql(), wanted, this::pollOrRelease);
     if (made == null) {
       return;
     }
@@ -238,16 +238,16 @@ final class LongWork implements WriterLock.Interruptible {
       throw e;
     }
     synchronized (this) {
-      lookedNanos = context.nanoTime.getAsLong();
+      polledNanos = context.nanoTime.getAsLong();
       hold = made;
       locks.owner().setIrrevocable(true);
     }
     lastHold = made;
   }
 
-  private void lookAfterHold() {
+  private void pollOrRelease() {
     try {
-      look();
+      poll();
     } catch (RuntimeException | Error e) {
       // The exception cancels this periodic check, so nothing would limit how long the transaction
       // blocks other writes. Stop blocking them now.
@@ -262,7 +262,7 @@ final class LongWork implements WriterLock.Interruptible {
    * stops blocking the writes. It also stops blocking them if its client pauses too long between
    * requests.
    */
-  void look() {
+  void poll() {
     boolean works;
     boolean pauses;
     boolean locksAreWaitedFor = locks.areWaitedFor();
@@ -276,11 +276,11 @@ final class LongWork implements WriterLock.Interruptible {
       // it may block them. Threads that wait for the write connection's lock deduct their waiting
       // time themselves, so avoid deducting it twice.
       if (waitedFor && (hold != null || !context.writer.lock().isWaitedFor())) {
-        budget.spend(now - lookedNanos);
+        budget.spend(now - polledNanos);
       }
-      lookedNanos = now;
+      polledNanos = now;
       works = working && (waitedFor || hold != null);
-      pauses = !working && now - restsSinceNanos >= restsNanosMax;
+      pauses = !working && now - idleSinceNanos >= idleNanosMax;
     }
     if (works && budget.isUsedUp()) {
       state.end(budget.exceeded());

@@ -165,7 +165,7 @@ final class ReadView {
       if (!step.isPlainQuery || !step.needs.isEmpty()) {
         return false;
       }
-      if (!showsSame(step, candidate, room)) {
+      if (!givesSameResult(step, candidate, room)) {
         if (snapshot == null || !steps.onlyPlainReads()) {
           throw state.lose(locks.conflict());
         }
@@ -181,7 +181,7 @@ final class ReadView {
     return true;
   }
 
-  private boolean showsSame(ExecutedStep step, SnapshotReader reader, QueryMemory room)
+  private boolean givesSameResult(ExecutedStep step, SnapshotReader reader, QueryMemory room)
       throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
     ScriptContext script = scriptAt(step.firstStatement);
@@ -248,7 +248,7 @@ final class ReadView {
    */
   void certify(boolean fresh, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
-    if (fresh && steps.haveRunTogether()) {
+    if (fresh && steps.ranOnSameSnapshot()) {
       return;
     }
     work(
@@ -258,7 +258,7 @@ final class ReadView {
             takeCandidate();
           }
           for (ExecutedStep step : steps.list()) {
-            if (step.ranAt != snapshot.index() && !showsSame(step, snapshot, room)) {
+            if (step.ranAt != snapshot.index() && !givesSameResult(step, snapshot, room)) {
               throw state.lose(locks.conflict());
             }
           }
@@ -268,7 +268,7 @@ final class ReadView {
 
   private <T> T work(Work<T> work) throws TransactionLostException, LockWaitException, Interrupted {
     synchronized (this) {
-      if (state.isUnwanted()) {
+      if (state.isCancelledOrEnded()) {
         throw new Interrupted();
       }
       working = true;
@@ -301,7 +301,7 @@ final class ReadView {
    * snapshot.
    */
   private boolean needsSnapshot() {
-    return steps.onlyPlainReads() && steps.count() > 1 && steps.haveRunTogether();
+    return steps.onlyPlainReads() && steps.count() > 1 && steps.ranOnSameSnapshot();
   }
 
   private void setCandidate(SnapshotReader reader) {
@@ -309,7 +309,7 @@ final class ReadView {
     synchronized (this) {
       former = candidate;
       candidate = reader;
-      if (reader != null && state.isUnwanted()) {
+      if (reader != null && state.isCancelledOrEnded()) {
         reader.interrupt();
       }
     }

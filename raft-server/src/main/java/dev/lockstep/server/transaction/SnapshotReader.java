@@ -4,7 +4,7 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSink;
-import dev.lockstep.server.execute.RowidDoubt;
+import dev.lockstep.server.execute.RowidCheckNeeded;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StatementRefused;
@@ -150,7 +150,7 @@ final class SnapshotReader implements AutoCloseable {
       return new CommandResult.Executed(results);
     } catch (StatementRefused e) {
       return ScriptRunner.failed(e, run);
-    } catch (RowidDoubt e) {
+    } catch (RowidCheckNeeded e) {
       throw new IllegalStateException("a statement that changes rows on a reader", e);
     }
   }

@@ -193,7 +193,7 @@ final class StepExecutor {
         connection.rollbackToSavepoint();
         session.script().setValues(before);
       } else if (!inPlace) {
-        session.beginAnew();
+        session.restart();
       }
       if (taken == null) {
         return run.toResult();

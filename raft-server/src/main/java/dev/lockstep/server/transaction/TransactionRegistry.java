@@ -92,7 +92,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
      * transaction may exceed the budget if no other transaction has a reservation.
      */
     @Override
-    public boolean takeRoom(long id, long bytes) {
+    public boolean reserveMemory(long id, long bytes) {
       synchronized (TransactionRegistry.this) {
         long others = stepBytes - heldBytes.getOrDefault(id, 0L);
         if (!open.containsKey(id)) {

@@ -158,7 +158,7 @@ final class TransactionState {
    * Returns whether work on the current request should stop, because the request was cancelled or
    * the transaction has ended.
    */
-  boolean isUnwanted() {
+  boolean isCancelledOrEnded() {
     return cancelled || isOver();
   }
 

@@ -196,7 +196,7 @@ final class WriterSession {
           return runLocked(work);
         } catch (Interrupted e) {
           state.check();
-          if (state.isUnwanted()) {
+          if (state.isCancelledOrEnded()) {
             throw e;
           }
           longWork.interrupted();
@@ -287,7 +287,7 @@ final class WriterSession {
     long began = System.nanoTime();
     access.start(longWork);
     try {
-      if (state.isUnwanted()) {
+      if (state.isCancelledOrEnded()) {
         // The request was cancelled before it was registered as interruptible, so no interrupt will
         // reach it.
         throw new Interrupted();
@@ -313,7 +313,7 @@ final class WriterSession {
   /**
    * Rolls back the write connection, and begins a new SQLite transaction on the committed state.
    */
-  void beginAnew() throws SQLException {
+  void restart() throws SQLException {
     access.begin(this, start.foreignKeys());
     ran.clear();
     replayNanos = 0;
@@ -336,7 +336,7 @@ final class WriterSession {
       becomeLong();
     }
     if (!access.isOpenFor(this)) {
-      beginAnew();
+      restart();
     }
     if (isLong) {
       long began = System.nanoTime();
@@ -346,7 +346,7 @@ final class WriterSession {
     } else if (steps.count() > 0 && steps.validAt() < latest) {
       List<KeyRange> changes =
           context.applied.between(steps.validAt(), latest, context::knownRangesOf);
-      if (steps.areHitBy(changes)) {
+      if (steps.conflictWith(changes)) {
         renew(changes);
       }
     }
@@ -370,7 +370,7 @@ final class WriterSession {
       throws SQLException, Interrupted, TransactionLostException {
     context.counters.count(Event.REPLAY);
     if (!ran.isEmpty()) {
-      beginAnew();
+      restart();
     }
     SqliteWriter writer = access.connection().writer();
     for (int i = 0; i < steps.count(); i++) {
@@ -410,7 +410,7 @@ final class WriterSession {
       return false;
     }
     if (missing.nextSetBit(0) < ran.length()) {
-      beginAnew();
+      restart();
       missing = needed;
     }
     context.counters.count(Event.REPLAY);

@@ -34,7 +34,7 @@ final class DiskFullGuard {
    * How long applying the log may be stalled for lack of memory before the leader rejects writes
    * and tries to step down. Such a shortage usually ends sooner than a failover would.
    */
-  private static final long MEMORY_PATIENCE_MILLIS = 5_000;
+  private static final long MEMORY_WAIT_MILLIS = 5_000;
 
   private final String node;
   private final ServedDatabase database;
@@ -79,7 +79,7 @@ final class DiskFullGuard {
   }
 
   private boolean isStarved() {
-    return replica.withoutMemoryMillis() > MEMORY_PATIENCE_MILLIS;
+    return replica.withoutMemoryMillis() > MEMORY_WAIT_MILLIS;
   }
 
   /** Describes the shortage of disk space or memory, or returns an empty string. */

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 final class LongWrites {
   private static final Logger LOG = LoggerFactory.getLogger(LongWrites.class);
 
-  private static final long LOOK_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
   private static final long THREAD_IDLE_SECONDS = 10;
 
   /** The longest pause after a long write, during which other writes go first. */
@@ -333,7 +333,7 @@ final class LongWrites {
   private Future<?> watchForHang(Request request) {
     return RepeatedTask.schedule(
         database.timer(),
-        LOOK_MILLIS,
+        POLL_MILLIS,
         "the look after a write that takes long",
         () -> {
           if (database.transactions().isHanging()) {
@@ -349,7 +349,7 @@ final class LongWrites {
   private void rest() {
     long left = restsUntilNanos - System.nanoTime();
     while (left > 0 && proposals.count() > 0) {
-      pause(Math.min(TimeUnit.NANOSECONDS.toMillis(left) + 1, LOOK_MILLIS));
+      pause(Math.min(TimeUnit.NANOSECONDS.toMillis(left) + 1, POLL_MILLIS));
       left = restsUntilNanos - System.nanoTime();
     }
   }
@@ -372,7 +372,7 @@ final class LongWrites {
         && millisSince(begun) < BlockingBudget.LONGEST_MILLIS) {
       followersLag = !followers.haveApplied(index);
       if (followersLag) {
-        pause(LOOK_MILLIS);
+        pause(POLL_MILLIS);
       }
     }
   }

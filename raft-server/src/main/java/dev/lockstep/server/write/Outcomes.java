@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Outcomes implements PendingWrite.Proposer {
   /** The poll interval while an earlier attempt of the write is pending. */
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   private final ServedDatabase database;
   private final Freshness freshness;
@@ -223,7 +223,7 @@ public final class Outcomes implements PendingWrite.Proposer {
     try {
       database
           .timer()
-          .schedule(() -> notDone(request, refusal), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+          .schedule(() -> notDone(request, refusal), POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException stopped) {
       request.outcome().decide(Failures.unavailable("this node is stopping"));
     }

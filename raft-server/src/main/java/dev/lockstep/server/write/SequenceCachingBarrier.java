@@ -51,14 +51,14 @@ final class SequenceCachingBarrier implements LogHold.Source {
   }
 
   @Override
-  public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look) {
+  public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable poll) {
     if (!stock.expect()) {
       return null;
     }
     long term = database.log().status().term();
     WriteBarrier.Hold hold = null;
     try {
-      hold = holds.hold(session, sql, wanted, look);
+      hold = holds.hold(session, sql, wanted, poll);
     } finally {
       if (hold == null) {
         stock.close();

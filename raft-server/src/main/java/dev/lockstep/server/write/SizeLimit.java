@@ -27,7 +27,7 @@ public final class SizeLimit {
   private final long bytesMax;
   private final ReaderPool readers;
   private final Workers workers;
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean pollScheduled = new AtomicBoolean();
   private volatile long usedBytes;
 
   /**
@@ -59,18 +59,18 @@ public final class SizeLimit {
 
   /** Refreshes the size asynchronously. Call periodically. */
   public void sweep() {
-    if (bytesMax == 0 || !looking.compareAndSet(false, true)) {
+    if (bytesMax == 0 || !pollScheduled.compareAndSet(false, true)) {
       return;
     }
-    if (!workers.execute(this::look)) {
-      looking.set(false);
+    if (!workers.execute(this::poll)) {
+      pollScheduled.set(false);
     }
   }
 
-  private void look() {
+  private void poll() {
     ReaderPool.Lease lease = readers.take();
     if (lease == null) {
-      looking.set(false);
+      pollScheduled.set(false);
       return;
     }
     try (Statement statement = lease.reader().connection().createStatement();
@@ -82,7 +82,7 @@ public final class SizeLimit {
       LOG.warn("the size of the database is not known", e);
       lease.spoil();
     } finally {
-      looking.set(false);
+      pollScheduled.set(false);
       lease.release();
     }
   }

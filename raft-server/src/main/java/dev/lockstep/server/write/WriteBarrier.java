@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class WriteBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(WriteBarrier.class);
 
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   /**
    * How long a write may be blocked by a long write or transaction. It then fails with a retryable
@@ -90,7 +90,7 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   @Override
-  public Hold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look) {
+  public Hold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable poll) {
     if (!free.tryAcquire()) {
       return null;
     }
@@ -99,7 +99,7 @@ final class WriteBarrier implements LogHold.Source {
     try {
       if (hold.awaitEarlier(session, wanted)) {
         hold.kept.letPass(null);
-        hold.watch(look);
+        hold.watch(poll);
         begun = true;
       }
     } finally {
@@ -184,7 +184,7 @@ final class WriteBarrier implements LogHold.Source {
     <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
       while (wanted.getAsBoolean() && log.status().leads()) {
         try {
-          return Optional.ofNullable(outcome.get(LOOK_MILLIS, TimeUnit.MILLISECONDS));
+          return Optional.ofNullable(outcome.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
           giveUpLate();
         } catch (ExecutionException e) {
@@ -208,12 +208,12 @@ final class WriteBarrier implements LogHold.Source {
       }
     }
 
-    private void watch(Runnable look) {
+    private void watch(Runnable poll) {
       watch =
           timer.scheduleWithFixedDelay(
               () -> {
                 try {
-                  look.run();
+                  poll.run();
                   giveUpLate();
                 } catch (RuntimeException | Error e) {
                   // The periodic check has failed. Lift the barrier, which might otherwise block
@@ -222,8 +222,8 @@ final class WriteBarrier implements LogHold.Source {
                   LOG.error("nobody looks after a transaction that takes long", e);
                 }
               },
-              LOOK_MILLIS,
-              LOOK_MILLIS,
+              POLL_MILLIS,
+              POLL_MILLIS,
               TimeUnit.MILLISECONDS);
     }
 

@@ -129,7 +129,7 @@ final class QueryMemoryGuardTest {
         valueBytes);
   }
 
-  private void look(long afterMillis, long residentMib) {
+  private void poll(long afterMillis, long residentMib) {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(afterMillis));
     resident.set(residentMib << 20);
     looks.remove().run();
@@ -139,11 +139,11 @@ final class QueryMemoryGuardTest {
   void nobodyLooksWhileNoQueryRuns() throws Exception {
     assertThat(looks).isEmpty();
     Client client = send("SELECT 1");
-    look(20, 200);
-    look(20, 200);
+    poll(20, 200);
+    poll(20, 200);
     client.end();
 
-    look(20, 200);
+    poll(20, 200);
 
     assertThat(looks).isEmpty();
   }
@@ -154,16 +154,16 @@ final class QueryMemoryGuardTest {
     Client middle = send("SELECT 2");
     Client youngest = send("SELECT 3");
     Client fetch = send(new ClientMessage.Fetch(1, 0), 0);
-    look(20, 200);
-    look(20, 1_250);
+    poll(20, 200);
+    poll(20, 1_250);
     assertThat(youngest.isOver()).isFalse();
 
-    look(20, 1_400);
+    poll(20, 1_400);
     assertThat(middle.isOver()).isFalse();
     assertThat(youngest.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
-    look(20, 1_400);
+    poll(20, 1_400);
     assertThat(middle.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
-    look(20, 1_400);
+    poll(20, 1_400);
 
     assertThat(oldest.end()).isNull();
     assertThat(fetch.end()).isNull();
@@ -173,14 +173,14 @@ final class QueryMemoryGuardTest {
   void onlyAQueryThatHadTheRoomToItselfIsNotToBeRepeated() throws Exception {
     Client first = send("SELECT 1");
     Client second = send("SELECT 2");
-    look(20, 200);
-    look(20, 1_750);
+    poll(20, 200);
+    poll(20, 1_750);
     assertThat(first.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
     assertThat(second.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
-    look(20, 200);
+    poll(20, 200);
 
     Client alone = send("SELECT 1");
-    look(20, 1_750);
+    poll(20, 1_750);
 
     assertThat(alone.end()).isEqualTo(QueryMemoryGuard.TOO_LARGE);
   }
@@ -190,8 +190,8 @@ final class QueryMemoryGuardTest {
     Client first = send("SELECT 2");
     Client second = send("SELECT 3");
 
-    look(20, 1_800);
-    look(20, 1_810);
+    poll(20, 1_800);
+    poll(20, 1_810);
 
     assertThat(first.end()).isNull();
     assertThat(second.end()).isNull();
@@ -200,13 +200,13 @@ final class QueryMemoryGuardTest {
   @Test
   void whatAQueryHasNotFreedYetDoesNotPassForTheNodesOwn() throws Exception {
     Client first = send("SELECT 1");
-    look(20, 200);
-    look(20, 1_500);
+    poll(20, 200);
+    poll(20, 1_500);
     first.end();
-    look(20, 1_500);
+    poll(20, 1_500);
 
     Client second = send("SELECT 2");
-    look(20, 1_600);
+    poll(20, 1_600);
 
     assertThat(second.end()).isEqualTo(QueryMemoryGuard.TOO_LARGE);
   }
@@ -214,14 +214,14 @@ final class QueryMemoryGuardTest {
   @Test
   void whatAHungryQueryHasFreedIsGivenBack() throws Exception {
     Client hungry = send("SELECT 1");
-    look(20, 1_200);
+    poll(20, 1_200);
     assertThat(trims).hasValue(0);
     hungry.end();
-    look(20, 1_200);
+    poll(20, 1_200);
     assertThat(trims).hasValue(1);
 
     send("SELECT 2").end();
-    look(20, 1_200);
+    poll(20, 1_200);
 
     assertThat(trims).hasValue(1);
   }
@@ -234,7 +234,7 @@ final class QueryMemoryGuardTest {
       assertThat(send("SELECT v", MEDIUM).waits()).isFalse();
     }
 
-    look(4_000, 200);
+    poll(4_000, 200);
 
     assertThat(second.waits()).isTrue();
     assertThat(send("SELECT v", MEDIUM).waits()).isTrue();
@@ -248,7 +248,7 @@ final class QueryMemoryGuardTest {
     send("SELECT v", LARGE);
     Client second = send("SELECT v", LARGE);
 
-    look(5_000, 200);
+    poll(5_000, 200);
 
     assertThat(second.decided().refusal).isEqualTo(QueryMemoryGuard.GIVES_WAY);
     assertThat(second.interrupted).isFalse();
@@ -269,13 +269,13 @@ final class QueryMemoryGuardTest {
   void queriesThatWaitAreNoReasonToRepeatOneThatIsTooLarge() throws Exception {
     Client first = send("SELECT v", LARGE);
     Client second = send("SELECT v", LARGE);
-    look(20, 200);
+    poll(20, 200);
 
-    look(20, 1_750);
+    poll(20, 1_750);
 
     assertThat(first.end()).isEqualTo(QueryMemoryGuard.TOO_LARGE);
     assertThat(second.waits()).isTrue();
-    look(20, 200);
+    poll(20, 200);
     assertThat(second.end()).isNull();
   }
 
@@ -303,24 +303,24 @@ final class QueryMemoryGuardTest {
     watch = watchOf(3_072);
     Client first = send("SELECT v", LARGE);
     Client second = send("SELECT v", LARGE);
-    look(20, 200);
-    look(20, 2_500);
+    poll(20, 200);
+    poll(20, 2_500);
     assertThat(first.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
     assertThat(second.end()).isEqualTo(QueryMemoryGuard.GIVES_WAY);
-    look(20, 200);
+    poll(20, 200);
 
     Client firstAgain = send("SELECT v", LARGE);
     Client secondAgain = send("SELECT v", LARGE);
-    look(20, 900);
+    poll(20, 900);
     assertThat(secondAgain.waits()).isTrue();
     assertThat(send("SELECT 'of an operator'").end()).isNull();
-    look(20, 200);
+    poll(20, 200);
     assertThat(firstAgain.end()).isNull();
     secondAgain.decided();
-    look(20, 900);
+    poll(20, 900);
     assertThat(secondAgain.end()).isNull();
 
-    look(60_000, 200);
+    poll(60_000, 200);
     send("SELECT v", LARGE);
     assertThat(send("SELECT v", LARGE).waits()).isFalse();
   }

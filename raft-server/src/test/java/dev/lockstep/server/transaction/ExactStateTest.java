@@ -40,7 +40,7 @@ final class ExactStateTest extends TransactionFixture {
       assertThat(trial.run()).isInstanceOf(Executed.class);
 
       cluster.pass(100);
-      hold.look.run();
+      hold.poll.run();
 
       assertThat(hold.held).isTrue();
     }
@@ -82,12 +82,12 @@ final class ExactStateTest extends TransactionFixture {
   /** Notes whether the log is held, and keeps nothing back. */
   private static final class Hold implements LogHold.Source, LogHold {
     boolean held;
-    Runnable look;
+    Runnable poll;
 
     @Override
     public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable newLook) {
       held = true;
-      look = newLook;
+      poll = newLook;
       return this;
     }
 

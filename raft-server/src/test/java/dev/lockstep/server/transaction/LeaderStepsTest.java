@@ -78,7 +78,7 @@ final class LeaderStepsTest {
 
   private void useHolds(Ends... ends) {
     Queue<Ends> next = new ArrayDeque<>(List.of(ends));
-    cluster.registry().useHolds((session, sql, wanted, look) -> new Hold(next.remove()));
+    cluster.registry().useHolds((session, sql, wanted, poll) -> new Hold(next.remove()));
   }
 
   @Test
@@ -97,7 +97,7 @@ final class LeaderStepsTest {
     cluster
         .registry()
         .useHolds(
-            (session, sql, wanted, look) -> {
+            (session, sql, wanted, poll) -> {
               cluster.execute(other, "INSERT INTO note VALUES (1)");
               return new Hold(Ends.NEVER);
             });

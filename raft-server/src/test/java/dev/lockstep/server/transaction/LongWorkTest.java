@@ -222,7 +222,7 @@ final class LongWorkTest extends TransactionFixture {
   private final class Holds implements LogHold.Source, LogHold {
     private volatile boolean held;
     private volatile boolean waitedFor = true;
-    private volatile Runnable look;
+    private volatile Runnable poll;
 
     synchronized void unlessHeld(Runnable others) {
       if (!held) {
@@ -234,7 +234,7 @@ final class LongWorkTest extends TransactionFixture {
     public synchronized LogHold hold(
         SessionId session, String sql, BooleanSupplier wanted, Runnable newLook) {
       held = true;
-      look = newLook;
+      poll = newLook;
       return this;
     }
 
@@ -292,16 +292,16 @@ final class LongWorkTest extends TransactionFixture {
     TestTransaction transaction = cluster.begin(alice);
     holds.waitedFor = false;
     stepUntilHeld(transaction, holds);
-    holds.look.run();
+    holds.poll.run();
     assertThat(holds.held).as("while the next request may come").isTrue();
     cluster.pass(3_600_000);
-    holds.look.run();
+    holds.poll.run();
     assertThat(holds.held).isFalse();
 
     cluster.execute(bob, "INSERT INTO t(v) VALUES (1)");
     transaction.step("INSERT INTO t(v) VALUES (2)");
     assertThat(holds.held).isTrue();
-    holds.look.run();
+    holds.poll.run();
     assertThat(holds.held).isFalse();
   }
 
@@ -333,7 +333,7 @@ final class LongWorkTest extends TransactionFixture {
     TestTransaction other = begin(bob).send("INSERT INTO t(v) VALUES (7)");
     cluster.pass(9_000);
 
-    holds.look.run();
+    holds.poll.run();
     cluster.pass(10);
 
     assertThat(other.waits()).isFalse();
@@ -351,7 +351,7 @@ final class LongWorkTest extends TransactionFixture {
 
     assertThat(transaction.send("SELECT count(*) FROM t WHERE v = 7").waits()).isTrue();
     cluster.pass(9_000);
-    holds.look.run();
+    holds.poll.run();
     assertThat(holds.held).as("it keeps back what it waits for").isFalse();
     cluster.deliverAll();
     assertThat(rowsOf(transaction.answer())).containsExactly("1");
@@ -377,12 +377,12 @@ final class LongWorkTest extends TransactionFixture {
     TestTransaction other = null;
     while (!step.isDone()) {
       holds.unlessHeld(() -> cluster.execute(bob, "INSERT INTO t(v) VALUES (1)"));
-      if (holds.look != null) {
+      if (holds.poll != null) {
         if (byTransaction && other == null) {
           other = begin(bob).send("INSERT INTO t(v) VALUES (7)");
         }
         cluster.pass(1);
-        holds.look.run();
+        holds.poll.run();
       }
     }
 

@@ -47,7 +47,7 @@ final class LeaderFailureDetector {
   private final Peers peers;
   private final ScheduledExecutorService thread;
   private final int staggerMillis;
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
   /** Begins an election. */
   interface Candidate {
@@ -84,8 +84,8 @@ final class LeaderFailureDetector {
    * closed.
    */
   void connectionClosed() {
-    if (looking.compareAndSet(false, true) && !later(() -> check(CHECKS), 0)) {
-      looking.set(false);
+    if (pollScheduled.compareAndSet(false, true) && !later(() -> check(CHECKS), 0)) {
+      pollScheduled.set(false);
     }
   }
 
@@ -97,7 +97,7 @@ final class LeaderFailureDetector {
     if (again && later(() -> check(checks - 1), POLL_MILLIS)) {
       return;
     }
-    looking.set(false);
+    pollScheduled.set(false);
     if (dead) {
       int rank = peers.rankWithout(status.leader());
       later(() -> startElection(status.term(), status.leader(), ATTEMPTS), rank * staggerMillis);

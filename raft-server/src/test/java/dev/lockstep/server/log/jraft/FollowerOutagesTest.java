@@ -13,33 +13,33 @@ final class FollowerOutagesTest {
 
   private final FollowerOutages silent = new FollowerOutages();
 
-  private List<String> look(List<String> alive, long second) {
+  private List<String> poll(List<String> alive, long second) {
     return silent.poll(ALL, alive, TimeUnit.SECONDS.toNanos(second));
   }
 
   @Test
   void silenceIsToldOnceWhenItHasLastedAndOnceWhenItEnds() {
-    assertThat(look(TWO, 0)).isEmpty();
-    assertThat(look(TWO, 9)).isEmpty();
-    assertThat(look(TWO, 10)).singleElement().asString().startsWith("n3 does not answer");
-    assertThat(look(TWO, 3_600)).isEmpty();
-    assertThat(look(ALL, 3_601)).containsExactly("n3 answers again");
-    assertThat(look(ALL, 3_602)).isEmpty();
+    assertThat(poll(TWO, 0)).isEmpty();
+    assertThat(poll(TWO, 9)).isEmpty();
+    assertThat(poll(TWO, 10)).singleElement().asString().startsWith("n3 does not answer");
+    assertThat(poll(TWO, 3_600)).isEmpty();
+    assertThat(poll(ALL, 3_601)).containsExactly("n3 answers again");
+    assertThat(poll(ALL, 3_602)).isEmpty();
   }
 
   @Test
   void shortSilenceIsNoNews() {
-    assertThat(look(TWO, 0)).isEmpty();
-    assertThat(look(ALL, 9)).isEmpty();
-    assertThat(look(TWO, 11)).isEmpty();
-    assertThat(look(TWO, 20)).isEmpty();
-    assertThat(look(TWO, 21)).hasSize(1);
+    assertThat(poll(TWO, 0)).isEmpty();
+    assertThat(poll(ALL, 9)).isEmpty();
+    assertThat(poll(TWO, 11)).isEmpty();
+    assertThat(poll(TWO, 20)).isEmpty();
+    assertThat(poll(TWO, 21)).hasSize(1);
   }
 
   @Test
   void memberThatWasRemovedIsForgotten() {
-    look(TWO, 0);
+    poll(TWO, 0);
     assertThat(silent.poll(TWO, TWO, TimeUnit.SECONDS.toNanos(60))).isEmpty();
-    assertThat(look(ALL, 61)).isEmpty();
+    assertThat(poll(ALL, 61)).isEmpty();
   }
 }

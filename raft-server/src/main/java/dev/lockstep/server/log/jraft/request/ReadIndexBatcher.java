@@ -78,7 +78,7 @@ public final class ReadIndexBatcher {
   /** The reads that wait for this member to apply their read index, keyed by that index. */
   private final NavigableMap<Long, List<OpenRead>> behind = new TreeMap<>();
 
-  private boolean looking;
+  private boolean pollScheduled;
   private volatile long appliedIndex;
 
   /** The Raft operations that the batcher needs. */
@@ -226,8 +226,8 @@ public final class ReadIndexBatcher {
    * internal entries without notifying the state machine.
    */
   private void scheduleCheck() {
-    if (!looking) {
-      looking = true;
+    if (!pollScheduled) {
+      pollScheduled = true;
       try {
         soon.execute(this::checkApplied);
       } catch (RejectedExecutionException e) {
@@ -239,7 +239,7 @@ public final class ReadIndexBatcher {
   private void checkApplied() {
     applied(engine.appliedIndex());
     synchronized (this) {
-      looking = false;
+      pollScheduled = false;
       behind.values().forEach(reads -> reads.removeIf(OpenRead::isOver));
       behind.values().removeIf(List::isEmpty);
       if (!behind.isEmpty()) {

@@ -8,13 +8,13 @@ import java.sql.SQLException;
  * between replicas. The statement must be rolled back, and rerun with temporary triggers that
  * detect that rowid.
  */
-public final class RowidDoubt extends Exception {
+public final class RowidCheckNeeded extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** The statement's original error. */
   private final SQLException failure;
 
-  RowidDoubt(SQLException failure) {
+  RowidCheckNeeded(SQLException failure) {
     super("the statement may have used the greatest rowid", failure, false, false);
     this.failure = failure;
   }
