@@ -178,7 +178,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <!-- What the module exports. -->
-              <excludePackageNames>dev.lockstep.jdbc.client,dev.lockstep.jdbc.error,dev.lockstep.jdbc.link,dev.lockstep.jdbc.metadata</excludePackageNames>
+              <excludePackageNames>dev.lockstep.jdbc.cache,dev.lockstep.jdbc.client,dev.lockstep.jdbc.error,dev.lockstep.jdbc.link,dev.lockstep.jdbc.metadata</excludePackageNames>
             </configuration>
           </plugin>
         </plugins>

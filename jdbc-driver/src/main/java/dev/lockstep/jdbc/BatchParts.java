@@ -8,7 +8,6 @@ import dev.lockstep.protocol.ParameterCodec;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +152,7 @@ final class BatchParts {
       most += CALL_BYTES + 3L * call.sql().length();
       for (Object[] row : call.parameterRows()) {
         for (Object value : row) {
-          most += bytesAtMost(value);
+          most += ParameterCodec.sizeBound(value);
         }
       }
       if (most > bytesMax) {
@@ -161,15 +160,6 @@ final class BatchParts {
       }
     }
     return true;
-  }
-
-  private static long bytesAtMost(Object value) {
-    if (value instanceof String text) {
-      return 6 + 3L * text.length();
-    } else if (value instanceof BigDecimal) {
-      return ParameterCodec.DECIMAL_BYTES_MAX;
-    }
-    return value instanceof byte[] blob ? 6L + blob.length : 11;
   }
 
   private void add(StatementCall call, int entriesBefore) throws SQLException {

@@ -4,16 +4,17 @@ import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.Values;
+import java.util.List;
 
 /**
  * A view of one column of a result set's current row. Each result set reuses a single cell, so that
  * reading a number allocates nothing.
  */
 final class Cell {
+  private final List<Column> columns;
   private final ColumnFacts facts;
   private RowReader row;
   private int index;
-  private Column column;
   private DeclaredType type;
   private int storageClass;
 
@@ -22,14 +23,14 @@ final class Cell {
    *
    * @param facts the result's column metadata, for finding the real name of an aliased column
    */
-  Cell(ColumnFacts facts) {
+  Cell(List<Column> columns, ColumnFacts facts) {
+    this.columns = columns;
     this.facts = facts;
   }
 
-  Cell at(RowReader newRow, int newIndex, Column newColumn, DeclaredType newType) {
+  Cell at(RowReader newRow, int newIndex, DeclaredType newType) {
     row = newRow;
     index = newIndex;
-    column = newColumn;
     type = newType;
     storageClass = newRow.storageClass(newIndex);
     return this;
@@ -76,12 +77,12 @@ final class Cell {
 
   /** Returns the column label, for error messages. */
   String name() {
-    return column.label();
+    return columns.get(index).label();
   }
 
   /** Returns the name of the column's table, or an empty string if there is none. */
   String table() {
-    return column.table();
+    return columns.get(index).table();
   }
 
   /**

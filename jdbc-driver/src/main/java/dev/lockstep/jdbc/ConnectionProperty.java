@@ -406,6 +406,9 @@ final class ConnectionProperty<T> {
   private final Syntax<T> syntax;
   private final String description;
 
+  /** The parsed default; null until it is first needed. */
+  private volatile T defaultValue;
+
   private ConnectionProperty(
       String name, String defaultText, Syntax<T> syntax, String description) {
     this.name = name;
@@ -428,6 +431,13 @@ final class ConnectionProperty<T> {
 
   String defaultText() {
     return defaultText;
+  }
+
+  T defaultValue() {
+    if (defaultValue == null) {
+      defaultValue = parse(defaultText);
+    }
+    return defaultValue;
   }
 
   String description() {

@@ -103,7 +103,7 @@ final class ConnectionSettings {
   @SuppressWarnings("unchecked") // The value came from this property's parser, so it is a T.
   <T> T get(ConnectionProperty<T> property) {
     Object value = values.get(property.name());
-    return value == null ? property.parse(property.defaultText()) : (T) value;
+    return value == null ? property.defaultValue() : (T) value;
   }
 
   /** Returns the property's unparsed value, or its default if it was not set. */

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
@@ -24,7 +25,7 @@ final class ForeignKeysPragma {
   static Execution execute(ClusterClient client, ExecutionRequest request, Sender sender)
       throws SQLException {
     String sql = request.calls().get(0).sql();
-    if (!ForeignKeysText.mayBe(sql)) {
+    if (!SqlTraits.of(sql).namesForeignKeys()) {
       return sender.send(request);
     }
     if (!client.foreignKeys() && ForeignKeysText.isQuery(sql)) {

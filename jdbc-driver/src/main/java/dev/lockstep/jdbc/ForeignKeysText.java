@@ -15,7 +15,6 @@ import java.util.List;
  */
 record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> after) {
   private static final String NAME = "foreign_keys";
-  private static final int UNDERSCORE = NAME.indexOf('_');
 
   /** Parses the SQL, or returns null if it neither begins nor ends by setting the pragma. */
   static ForeignKeysText of(String sql) {
@@ -71,18 +70,6 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
 
   boolean switchesOff() {
     return before.contains(false) || after.contains(false);
-  }
-
-  /**
-   * Returns whether the SQL contains "foreign_keys". A cheap filter that runs on every statement.
-   */
-  static boolean mayBe(String sql) {
-    for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
-      if (sql.regionMatches(true, i - UNDERSCORE, NAME, 0, NAME.length())) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**

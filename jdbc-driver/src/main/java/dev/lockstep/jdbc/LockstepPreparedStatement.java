@@ -1,6 +1,10 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.ResultLayout;
+import dev.lockstep.jdbc.cache.SqlCache;
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -38,6 +42,12 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
 
+  /**
+   * The parameter counts of SQL texts that {@link #prepared} has accepted and left unchanged. A
+   * text with JDBC escapes is never cached, because its translation depends on the connection.
+   */
+  private static final SqlCache<Integer> PARAMETER_COUNTS = new SqlCache<>();
+
   private final String sql;
   private final GeneratedKeys keys;
   private final Object[] values;
@@ -59,15 +69,29 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   LockstepPreparedStatement(LockstepConnection connection, String sql, GeneratedKeys keys)
       throws SQLException {
     super(connection);
-    this.sql = prepared(sql);
     this.keys = keys;
-    int count = SqlText.countParameters(this.sql);
+    Integer count = sql == null ? null : PARAMETER_COUNTS.get(sql);
+    if (count != null) {
+      this.sql = sql;
+    } else {
+      this.sql = prepared(sql);
+      count = SqlText.countParameters(this.sql);
+      if (this.sql.equals(sql)) {
+        PARAMETER_COUNTS.put(sql, count);
+      }
+    }
+    SqlTraits.cache(this.sql);
     if (count > Limits.PARAMETERS_MAX) {
       throw DriverSqlState.TOO_LARGE.exception(
           count + " parameters; the limit is " + Limits.PARAMETERS_MAX);
     }
     this.values = new Object[count];
     Arrays.fill(values, UNSET);
+  }
+
+  @Override
+  ResultLayout layoutOf(List<Column> columns) {
+    return ResultLayout.cached(sql, columns);
   }
 
   // ---- execution
@@ -214,7 +238,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
             "parameter " + (i + 1) + " of " + values.length + " has no value");
       }
     }
-    return values.clone();
+    return Arrays.copyOf(values, values.length);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
@@ -76,7 +77,7 @@ final class LockstepRawConnection implements RawConnection {
   public Description describe(String sql) throws SQLException {
     String text = statement.prepared(sql);
     if (TransactionControl.of(text) != null
-        || (ForeignKeysText.mayBe(text) && ForeignKeysText.of(text) != null)) {
+        || (SqlTraits.of(text).namesForeignKeys() && ForeignKeysText.of(text) != null)) {
       // Do not ask a node about BEGIN, COMMIT, ROLLBACK or setting PRAGMA foreign_keys. The driver
       // handles these statements itself, and a node would reject them.
       return new Description(List.of(), false);

@@ -1,8 +1,8 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
-import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -22,9 +22,6 @@ import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -37,12 +34,11 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   private final LockstepStatement statement;
   private final MomentFormat moments;
-  private final DeclaredType[] types;
+  private final ResultLayout layout;
   private final Cell cell;
   private final ColumnFacts facts;
   private final FieldSize fieldSize;
   private LockstepResultSetMetaData metaData;
-  private Map<String, Integer> indexByLabel;
   private boolean wasNull;
   private volatile boolean closed;
 
@@ -77,12 +73,10 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
     this.statement = statement;
     this.moments = moments;
     this.facts = facts;
-    this.cell = new Cell(facts);
+    this.cell = new Cell(rows.columns(), facts);
     this.fieldSize = statement == null ? FieldSize.UNLIMITED : statement.fieldSize();
-    this.types = new DeclaredType[rows.columns().size()];
-    for (int i = 0; i < types.length; i++) {
-      types[i] = DeclaredType.of(rows.columns().get(i).declaredType());
-    }
+    this.layout =
+        statement == null ? new ResultLayout(rows.columns()) : statement.layoutOf(rows.columns());
   }
 
   // ---- column access
@@ -90,12 +84,11 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   private Cell cell(int column) throws SQLException {
     checkOpen();
     RowReader row = currentRow();
-    if (column < 1 || column > types.length) {
+    if (column < 1 || column > layout.columnCount()) {
       throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
-          "column " + column + " of " + types.length + ", counted from 1");
+          "column " + column + " of " + layout.columnCount() + ", counted from 1");
     }
-    Column described = rows.columns().get(column - 1);
-    cell.at(row, column - 1, described, types[column - 1]);
+    cell.at(row, column - 1, layout.type(column - 1));
     wasNull = cell.isNull();
     return cell;
   }
@@ -103,16 +96,8 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public int findColumn(String label) throws SQLException {
     checkOpen();
-    if (indexByLabel == null) {
-      indexByLabel = new HashMap<>();
-      List<Column> columns = rows.columns();
-      // Iterate backwards, so that the first column wins if labels repeat.
-      for (int i = columns.size(); i > 0; i--) {
-        indexByLabel.put(columns.get(i - 1).label().toLowerCase(Locale.ROOT), i);
-      }
-    }
-    Integer index = label == null ? null : indexByLabel.get(label.toLowerCase(Locale.ROOT));
-    if (index == null) {
+    int index = label == null ? 0 : layout.find(label);
+    if (index == 0) {
       throw DriverSqlState.UNKNOWN_COLUMN.exception(
           "there is no column '" + label + "' in the result");
     }

@@ -1,8 +1,10 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
@@ -314,6 +316,11 @@ class LockstepStatement implements Statement, SelfWrapper {
     ColumnFacts facts = new ColumnFacts(connection, described, number, rows.columns());
     return new LockstepResultSet(
         this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);
+  }
+
+  /** Returns the layout for a result of this statement. */
+  ResultLayout layoutOf(List<Column> columns) {
+    return new ResultLayout(columns);
   }
 
   /** Called when a result set of this statement closes, to implement {@code closeOnCompletion}. */

@@ -10,7 +10,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,10 +25,11 @@ final class Results {
   private final LockstepStatement statement;
   private final List<Execution> executions;
 
-  /** The result sets and update counts that the application can iterate. */
-  private final List<StatementResult> visible = new ArrayList<>();
+  /**
+   * The result sets and update counts that the application can iterate, all of the first execution.
+   */
+  private final List<StatementResult> visible;
 
-  private final List<Execution> origins = new ArrayList<>();
   private final List<LockstepResultSet> open = new ArrayList<>();
 
   /** The index of the current result in {@code visible}, or the list's size after the last. */
@@ -40,11 +40,7 @@ final class Results {
 
   /** Creates the results of a single execution. */
   Results(LockstepStatement statement, Execution execution) {
-    this(statement, List.of(execution));
-    for (StatementResult result : execution.results()) {
-      visible.add(result);
-      origins.add(execution);
-    }
+    this(statement, List.of(execution), execution.results());
   }
 
   /**
@@ -52,8 +48,14 @@ final class Results {
    * executeBatch} returns the update counts itself.
    */
   Results(LockstepStatement statement, List<Execution> executions) {
+    this(statement, executions, List.of());
+  }
+
+  private Results(
+      LockstepStatement statement, List<Execution> executions, List<StatementResult> visible) {
     this.statement = statement;
     this.executions = executions;
+    this.visible = visible;
   }
 
   /** Moves to the first result and returns whether it is a result set. */
@@ -80,7 +82,7 @@ final class Results {
     current = null;
     if (index < visible.size() && hasRows(visible.get(index))) {
       RowSet rows = visible.get(index).rows();
-      current = statement.resultSet(rows, origins.get(index), fetchSize, index);
+      current = statement.resultSet(rows, executions.get(0), fetchSize, index);
       open.add(current);
     }
     return current != null;
@@ -100,7 +102,14 @@ final class Results {
       return -1;
     }
     StatementResult result = visible.get(index);
-    return hasRows(result) ? -1 : Arrays.stream(result.updateCounts()).sum();
+    if (hasRows(result)) {
+      return -1;
+    }
+    long sum = 0;
+    for (long count : result.updateCounts()) {
+      sum += count;
+    }
+    return sum;
   }
 
   /** Returns the generated keys of all results, or an empty result set if there are none. */
@@ -168,16 +177,19 @@ final class Results {
     for (int i = index + 1; i < visible.size(); i++) {
       RowSet rows = visible.get(i).rows();
       if (rows != null && rows.cursor() != 0) {
-        statement.lockstepConnection().client().closeCursor(origins.get(i).cursorOf(rows));
+        statement.lockstepConnection().client().closeCursor(executions.get(0).cursorOf(rows));
       }
     }
     index = visible.size();
   }
 
   private void closeAll() throws SQLException {
-    List<LockstepResultSet> all = List.copyOf(open);
-    open.clear();
     current = null;
+    if (open.isEmpty()) {
+      return;
+    }
+    List<LockstepResultSet> all = new ArrayList<>(open);
+    open.clear();
     for (LockstepResultSet result : all) {
       result.close();
     }

@@ -24,6 +24,12 @@ public final class ParameterCodec {
   /** The largest encoded size of a decimal, with its tag, scale and length. */
   public static final int DECIMAL_BYTES_MAX = UNSCALED_BYTES_MAX + 5;
 
+  /** The largest size of a tag followed by a number. */
+  private static final int NUMBER_BYTES_MAX = 11;
+
+  /** The largest size of a tag followed by a length. */
+  private static final int PREFIX_BYTES_MAX = 6;
+
   private ParameterCodec() {}
 
   /** Returns whether a decimal is within the limits of a typed value. */
@@ -37,6 +43,17 @@ public final class ParameterCodec {
         || value instanceof Boolean
         || value instanceof Float
         || value instanceof DoublePrecision;
+  }
+
+  /** Returns an upper bound for the encoded size of a value. */
+  public static long sizeBound(Object value) {
+    if (value instanceof String text) {
+      // A Java char takes at most three bytes in UTF-8.
+      return PREFIX_BYTES_MAX + 3L * text.length();
+    } else if (value instanceof byte[] blob) {
+      return PREFIX_BYTES_MAX + (long) blob.length;
+    }
+    return value instanceof BigDecimal ? DECIMAL_BYTES_MAX : NUMBER_BYTES_MAX;
   }
 
   /** Writes a row's values without a count. */

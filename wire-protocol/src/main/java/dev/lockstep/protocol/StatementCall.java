@@ -22,6 +22,9 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
    */
   private static final int LENGTH_BYTES_MAX = 3;
 
+  /** The maximum size of the two varints that count parameters and rows. */
+  private static final int COUNTS_BYTES_MAX = 10;
+
   /**
    * The maximum size of a message whose parameters are decoded immediately. In larger messages the
    * parameters stay encoded until they are accessed.
@@ -134,6 +137,17 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     for (Object[] row : parameterRows) {
       ParameterCodec.writeRow(out, row);
     }
+  }
+
+  /** Returns an upper bound for the bytes that {@link #encode} writes, without reading any text. */
+  public long sizeBound() {
+    long bytes = ParameterCodec.sizeBound(sql) + COUNTS_BYTES_MAX;
+    for (Object[] row : parameterRows) {
+      for (Object value : row) {
+        bytes += ParameterCodec.sizeBound(value);
+      }
+    }
+    return bytes;
   }
 
   public static StatementCall decode(WireReader in) {

@@ -1,6 +1,5 @@
 package dev.lockstep.protocol;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -44,12 +43,12 @@ public record StatementResult(long[] updateCounts, RowSet rows) {
       if (count == 0) {
         throw new ProtocolException("rows without columns");
       }
-      List<Column> columns = new ArrayList<>(Math.min(count, 64));
+      Column[] columns = new Column[count];
       for (int i = 0; i < count; i++) {
-        columns.add(Column.decode(in));
+        columns[i] = Column.decode(in);
       }
       return new RowSet(
-          generatedKeys, columns, RowBatch.decode(in), in.readNonNegativeLong("cursor"));
+          generatedKeys, List.of(columns), RowBatch.decode(in), in.readNonNegativeLong("cursor"));
     }
   }
 

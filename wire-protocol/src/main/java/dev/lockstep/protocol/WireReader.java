@@ -62,6 +62,10 @@ public final class WireReader {
   }
 
   public long readVarLong() {
+    // Most numbers and lengths take one byte.
+    if (position < end && buffer[position] >= 0) {
+      return buffer[position++];
+    }
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
       int next = readByte();
@@ -178,7 +182,12 @@ public final class WireReader {
 
   private void need(int bytes) {
     if (bytes < 0 || bytes > end - position) {
-      throw new ProtocolException(bytes + " bytes expected, " + remaining() + " left");
+      throw truncated(bytes);
     }
+  }
+
+  /** Builds the error outside {@link #need}, which thus stays small enough to be inlined. */
+  private ProtocolException truncated(int bytes) {
+    return new ProtocolException(bytes + " bytes expected, " + remaining() + " left");
   }
 }

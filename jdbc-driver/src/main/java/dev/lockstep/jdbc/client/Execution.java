@@ -89,6 +89,6 @@ public final class Execution {
 
   /** Returns the cursors of all results that have more rows. */
   List<Cursor> cursors() {
-    return List.copyOf(cursors.values());
+    return cursors.isEmpty() ? List.of() : List.copyOf(cursors.values());
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.ClientMessage.Execute;
@@ -9,7 +10,6 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionParameters;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -28,26 +28,11 @@ public record ExecutionRequest(
     long maxRows,
     int timeoutMillis,
     List<StatementCall> calls) {
-  /** The keywords that distinguish a write from a query in a statement that starts with WITH. */
-  private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
-
-  /**
-   * Matches SQL that locks rows (such as FOR UPDATE) or uses a sequence (such as NEXTVAL). A
-   * read-only transaction can do neither.
-   */
-  private static final Pattern NEEDS_WRITER =
-      Pattern.compile(
-          "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
-          Pattern.CASE_INSENSITIVE);
-
   /** Matches the start of a WAIT clause. Keep it in line with the node's {@code WaitClause}. */
   private static final Pattern WAIT_CLAUSE =
       Pattern.compile(
           "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)",
           Pattern.CASE_INSENSITIVE);
-
-  private static final String LOCK = "lockstep_lock";
-  private static final int UNDERSCORE = LOCK.indexOf('_');
 
   /** Builds the message that runs this request in autocommit mode. */
   Execute message(
@@ -115,45 +100,12 @@ public record ExecutionRequest(
       return true;
     }
     for (StatementCall call : calls) {
-      if (!isSelect(call.sql())) {
+      SqlTraits traits = SqlTraits.of(call.sql());
+      if (!traits.isSelect() || traits.namesLocks()) {
         return false;
       }
     }
-    return !namesLocks();
-  }
-
-  /**
-   * Returns whether the SQL is certainly a single query. Returns false if a semicolon occurs before
-   * the end, since a second statement might follow.
-   */
-  private static boolean isSelect(String sql) {
-    String text = withoutLeadingComments(sql);
-    int semicolon = text.indexOf(';');
-    boolean single = semicolon < 0 || semicolon == text.length() - 1;
-    return single
-        && (isAt(text, 0, "SELECT")
-            || isAt(text, 0, "WITH")
-                && WRITING.stream().noneMatch(text.toUpperCase(Locale.ROOT)::contains));
-  }
-
-  private static boolean isAt(String sql, int index, String word) {
-    return sql.regionMatches(true, index, word, 0, word.length());
-  }
-
-  private static String withoutLeadingComments(String sql) {
-    int start = 0;
-    while (start < sql.length()) {
-      if (Character.isWhitespace(sql.charAt(start))) {
-        start++;
-      } else if (sql.startsWith("--", start) || sql.startsWith("/*", start)) {
-        String closing = sql.charAt(start) == '-' ? "\n" : "*/";
-        int end = sql.indexOf(closing, start + 2);
-        start = end < 0 ? sql.length() : end + closing.length();
-      } else {
-        break;
-      }
-    }
-    return sql.substring(start).stripTrailing();
+    return true;
   }
 
   boolean hasWaitClause() {
@@ -179,16 +131,7 @@ public record ExecutionRequest(
    */
   boolean namesLocks() {
     for (StatementCall call : calls) {
-      if (names(call.sql())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean names(String sql) {
-    for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
-      if (sql.regionMatches(true, i - UNDERSCORE, LOCK, 0, LOCK.length())) {
+      if (SqlTraits.of(call.sql()).namesLocks()) {
         return true;
       }
     }
@@ -218,26 +161,11 @@ public record ExecutionRequest(
       return false;
     }
     for (StatementCall call : calls) {
-      if (needsWriter(call.sql())) {
+      if (SqlTraits.of(call.sql()).needsWriter()) {
         return false;
       }
     }
     return true;
-  }
-
-  /**
-   * Returns whether the SQL locks rows or uses a sequence. A substring check comes first, which
-   * usually avoids the slow regex {@link #NEEDS_WRITER}.
-   */
-  private static boolean needsWriter(String sql) {
-    for (int i = 0; i < sql.length(); i++) {
-      char c = sql.charAt(i);
-      if (((c == 'F' || c == 'f') && isAt(sql, i, "FOR"))
-          || ((c == 'V' || c == 'v') && isAt(sql, i, "VAL"))) {
-        return NEEDS_WRITER.matcher(sql).find();
-      }
-    }
-    return false;
   }
 
   /**

@@ -296,7 +296,7 @@ final class Transaction {
     seed = receipt.seed();
     onlyRead = onlyRead && request.onlyReads();
     mayStream = mayStream && request.isPlainQuery() && isComparable(step);
-    if (!readOnly) {
+    if (!readOnly && !cursors.isEmpty()) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
     }
     script.add(request, receipt, cursors);
@@ -314,12 +314,13 @@ final class Transaction {
     if (step.failure() != null) {
       return step.failure().vendorCode() == Limits.RESULT_TOO_LARGE;
     }
-    return step.executed().results().stream()
-        .map(StatementResult::rows)
-        .allMatch(
-            rows ->
-                rows == null
-                    || (rows.cursor() == 0 && rows.batch().byteCount() <= RESULT_BYTES_MAX));
+    for (StatementResult result : step.executed().results()) {
+      StatementResult.RowSet rows = result.rows();
+      if (rows != null && (rows.cursor() != 0 || rows.batch().byteCount() > RESULT_BYTES_MAX)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +13,27 @@ import java.util.List;
  * Records a transaction's requests and hashes of their results, so that the transaction can be
  * replayed on another node. If the recording exceeds its size limit, it is discarded, and the
  * transaction cannot survive a failover. Guarded by the client's lock.
+ *
+ * <p>Measuring a step means encoding it. Small steps are therefore counted by an upper bound, and
+ * measured only when the bounds exceed the limit.
  */
 final class TransactionScript {
+  /** Steps up to this size are far below the protocol's limits, so encoding them cannot fail. */
+  private static final int UNMEASURED_STEP_BYTES_MAX = 64 << 10;
+
+  /** An upper bound for a step's flags, fetch size, row limit, fingerprint and counts. */
+  private static final int STEP_HEADER_BYTES_MAX = 64;
+
   private final int bytesMax;
   private final List<Kept> steps = new ArrayList<>();
-  private int bytes;
+  private final List<Kept> unmeasured = new ArrayList<>();
+
+  /** An upper bound for the size of the steps in {@code unmeasured}. */
+  private long unmeasuredBound;
+
+  /** The exact size of all other steps. */
+  private long bytes;
+
   private boolean kept = true;
 
   /**
@@ -26,6 +43,19 @@ final class TransactionScript {
    * @param cursors the server-side cursors of the results that did not fit in one response
    */
   private record Kept(ExecutionRequest request, Receipt receipt, List<Cursor> cursors) {
+    /** Returns an upper bound for the encoded size; {@link Long#MAX_VALUE} for an unusual step. */
+    long sizeBound() {
+      StatementCall call = request.calls().get(0);
+      boolean simple =
+          request.calls().size() == 1
+              && call.parameterRows().size() == 1
+              && request.keys().columns().isEmpty()
+              && receipt.numbers().isEmpty()
+              && receipt.lockedRows().isEmpty()
+              && cursors.isEmpty();
+      return simple ? STEP_HEADER_BYTES_MAX + call.sizeBound() : Long.MAX_VALUE;
+    }
+
     ScriptStep step() {
       return new ScriptStep(
           request.keys(),
@@ -48,17 +78,31 @@ final class TransactionScript {
       return;
     }
     Kept step = new Kept(request, receipt, cursors);
+    steps.add(step);
+    long bound = step.sizeBound();
+    if (bound <= UNMEASURED_STEP_BYTES_MAX) {
+      unmeasured.add(step);
+      unmeasuredBound += bound;
+    } else {
+      measure(step);
+    }
+    if (!kept || bytes + unmeasuredBound > bytesMax) {
+      unmeasured.forEach(this::measure);
+      unmeasured.clear();
+      unmeasuredBound = 0;
+    }
+    if (!kept) {
+      steps.clear();
+    }
+  }
+
+  private void measure(Kept step) {
     try {
       bytes += WireWriter.sizeOf(step.step()::encode, Limits.FRAME_BYTES_MAX);
-      kept = bytes <= bytesMax;
+      kept = kept && bytes <= bytesMax;
     } catch (ProtocolException e) {
       // The request is too large to be replayed in any message.
       kept = false;
-    }
-    if (kept) {
-      steps.add(step);
-    } else {
-      steps.clear();
     }
   }
 
@@ -66,6 +110,8 @@ final class TransactionScript {
   TransactionScript copy() {
     TransactionScript copy = new TransactionScript(bytesMax);
     copy.steps.addAll(steps);
+    copy.unmeasured.addAll(unmeasured);
+    copy.unmeasuredBound = unmeasuredBound;
     copy.bytes = bytes;
     copy.kept = kept;
     return copy;
