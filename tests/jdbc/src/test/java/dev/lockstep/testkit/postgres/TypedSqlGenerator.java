@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * template, {@code $} and a letter stand for an expression, and {@code #} and a letter for a
  * literal or a parameter: an integer ({@code i}), exact decimal ({@code n}), quotient ({@code q}),
  * date ({@code d}), timestamp ({@code t}), interval ({@code v}), text ({@code s}), text with blanks
- * ({@code h}) or boolean ({@code b}).
+ * ({@code h}) or boolean ({@code b}). {@code #r} is a double.
  */
 final class TypedSqlGenerator {
   /** A statement with its parameters. */
@@ -93,6 +93,8 @@ final class TypedSqlGenerator {
           "SELECT id, $s AS x FROM item",
           "SELECT id, $b AS x FROM item",
           "SELECT id FROM item WHERE $b",
+          "SELECT id, $n * #r AS x, a - #r AS y, floor($i / #r) AS z FROM item",
+          "SELECT id, a + #r > $n AS x, s || #r AS y, CAST(#r AS INTEGER) AS z FROM item",
           "SELECT id, right(s, #i % 4) AS x, left(s, i) AS y, lpad(s, i % 9, '*') AS z FROM item",
           "SELECT id, $h = $h AS x, $h < $h AS y, length($h) AS z FROM item",
           "SELECT id, h = w AS x, g = e AS y, w IN (SELECT g FROM item) AS z FROM item",
@@ -145,6 +147,8 @@ final class TypedSqlGenerator {
           "MERGE INTO item USING (SELECT #i % 4 + 4 AS k, #n AS x, #t AS y) AS v ON item.id = v.k"
               + " WHEN MATCHED THEN UPDATE SET a = item.a * v.x, d = v.y"
               + " WHEN NOT MATCHED THEN INSERT (id, a, t) VALUES (v.k, v.x, v.y)",
+          "UPDATE item SET e = #n, w = #b, s = #r, i = #r, a = a * #r, b = b + #r",
+          "UPDATE item SET e = CASE WHEN f THEN #n END, k = k * #r",
           "UPDATE item SET a = a - #n, b = b + #n, c = c - #n",
           "DELETE FROM item WHERE $b");
 
@@ -238,6 +242,7 @@ final class TypedSqlGenerator {
       return "?";
     }
     return switch (type) {
+      case 'r' -> "CAST(" + value + " AS DOUBLE PRECISION)";
       case 'd' -> "DATE '" + value + "'";
       case 't' -> "TIMESTAMP '" + value + "'";
       case 's', 'p', 'h' -> "'" + value + "'";
@@ -252,6 +257,7 @@ final class TypedSqlGenerator {
           random.nextBoolean()
               ? new BigDecimal(pick("0.10;0.20;0.30;10.00;2.0;1.005;-2.5;0.05;19.99;1.15"))
               : BigDecimal.valueOf(random.nextInt(60_000) - 20_000, 1 + random.nextInt(4));
+      case 'r' -> Double.valueOf(pick("0.1;0.3;2;2.5;-0.5;1.15;1.005;19.99"));
       case 'd' -> LocalDate.parse(pick("2024-01-31;2024-02-29;2024-03-01;2023-12-31;1999-01-03"));
       case 't' ->
           LocalDateTime.parse(
