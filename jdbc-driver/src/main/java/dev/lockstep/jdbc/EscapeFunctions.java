@@ -375,7 +375,7 @@ final class EscapeFunctions {
     String modifier =
         switch (interval(arguments.get(0))) {
           // As in ODBC, the unit FRAC_SECOND means nanoseconds.
-          case "FRAC_SECOND" -> "(($1) / 1000000000.0) || ' seconds'";
+          case "FRAC_SECOND" -> "(CAST($1 AS REAL) / 1000000000) || ' seconds'";
           case "SECOND" -> "($1) || ' seconds'";
           case "MINUTE" -> "($1) || ' minutes'";
           case "HOUR" -> "($1) || ' hours'";

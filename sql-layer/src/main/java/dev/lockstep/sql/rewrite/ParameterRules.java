@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 final class ParameterRules {
   private static final Set<String> AGGREGATES = Set.of("sum", "avg");
-  private static final Set<String> CONCATENATIONS = Set.of("concat", "concat_ws");
+  private static final Set<String> CONCATENATIONS = Set.of("concat", "concat_ws", "format");
 
   private ParameterRules() {}
 
@@ -40,9 +40,7 @@ final class ParameterRules {
     } else if (node.isCallOf("round") && operands.size() == 1) {
       // PostgreSQL rounds a floating-point half to the even neighbour.
       context.restrictParameters(operands.get(0), Rule.NO_FLOATING_POINT);
-    } else if (result.calculation() != null
-        && !result.is(Kind.REAL)
-        && (node.form() == Form.ARITHMETIC || node.form() == Form.SIGN || node.isCallOf("abs"))) {
+    } else if (result.calculation() != null && !result.is(Kind.REAL) && isOperator(node)) {
       operands.forEach(operand -> computeWith(context, operand));
       return withType(result, dependingOn(operands, result.type()));
     }
@@ -68,10 +66,15 @@ final class ParameterRules {
         operand.is(Form.PARAMETER)
             ? context.convertParameter(
                 operand.node().ungrouped(), ColumnType.NUMERIC, Use.COMPUTE, null)
-            : Calculation.of(operand).equals(operand.calculation());
+            : isOperator(operand.node().ungrouped())
+                && Calculation.of(operand).equals(operand.calculation());
     if (!keepsType) {
       context.restrictParameters(operand, Rule.NO_FLOATING_POINT);
     }
+  }
+
+  private static boolean isOperator(Expression node) {
+    return node.form() == Form.ARITHMETIC || node.form() == Form.SIGN || node.isCallOf("abs");
   }
 
   private static Operand withType(Operand operand, OperandType type) {

@@ -81,6 +81,7 @@ final class BoundValuesIT {
           UPDATE item SET a = ? RETURNING a;                      decimal 0.12499999999999999999; 0.12
           SELECT s || (?) FROM item;                              decimal 1.50;   11.50
           SELECT concat(?, s) FROM item;                          boolean false;  f1
+          SELECT format('%s', ?);                                 boolean true;   t
           SELECT CAST(? AS TEXT);                                 double 0.00001; 1e-05
           SELECT CAST(? AS INTEGER);                              boolean true;   1
           SELECT i / ? FROM item;                                 decimal 2;      2.5
@@ -121,6 +122,7 @@ final class BoundValuesIT {
           SELECT x || '' FROM (SELECT ? AS x) AS v;               boolean true; true;  42804
           SELECT floor(x * 100) FROM (SELECT ? AS x) AS v;        double 1.15;  114;   42804
           SELECT floor(coalesce(n, ?) * 100) FROM item;           double 1.15;  114;   42804
+          SELECT floor(coalesce(n / 2, ?) * 100) FROM item;       double 1.15;  114;   42804
           SELECT round(?);                                        double 2.5;   2;     42804
           SELECT count(*) WHERE ? = '1.5';                        decimal 1.50; 1;     42804
           SELECT count(*) WHERE (SELECT ?) < 1;   decimal 0.12499999999999999999; 1;   42804
@@ -176,6 +178,13 @@ final class BoundValuesIT {
     String distinct = "SELECT group_concat(DISTINCT s ORDER BY s) FROM ";
     assertThat(answer(lockstep, distinct + "note", null)).isEqualTo("1.50,2,true,x");
     assertThat(answer(lockstep, distinct + "untyped", null)).isEqualTo("1,1.5,2.0,x");
+  }
+
+  @Test
+  void escapeFunctionAddsBoundNanoseconds() throws SQLException {
+    String sql = "SELECT {fn TIMESTAMPADD(SQL_TSI_FRAC_SECOND, ?, t)} FROM item";
+    assertThat(answer(lockstep, sql, "integer 1500000000")).isEqualTo("2026-01-31 00:00:01.500");
+    assertThat(answer(lockstep, sql, "integer 5")).isEqualTo("2026-01-31 00:00:00");
   }
 
   @Test
