@@ -413,7 +413,8 @@ final class CommandApplier {
       counters.certified(index, true);
       return Done.INSTANCE;
     }
-    savepointsUntil = index + SAVEPOINT_ENTRIES;
+    // Never lower the index: a repeated batch must keep the savepoint for its later conflicts.
+    savepointsUntil = Math.max(savepointsUntil, index + SAVEPOINT_ENTRIES);
     if (!savepoint) {
       throw new RetryBatch();
     }
