@@ -69,6 +69,10 @@ final class RowEditor {
     this.columns = columns;
   }
 
+  boolean isStandardMode() {
+    return connection.isStandardMode();
+  }
+
   /**
    * Returns why the result is not updatable, or null if it is. The first call queries the schema.
    */
@@ -179,7 +183,7 @@ final class RowEditor {
     for (int i = 0; i < origins.length; i++) {
       if (edits.isSet(i)) {
         assignments.add(origins[i].quoted() + " = ?");
-        change.values.add(edits.values()[i]);
+        change.values.add(edits.parameter(i));
       }
     }
     change.text.append(assignments);
@@ -211,7 +215,7 @@ final class RowEditor {
       if (edits.isSet(i)) {
         names.add(origins[i].quoted());
         values.add("?");
-        change.values.add(edits.values()[i]);
+        change.values.add(edits.parameter(i));
       }
     }
     if (change.values.isEmpty()) {

@@ -24,6 +24,7 @@ final class TypedParameters {
     boolean typed =
         value instanceof Boolean
             || value instanceof Float
+            || value instanceof DoublePrecision
             || (value instanceof BigDecimal decimal && ParameterCodec.canEncode(decimal));
     return typed ? value : Parameters.of(value, moments);
   }

@@ -80,6 +80,17 @@ abstract class UpdatableResultSet extends NavigableResultSet {
     }
   }
 
+  private void change(int column, Object value, int jdbcType, int scale) throws SQLException {
+    Object plain = Parameters.of(value, jdbcType, scale, moments());
+    change(column, plain);
+    if (editor.isStandardMode() && (plain instanceof Number || plain instanceof LongDecimal)) {
+      Object typed = TypedParameters.of(value, jdbcType, scale, moments());
+      if (!(typed instanceof DependentValue)) {
+        edits.setParameter(column - 1, typed);
+      }
+    }
+  }
+
   private Object storedIn(int column, Object value) throws SQLException {
     if (value instanceof LongDecimal decimal && roundsDecimals()) {
       return decimal.anywhere();
@@ -240,12 +251,12 @@ abstract class UpdatableResultSet extends NavigableResultSet {
 
   @Override
   public void updateBigDecimal(int column, BigDecimal value) throws SQLException {
-    change(column, Parameters.ofDecimal(value));
+    updateObject(column, value);
   }
 
   @Override
   public void updateBoolean(int column, boolean value) throws SQLException {
-    change(column, value ? 1L : 0L);
+    updateObject(column, value);
   }
 
   @Override
@@ -270,7 +281,7 @@ abstract class UpdatableResultSet extends NavigableResultSet {
 
   @Override
   public void updateFloat(int column, float value) throws SQLException {
-    change(column, (double) value);
+    updateObject(column, value);
   }
 
   @Override
@@ -325,13 +336,13 @@ abstract class UpdatableResultSet extends NavigableResultSet {
 
   @Override
   public void updateObject(int column, Object value) throws SQLException {
-    change(column, Parameters.of(value, moments()));
+    change(column, value, Types.OTHER, -1);
   }
 
   /** Updates a column, rounding a number to {@code scale} decimal places. */
   @Override
   public void updateObject(int column, Object value, int scale) throws SQLException {
-    change(column, Parameters.of(value, numeric(value), scale, moments()));
+    change(column, value, numeric(value), scale);
   }
 
   @Override
@@ -421,12 +432,12 @@ abstract class UpdatableResultSet extends NavigableResultSet {
 
   @Override
   public void updateObject(int column, Object value, SQLType type) throws SQLException {
-    change(column, Parameters.of(value, Parameters.number(type), -1, moments()));
+    change(column, value, Parameters.number(type), -1);
   }
 
   @Override
   public void updateObject(int column, Object value, SQLType type, int scale) throws SQLException {
-    change(column, Parameters.of(value, Parameters.number(type), scale, moments()));
+    change(column, value, Parameters.number(type), scale);
   }
 
   // ---- updaters by column label

@@ -188,6 +188,24 @@ final class BoundValuesIT {
   }
 
   @Test
+  void updatedRowKeepsTheTypesOfItsValues() throws SQLException {
+    execute(lockstep, "CREATE TABLE edited (id INTEGER PRIMARY KEY, a TEXT, b TEXT, i INT, k INT)");
+    execute(lockstep, "INSERT INTO edited (id) VALUES (1)");
+    try (Statement statement =
+            lockstep.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
+        ResultSet row = statement.executeQuery("SELECT * FROM edited")) {
+      assertThat(row.next()).isTrue();
+      row.updateBigDecimal("a", new BigDecimal("1.50"));
+      row.updateBoolean("b", true);
+      row.updateObject("i", new BigDecimal("2.5"));
+      row.updateObject("k", 2.5);
+      row.updateRow();
+    }
+    assertThat(answer(lockstep, "SELECT concat_ws(' ', a, b, i, k) FROM edited", null))
+        .isEqualTo("1.50 true 3 2");
+  }
+
+  @Test
   void refusedOffsetNamesItsColumn() {
     assertThatThrownBy(
             () -> execute(lockstep, "INSERT INTO item (t) VALUES ('2026-01-31 02:00' || '+02')"))
