@@ -183,6 +183,7 @@ record FunctionType(
     fixed(ANY, List.of(ANY), "lockstep_datetime", "lockstep_field", "lockstep_date_trunc");
     fixed(ANY, List.of(ANY), "lockstep_interval", "lockstep_extract", "lockstep_date_part");
     fixed(ANY, List.of(ANY), "lockstep_math", "lockstep_substring_bound", "lockstep_real_text");
+    fixed(ANY, List.of(ANY, TEXT), "lockstep_within");
     fixed(BIGINT, List.of(TEXT), "nextval");
     fixed(TEXT, List.of(TEXT, BIGINT), "leftstr", "rightstr", "padl", "padr", "padc");
     fixed(TEXT, List.of(TEXT, BIGINT), "replicate");
