@@ -107,10 +107,11 @@ final class EscapeFunctions {
         "REPEAT",
         "CASE WHEN ($2) IS NOT NULL THEN replace(hex(zeroblob($2)), '00', $1) END");
     add(Kind.STRING, "REPLACE", "replace($1, $2, $3)");
+    // likely() lets a negative start count from the end in the standard mode too.
     add(
         Kind.STRING,
         "RIGHT",
-        "CASE WHEN ($2) > 0 THEN substr($1, max(1, length($1) - ($2) + 1)) WHEN ($2) <= 0 THEN"
+        "CASE WHEN ($2) > 0 THEN substr($1, likely(-($2))) WHEN ($2) <= 0 THEN"
             + " substr($1, 1, 0) END");
     add(Kind.STRING, "RTRIM", "rtrim($1)");
     add(

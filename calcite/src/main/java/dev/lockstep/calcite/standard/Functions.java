@@ -32,9 +32,10 @@ final class Functions {
           Map.entry(
               "left/2",
               "substr(?1, 1, CASE WHEN ?2 < 0 THEN max(0, length(?1) + (?2)) ELSE ?2 END)"),
+          // likely() lets a negative start count from the end in the standard mode too.
           Map.entry(
               "right/2",
-              "CASE WHEN ?2 > 0 THEN substr(?1, max(1, length(?1) - (?2) + 1)) WHEN ?2 < 0 THEN"
+              "CASE WHEN ?2 > 0 THEN substr(?1, likely(-(?2))) WHEN ?2 < 0 THEN"
                   + " substr(?1, 1 - (?2)) ELSE substr(?1, 1, ?2) END"),
           Map.entry(
               "repeat/2",

@@ -138,10 +138,11 @@ public class LockstepDialect extends SQLiteDialect {
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
     ExtractedTime.register(contributions.getFunctionRegistry());
-    // SQLite's dialect writes right() as substr(s, -n), which the standard SQL mode refuses.
+    // SQLite's dialect writes right() as substr(s, -n). The standard SQL mode accepts a negative
+    // start only inside likely().
     contributions
         .getFunctionRegistry()
-        .patternDescriptorBuilder("right", "substr(?1,max(1,length(?1)-(?2)+1))")
+        .patternDescriptorBuilder("right", "substr(?1,likely(-(?2)),?2)")
         .setInvariantType(
             contributions.getTypeConfiguration().getBasicTypeForJavaType(String.class))
         .setExactArgumentCount(2)

@@ -54,6 +54,10 @@ final class DomainRules {
               + " write right(s, n)");
     } else if (call.isCallOf("substring") && start.is(Kind.TEXT)) {
       throw Refusal.unsupported("substring() cannot take a pattern; give the start as an integer");
+    } else if (start.node().ungrouped().isCallOf("likely")) {
+      // The translations of right() mark their negative start with likely(), which PostgreSQL
+      // lacks. A start computed from length(s) would evaluate s twice, and s may call nextval().
+      return;
     } else if (call.operand(0).contains(part -> part.isCallOf("zeroblob"))) {
       // Hibernate and jOOQ emulate lpad() with zeroblob(), which PostgreSQL lacks. They expect an
       // empty string for a negative length.

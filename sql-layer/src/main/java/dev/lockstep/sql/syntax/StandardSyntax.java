@@ -134,7 +134,12 @@ public final class StandardSyntax {
       case ":" -> is(i + 1, ":") ? postfixCast(i) : i;
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral(i);
-      case ")" -> is(partners[i] - 1, "POSITION") ? position(partners[i] - 1, i) : i;
+      case ")" ->
+          switch (word(partners[i] - 1)) {
+            case "POSITION" -> position(partners[i] - 1, i);
+            case "SUBSTRING" -> substringLength(partners[i], i);
+            default -> i;
+          };
       case "BY" -> is(i - 1, "GROUP") ? groupingKeys(i) : i;
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
@@ -173,6 +178,24 @@ public final class StandardSyntax {
       }
     }
     return last;
+  }
+
+  /** Makes {@code SUBSTRING(s FROM a FOR n)} fail for a negative n, which Calcite treats as 0. */
+  private int substringLength(int open, int close) {
+    if (is(0, "CREATE") || is(0, "ALTER")) {
+      // Other programs must be able to evaluate a definition, and they lack the function.
+      return close;
+    }
+    for (int i = open + 1; i < close - 1; i = Math.max(i, partners[i]) + 1) {
+      if (is(i, "FOR") && !(i + 2 == close && type(i + 1) == SqlToken.Type.NUMBER)) {
+        String length = text.current(span(i + 1, close - 1));
+        return replaceValue(
+            open - 1,
+            close,
+            text.current(span(open - 1, i)) + " lockstep_substring_bound(" + length + "))");
+      }
+    }
+    return close;
   }
 
   /**

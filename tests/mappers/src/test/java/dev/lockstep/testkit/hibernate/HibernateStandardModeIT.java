@@ -93,7 +93,7 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
   }
 
   @Test
-  void rightAndLpadNeedNoNegativePosition() {
+  void rightAndLpadWork() {
     try (SessionFactory wallets = wallets("none")) {
       String query = "select right('abc', :n), right('abc', 5), lpad('abc', 4, '*')";
       wallets.inSession(
