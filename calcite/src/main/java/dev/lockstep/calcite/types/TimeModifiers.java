@@ -10,7 +10,8 @@ final class TimeModifiers {
   private TimeModifiers() {}
 
   /**
-   * Whether the call may have the {@code subsec} modifier, which makes its result a real number.
+   * Whether the call may have the {@code subsec} modifier, which makes {@code unixepoch()} return a
+   * real number.
    */
   static boolean mayBeSubsecond(SqlCall call) {
     List<SqlNode> arguments = call.getOperandList();

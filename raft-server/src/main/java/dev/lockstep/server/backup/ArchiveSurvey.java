@@ -64,7 +64,7 @@ public final class ArchiveSurvey {
           entry = entries.next();
         }
       } catch (MissingEntriesException e) {
-        end = missingUpTo(e.firstThere());
+        end = missingUpTo(e.lastMissing());
       }
       last = entries.last();
       if (end.isEmpty() && last < next && next < Long.MAX_VALUE) {

@@ -9,30 +9,30 @@ import java.io.IOException;
 final class MissingEntriesException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  private final long firstThere;
+  private final long lastMissing;
 
   /**
    * Creates the exception for a gap in the archived log entries.
    *
    * @param how how the gap was detected, for the error message
    * @param last the log index of the last entry before the gap
-   * @param firstThere the log index at which the gap ends; the archive has the entries after it
+   * @param lastMissing the log index of the last entry known to be missing
    */
-  MissingEntriesException(String how, long last, long firstThere) {
+  MissingEntriesException(String how, long last, long lastMissing) {
     super(
         "the archive has no entries after index "
             + last
             + " up to "
-            + firstThere
+            + lastMissing
             + " ("
             + how
             + "): restore index "
             + last
             + " or an earlier one, or start from a base backup after the gap");
-    this.firstThere = firstThere;
+    this.lastMissing = lastMissing;
   }
 
-  long firstThere() {
-    return firstThere;
+  long lastMissing() {
+    return lastMissing;
   }
 }

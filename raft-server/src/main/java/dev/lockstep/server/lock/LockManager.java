@@ -82,7 +82,8 @@ public final class LockManager {
   /**
    * Requests locks, replacing any earlier request of the same owner.
    *
-   * @return null if the locks were granted, otherwise the request, which may already have completed
+   * @return null if the locks were granted or the owner is closed, otherwise the request, which may
+   *     already have completed
    */
   public synchronized LockRequest acquire(LockOwner owner, List<Lock> locks) {
     List<Lock> missing = new ArrayList<>(locks);

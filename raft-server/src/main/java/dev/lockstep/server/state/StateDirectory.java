@@ -100,8 +100,8 @@ public final class StateDirectory {
   }
 
   /**
-   * Returns a directory's entries with numeric names, in ascending order, or an empty list if the
-   * directory does not exist.
+   * Returns a directory's entries whose names are positive numbers without leading zeros, in
+   * ascending order, or an empty list if the directory does not exist.
    */
   public static List<Path> numberedIn(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {

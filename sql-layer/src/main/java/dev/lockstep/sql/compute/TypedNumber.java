@@ -108,7 +108,8 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
 
   /**
    * Returns the least and the greatest number that round to this one at 15 digits. Returns an empty
-   * list if this number has too few digits to be a rounded quotient.
+   * list if this number counts as exact: it is not marked as approximate, or has at most six
+   * decimal places.
    */
   List<BigDecimal> boundsBeforeRounding() {
     if (!approximate || value.scale() <= EXACT_SCALE_MAX) {

@@ -37,8 +37,9 @@ enum ModeDifference {
   }
 
   /**
-   * Returns the differences that may affect a statement, judging by its tokens alone. Queries of
-   * the schema and of system tables have none, because they mean the same in both modes.
+   * Returns the differences that may affect a statement, judging by its tokens alone. A statement
+   * with a name like {@code sqlite_schema} has none. It is taken for a query of the schema or of a
+   * system table, and these mean the same in both modes.
    */
   static Set<ModeDifference> of(StatementShape shape) {
     Set<ModeDifference> found = EnumSet.noneOf(ModeDifference.class);

@@ -356,9 +356,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Returns the commit index if this member is the leader and holds a valid read lease, or else -1.
-   * The index is up to date, because a leader gets a lease only after it has committed an entry in
-   * its own term.
+   * Returns the commit index, or -1 if this member is not the leader, has no valid read lease, or
+   * cannot take the node's lock without waiting. The index is up to date, because a leader gets a
+   * lease only after it has committed an entry in its own term.
    */
   public long leasedIndex() {
     if (!readLock.tryLock()) {
