@@ -4,6 +4,8 @@ import dev.lockstep.jdbc.metadata.DeclaredType;
 import java.nio.charset.StandardCharsets;
 import java.sql.Types;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * Fits values to their columns. Pads {@code CHAR(n)} values, and applies the limit of {@link
@@ -16,12 +18,13 @@ import java.util.Arrays;
 record FieldSize(int bytesMax, boolean pads) {
   static final FieldSize UNLIMITED = new FieldSize(0, false);
 
+  private static final Set<String> FIXED_LENGTH_TYPES =
+      Set.of("CHAR", "CHARACTER", "NCHAR", "BPCHAR", "NATIONAL CHAR", "NATIONAL CHARACTER");
+
   /** Pads or truncates the value as its column type requires. */
   @SuppressWarnings("unchecked") // Safe: a String stays a String.
   <T> T fit(T value, DeclaredType type) {
-    if (pads
-        && (type.jdbcType() == Types.CHAR || type.jdbcType() == Types.NCHAR)
-        && value instanceof String text) {
+    if (pads && value instanceof String text && hasFixedLength(type)) {
       int missing = type.precision() - text.codePointCount(0, text.length());
       return cut((T) (text + " ".repeat(Math.max(0, missing))), type);
     }
@@ -38,6 +41,11 @@ record FieldSize(int bytesMax, boolean pads) {
       return (T) Arrays.copyOf(bytes, bytesMax);
     }
     return value instanceof String text && text.length() > bytesMax / 3 ? (T) cut(text) : value;
+  }
+
+  private static boolean hasFixedLength(DeclaredType type) {
+    return type.precision() > 0
+        && FIXED_LENGTH_TYPES.contains(type.name().toUpperCase(Locale.ROOT));
   }
 
   private static boolean isLimited(DeclaredType type) {

@@ -121,7 +121,7 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
       case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE", "TIMESTAMP WITH LOCAL TIME ZONE" ->
           new ColumnType(Kind.TIMESTAMP, UNLIMITED, SECOND_SCALE, Variant.WITH_ZONE)
               .withSecondScale(size);
-      case "CHAR", "CHARACTER", "NCHAR" ->
+      case "CHAR", "CHARACTER", "NCHAR", "BPCHAR", "NATIONAL CHAR", "NATIONAL CHARACTER" ->
           size > 0 ? new ColumnType(Kind.TEXT, size, UNLIMITED, Variant.FIXED_LENGTH) : TEXT;
       case "UUID" -> UUID;
       default -> byAffinity(name, size);
