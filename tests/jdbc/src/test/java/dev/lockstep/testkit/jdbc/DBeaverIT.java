@@ -389,7 +389,10 @@ final class DBeaverIT {
 
   @Test
   void aTableIsShown() throws Exception {
-
+    // A node warns once about the order of NULL. Receive that warning here.
+    try (Statement first = main.createStatement()) {
+      first.execute("SELECT 1 AS n ORDER BY n");
+    }
     try (Statement statement =
         main.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY)) {
       statement.setEscapeProcessing(false);
@@ -420,9 +423,7 @@ final class DBeaverIT {
       }
       assertThat(statement.getMoreResults()).isFalse();
       assertThat(statement.getLargeUpdateCount()).isEqualTo(-1);
-      // Each node warns at its first ORDER BY, which may be this one.
-      assertThat(String.valueOf(statement.getWarnings()))
-          .matches("null|.* mode, NULL sorts first; ALTER DATABASE .*");
+      assertThat((Throwable) statement.getWarnings()).isNull();
     }
   }
 
