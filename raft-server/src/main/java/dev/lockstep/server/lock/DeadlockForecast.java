@@ -2,9 +2,13 @@ package dev.lockstep.server.lock;
 
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Estimates how many similar transactions can safely run at once. The goal is that deadlocks abort
@@ -37,13 +41,17 @@ final class DeadlockForecast {
   /**
    * The result of comparing a finished transaction with the transactions before it.
    *
-   * @param rows the sorted hashes of the rows that the transaction read and then changed
+   * @param rows the hashes of the rows that the transaction read and then changed
    * @param pairs the number of comparisons, one for each earlier transaction
    * @param shared the number of common rows, summed over all comparisons
    */
-  private record Sample(int[] rows, int pairs, int shared) {}
+  private record Sample(List<Integer> rows, int pairs, int shared) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
+
+  /** For the hash of each row, the number of samples that have it. */
+  private final Map<Integer, Integer> occurrences = new HashMap<>();
+
   private int pairs;
   private int shared;
 
@@ -53,15 +61,13 @@ final class DeadlockForecast {
    * @param rewritten the rows that the transaction read and then changed, as one range per row
    */
   void learn(List<KeyRange> rewritten) {
-    int[] rows = hashesOfSeveral(rewritten);
-    if (rows.length == 0 && samples.isEmpty()) {
+    List<Integer> rows = hashesOfSeveral(rewritten);
+    if (rows.isEmpty() && samples.isEmpty()) {
       return;
     }
     int common = 0;
-    for (Sample earlier : samples) {
-      for (int row : rows) {
-        common += Arrays.binarySearch(earlier.rows, row) >= 0 ? 1 : 0;
-      }
+    for (int row : rows) {
+      common += occurrences.merge(row, 1, Integer::sum) - 1;
     }
     pairs += samples.size();
     shared += common;
@@ -70,24 +76,25 @@ final class DeadlockForecast {
       Sample oldest = samples.removeFirst();
       pairs -= oldest.pairs;
       shared -= oldest.shared;
+      for (int row : oldest.rows) {
+        occurrences.compute(row, (same, count) -> count == 1 ? null : count - 1);
+      }
     }
   }
 
-  private static int[] hashesOfSeveral(List<KeyRange> all) {
-    if (all.size() < 2) {
-      return new int[0];
+  /** Returns the hashes of the rows in those tables that have more than one of the given rows. */
+  private static List<Integer> hashesOfSeveral(List<KeyRange> rows) {
+    Map<String, Set<Integer>> byTable = new HashMap<>();
+    for (KeyRange row : rows.subList(0, Math.min(rows.size(), ROWS_MAX))) {
+      byTable.computeIfAbsent(row.table(), table -> new HashSet<>()).add(row.rowHash());
     }
-    List<KeyRange> rows = all.subList(0, Math.min(all.size(), ROWS_MAX));
-    return rows.stream()
-        .filter(row -> rows.stream().anyMatch(other -> areNeighbours(row, other)))
-        .mapToInt(KeyRange::rowHash)
-        .distinct()
-        .sorted()
-        .toArray();
-  }
-
-  private static boolean areNeighbours(KeyRange row, KeyRange other) {
-    return row.table().equals(other.table()) && row.rowHash() != other.rowHash();
+    List<Integer> hashes = new ArrayList<>();
+    for (Set<Integer> ofTable : byTable.values()) {
+      if (ofTable.size() > 1) {
+        hashes.addAll(ofTable);
+      }
+    }
+    return hashes;
   }
 
   int limit() {

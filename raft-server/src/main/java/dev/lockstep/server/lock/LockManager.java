@@ -92,13 +92,13 @@ public final class LockManager {
       return null;
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
-    if (queue.isEmpty() && findConflict(request) == null) {
+    if (owner.request == null && findConflict(request, queue.size()) == null) {
       missing.forEach(lock -> table.add(owner, lock));
       return null;
     }
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
-    if (asksAgain && !pins && findConflict(request) == null) {
+    if (asksAgain && !pins && findConflict(request, 0) == null) {
       // The owner is retrying a statement that had to wait for a row lock, and first needs these
       // other locks. Grant them, but leave its earlier request in the queue, so that it keeps its
       // turn for the row.
@@ -229,7 +229,7 @@ public final class LockManager {
    */
   private void examine(LockRequest request) {
     while (request.owner.request == request) {
-      request.conflict = findConflict(request);
+      request.conflict = findConflict(request, queue.lastIndexOf(request));
       if (request.conflict == null) {
         request.locks.forEach(lock -> table.add(request.owner, lock));
         leaveQueue(request.owner, Outcome.GRANTED);
@@ -245,20 +245,20 @@ public final class LockManager {
     }
   }
 
-  private Conflict findConflict(LockRequest request) {
+  /**
+   * Returns a conflict with a held lock or with the first {@code ahead} queued requests, or null.
+   */
+  private Conflict findConflict(LockRequest request, int ahead) {
     for (Lock lock : request.locks) {
       Conflict conflict = table.conflict(request.owner, lock);
       if (conflict != null) {
         return conflict;
       }
     }
-    for (int i = queue.lastIndexOf(request) - 1; i >= 0; i--) {
+    for (int i = ahead - 1; i >= 0; i--) {
       LockRequest earlier = queue.get(i);
-      boolean passes =
-          request.passed.contains(earlier.owner)
-              || (earlier.conflict != null && earlier.conflict.blocker() == request.owner);
-      Conflict conflict = passes ? null : request.conflictWith(earlier);
-      if (conflict != null) {
+      Conflict conflict = request.conflictWith(earlier);
+      if (conflict != null && !request.passes(earlier)) {
         return conflict;
       }
     }

@@ -40,6 +40,9 @@ public final class LockRequest {
   final List<Lock> locks;
   final long sinceNanos;
 
+  /** A Bloom filter of the tables of the locks. Requests without a common bit cannot conflict. */
+  private long tables;
+
   /**
    * This request does not have to queue behind the requests of these lock owners. An owner is added
    * when waiting behind it would cause a deadlock.
@@ -58,6 +61,16 @@ public final class LockRequest {
     this.owner = owner;
     this.locks = locks;
     this.sinceNanos = sinceNanos;
+    for (Lock lock : locks) {
+      String table = lock.range().table();
+      tables |= table == null ? -1L : 1L << table.hashCode();
+    }
+  }
+
+  /** Whether this request overtakes an earlier one, because waiting behind it would deadlock. */
+  boolean passes(LockRequest earlier) {
+    return passed.contains(earlier.owner)
+        || (earlier.conflict != null && earlier.conflict.blocker() == owner);
   }
 
   /**
@@ -73,6 +86,9 @@ public final class LockRequest {
    * none.
    */
   Conflict conflictWith(LockRequest earlier) {
+    if ((tables & earlier.tables) == 0) {
+      return null;
+    }
     for (Lock wanted : locks) {
       // A commit lock never waits for queued requests, because the sooner a commit finishes, the
       // sooner its locks are free. Every other lock waits behind any earlier request that it

@@ -20,6 +20,9 @@ public final class KeyRange {
   /** The range that covers all tables and the schema. */
   public static final KeyRange EVERYTHING = new KeyRange(null, null, null, Table.ALL, false);
 
+  /** The multiplier of Fibonacci hashing, which spreads consecutive keys evenly. */
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
   private final String table;
 
   /**
@@ -36,6 +39,17 @@ public final class KeyRange {
   private final long columns;
   private final boolean open;
 
+  private final int tableHash;
+
+  /**
+   * A signature with which {@link #overlaps} rejects most pairs without comparing values. It has
+   * one byte for each of the first eight intervals. If an interval is a single value, its byte is
+   * all ones in the mask, and a hash of the value in the bits.
+   */
+  private final long pointMask;
+
+  private final long pointBits;
+
   /** The cached {@link #hashCode}, or 0. */
   private int hash;
 
@@ -45,6 +59,19 @@ public final class KeyRange {
     this.intervals = intervals;
     this.columns = columns;
     this.open = open;
+    this.tableHash = Objects.hashCode(table);
+    long mask = 0;
+    long bits = 0;
+    for (int axis = 0; intervals != null && axis < Math.min(intervals.length, Long.BYTES); axis++) {
+      if (intervals[axis] != null && intervals[axis].isPoint()) {
+        long valueHash =
+            (Objects.hashCode(intervals[axis].low()) * GOLDEN_RATIO) >>> (Long.SIZE - Byte.SIZE);
+        mask |= 0xFFL << (axis * Byte.SIZE);
+        bits |= valueHash << (axis * Byte.SIZE);
+      }
+    }
+    this.pointMask = mask;
+    this.pointBits = bits;
   }
 
   /** Creates a range without copying the array, which must not be modified afterwards. */
@@ -82,12 +109,19 @@ public final class KeyRange {
     if (table == null || other.table == null) {
       return true;
     }
-    if ((columns & other.columns) == 0 || !table.equals(other.table)) {
+    if (tableHash != other.tableHash
+        || (columns & other.columns) == 0
+        || !table.equals(other.table)) {
       return false;
     }
     if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
       return true;
     }
+    return ((pointBits ^ other.pointBits) & pointMask & other.pointMask) == 0
+        && intervalsMeet(other);
+  }
+
+  private boolean intervalsMeet(KeyRange other) {
     for (int axis = 0; axis < intervals.length; axis++) {
       Interval own = intervals[axis];
       if (own != null && other.intervals[axis] != null && !own.meets(other.intervals[axis])) {
@@ -119,7 +153,7 @@ public final class KeyRange {
     long hash = table.hashCode();
     for (Interval interval : intervals) {
       hash += interval == null ? 0 : Objects.hashCode(interval.low());
-      hash *= 0x9E3779B97F4A7C15L;
+      hash *= GOLDEN_RATIO;
       hash ^= hash >>> 29;
     }
     return Long.hashCode(hash);
@@ -252,8 +286,7 @@ public final class KeyRange {
   public int hashCode() {
     int known = hash;
     if (known == 0) {
-      known =
-          (Objects.hashCode(table) * 31 + Arrays.hashCode(intervals)) * 31 + Long.hashCode(columns);
+      known = (tableHash * 31 + Arrays.hashCode(intervals)) * 31 + Long.hashCode(columns);
       hash = known;
     }
     return known;
