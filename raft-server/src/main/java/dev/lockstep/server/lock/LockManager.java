@@ -153,7 +153,7 @@ public final class LockManager {
         if (owner.request != null && owner.request.conflict != null) {
           leaveQueue(owner, Outcome.WITHDRAWN);
         }
-        revokeOverdue();
+        revokeOverdue(blocker -> blocker == owner);
       }
     }
   }
@@ -193,12 +193,14 @@ public final class LockManager {
         request.outcome().complete(Outcome.ASK_AGAIN);
       }
     }
-    revokeOverdue();
+    revokeOverdue(blocker -> true);
   }
 
-  private void revokeOverdue() {
+  private void revokeOverdue(Predicate<LockOwner> from) {
     for (LockRequest request : List.copyOf(queue)) {
-      if (request.conflict != null && isRevocable(request, request.conflict)) {
+      if (request.conflict != null
+          && from.test(request.conflict.blocker())
+          && isRevocable(request, request.conflict)) {
         examine(request);
       }
     }

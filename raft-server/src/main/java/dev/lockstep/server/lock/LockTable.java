@@ -1,6 +1,7 @@
 package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockRequest.Conflict;
+import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -20,7 +21,8 @@ final class LockTable {
 
   private static final LockMode[] MODES = LockMode.values();
 
-  private record Held(LockOwner owner, Lock lock) {}
+  /** A granted lock. It repeats the lock's range, which is all that most searches look at. */
+  private record Held(LockOwner owner, Lock lock, KeyRange range) {}
 
   private record Row(String table, Object key) {}
 
@@ -45,7 +47,7 @@ final class LockTable {
     if (lock.mode() == LockMode.WRITER_USE || !owner.locks.add(lock)) {
       return;
     }
-    Held held = new Held(owner, lock);
+    Held held = new Held(owner, lock, lock.range());
     if (lock.mode() == LockMode.ROW) {
       rows.put(new Row(tableOf(lock), lock.rowKey()), held);
     } else {
@@ -112,7 +114,9 @@ final class LockTable {
   private static Held find(List<Held> list, LockOwner owner, Lock wanted) {
     for (int i = 0; list != null && i < list.size(); i++) {
       Held held = list.get(i);
-      if (held.owner != owner && wanted.waitsFor(held.lock)) {
+      if (held.owner != owner
+          && wanted.range().overlaps(held.range)
+          && wanted.waitsFor(held.lock)) {
         return held;
       }
     }

@@ -15,6 +15,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -158,8 +159,8 @@ final class Committer {
             script,
             session.triggerDigest());
     if (!session.isLong()) {
-      List<KeyRange> reads =
-          steps.list().stream().flatMap(step -> steps.dependenciesOf(step).stream()).toList();
+      List<KeyRange> reads = new ArrayList<>();
+      steps.list().forEach(step -> reads.addAll(steps.dependenciesOf(step)));
       captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
     }
 

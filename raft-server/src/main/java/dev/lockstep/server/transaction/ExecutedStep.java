@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
@@ -92,7 +93,7 @@ final class ExecutedStep {
   }
 
   boolean writes() {
-    return !isPlainQuery && step.statements().stream().anyMatch(StepRanges::writes);
+    return !isPlainQuery && Iterables.any(step.statements(), StepRanges::writes);
   }
 
   /**
@@ -113,7 +114,6 @@ final class ExecutedStep {
   }
 
   boolean changesTable(Set<String> tables) {
-    return !tables.isEmpty()
-        && changes.stream().anyMatch(change -> tables.contains(change.table()));
+    return !tables.isEmpty() && Iterables.any(changes, change -> tables.contains(change.table()));
   }
 }

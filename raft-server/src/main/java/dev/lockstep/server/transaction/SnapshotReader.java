@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
@@ -122,7 +123,7 @@ final class SnapshotReader implements AutoCloseable {
       result =
           reader.within(
               room,
-              step.stream().map(statement -> statement.call().sql()).toList(),
+              Lists.transform(step, statement -> statement.call().sql()),
               () -> {
                 script.setStatementsRun(before);
                 run[0] = statements.begin(script, resultBytesMax, 0);

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.connection.ScriptConnection;
@@ -59,7 +61,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   boolean writes() {
-    return statements.stream().anyMatch(StepRanges::writes);
+    return Iterables.any(statements, StepRanges::writes);
   }
 
   /**
@@ -77,7 +79,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   boolean returnsRows() {
-    return statements.stream().anyMatch(each -> each.rows() != StatementCommand.Rows.NONE);
+    return Iterables.any(statements, each -> each.rows() != StatementCommand.Rows.NONE);
   }
 
   /**
@@ -154,7 +156,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
    * copied to another table by a trigger.
    */
   boolean exposesRowids() {
-    return returnsRows() || coarseChanges().stream().map(KeyRange::table).distinct().count() > 1;
+    return returnsRows()
+        || new HashSet<>(Lists.transform(coarseChanges(), KeyRange::table)).size() > 1;
   }
 
   /** Returns the tables in which SQLite may assign rowids to rows that these statements insert. */

@@ -13,6 +13,7 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -306,11 +307,11 @@ final class TransactionLocks {
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
     boolean escalates = changes.size() > RANGES_MAX;
-    List<Lock> locks =
-        changes.stream()
-            .map(range -> new Lock(LockMode.COMMIT, escalates ? range.toTable() : range))
-            .distinct()
-            .toList();
+    Set<Lock> distinct = new LinkedHashSet<>();
+    for (KeyRange range : changes) {
+      distinct.add(new Lock(LockMode.COMMIT, escalates ? range.toTable() : range));
+    }
+    List<Lock> locks = new ArrayList<>(distinct);
     if (optimistic) {
       manager.acquireAtOnce(owner, locks);
     } else {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteUpdateListener;
 
@@ -70,7 +71,7 @@ public final class ChangeCapture {
     }
     totalChangesBefore = writer.totalChanges();
     statement = ranges;
-    if (tables.stream().anyMatch(ChangedTable::needsHook)) {
+    if (anyTable(ChangedTable::needsHook)) {
       ((SQLiteConnection) writer.connection()).addUpdateListener(hook);
       hooked = true;
     }
@@ -108,7 +109,16 @@ public final class ChangeCapture {
    * values of the changed rows can be read instead of approximated. Valid after {@link #afterRun}.
    */
   public boolean wantsUndo() {
-    return tables.stream().anyMatch(ChangedTable::needsOldValues);
+    return anyTable(ChangedTable::needsOldValues);
+  }
+
+  private boolean anyTable(Predicate<ChangedTable> test) {
+    for (ChangedTable table : tables) {
+      if (test.test(table)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

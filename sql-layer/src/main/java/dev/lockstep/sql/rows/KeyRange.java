@@ -41,6 +41,9 @@ public final class KeyRange {
 
   private final int tableHash;
 
+  /** The {@link Table#axesText} of the layout, or null without a layout. */
+  private final String axes;
+
   /**
    * A signature with which {@link #overlaps} rejects most pairs without comparing values. It has
    * one byte for each of the first eight intervals. If an interval is a single value, its byte is
@@ -60,6 +63,7 @@ public final class KeyRange {
     this.columns = columns;
     this.open = open;
     this.tableHash = Objects.hashCode(table);
+    this.axes = layout == null ? null : layout.axesText();
     long mask = 0;
     long bits = 0;
     for (int axis = 0; intervals != null && axis < Math.min(intervals.length, Long.BYTES); axis++) {
@@ -114,11 +118,19 @@ public final class KeyRange {
         || !table.equals(other.table)) {
       return false;
     }
-    if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
+    if (!hasAxesOf(other)) {
       return true;
     }
     return ((pointBits ^ other.pointBits) & pointMask & other.pointMask) == 0
         && intervalsMeet(other);
+  }
+
+  /**
+   * Whether both ranges have intervals for the same indexed columns. Two ranges of a table may not,
+   * if a CREATE INDEX or DROP INDEX came between them.
+   */
+  private boolean hasAxesOf(KeyRange other) {
+    return axes != null && axes.equals(other.axes);
   }
 
   private boolean intervalsMeet(KeyRange other) {
@@ -165,7 +177,7 @@ public final class KeyRange {
    * a row. Returns true in all other cases.
    */
   public boolean isComparableWith(KeyRange other) {
-    if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
+    if (!hasAxesOf(other)) {
       return true;
     }
     for (int axis = 0; axis < intervals.length; axis++) {
@@ -279,7 +291,7 @@ public final class KeyRange {
         && open == range.open
         && Objects.equals(table, range.table)
         && Arrays.equals(intervals, range.intervals)
-        && (layout == null || layout.hasAxesOf(range.layout));
+        && (layout == null || hasAxesOf(range));
   }
 
   @Override

@@ -139,18 +139,10 @@ final class Table {
   }
 
   /**
-   * Returns whether {@code other} has the same indexed columns as this object. Two objects for the
-   * same table can differ if they were loaded before and after a CREATE INDEX or DROP INDEX.
-   */
-  boolean hasAxesOf(Table other) {
-    return this == other || axesText().equals(other.axesText());
-  }
-
-  /**
    * Returns the list of indexed columns as one cached, interned string. Checks for lock conflicts
    * must compare these lists, and comparing interned strings is faster.
    */
-  private String axesText() {
+  String axesText() {
     String text = axesText;
     if (text == null) {
       text = axes.toString().intern();
