@@ -10,6 +10,7 @@ import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.rows.ChangeCapture;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -63,6 +64,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
 
   private final SqliteWriter writer;
+  private final ChangeCapture capture;
   private final List<PreparedStatement> statements = new ArrayList<>();
   private final PreparedStatement writeApplied;
   private final StoredSessions sessions;
@@ -83,6 +85,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   private StateConnection(SqliteWriter writer) throws SQLException {
     this.writer = writer;
+    capture = new ChangeCapture(writer);
     writeApplied =
         prepare(
             "UPDATE sqlite_lockstep_state SET applied_index = ?, applied_term = ?, clock = ?,"
@@ -191,6 +194,11 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   public SqliteWriter writer() {
     return writer;
+  }
+
+  /** Returns the object that records which rows the writer's statements read and change. */
+  public ChangeCapture capture() {
+    return capture;
   }
 
   public StoredSessions sessions() {

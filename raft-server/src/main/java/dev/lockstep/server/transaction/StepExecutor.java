@@ -164,7 +164,7 @@ final class StepExecutor {
       NewStep step, List<KeyRange> reads, BitSet needs, List<KeyRange> observed)
       throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
     StateConnection connection = context.writer.connection();
-    ChangeCapture capture = writer().capture();
+    ChangeCapture capture = connection.capture();
     StepRanges ranges = step.ranges();
     boolean inPlace = true;
     try {

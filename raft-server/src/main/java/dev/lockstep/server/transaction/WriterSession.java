@@ -15,6 +15,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -373,6 +374,7 @@ final class WriterSession {
       restart();
     }
     SqliteWriter writer = access.connection().writer();
+    ChangeCapture capture = access.connection().capture();
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
       boolean hit = KeyRange.anyOverlap(step.reads, changes);
@@ -382,16 +384,16 @@ final class WriterSession {
       boolean captures = step.ranges != null && step.ranges.canCapture();
       try {
         if (captures) {
-          writer.capture().begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
+          capture.begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
         } else if (step.ranges != null && step.ranges.needsLookups()) {
           step.reads = step.ranges.reads(writer);
         }
         if (runAgain(i, step) instanceof CommandResult.Executed && captures) {
-          writer.capture().afterRun();
-          step.renew(writer.capture().finish(false));
+          capture.afterRun();
+          step.renew(capture.finish(false));
         }
       } finally {
-        writer.capture().abort();
+        capture.abort();
       }
       step.needs.or(steps.neededBy(step.reads, i, Set.of()));
     }

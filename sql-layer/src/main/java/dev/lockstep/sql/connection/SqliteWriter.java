@@ -10,7 +10,6 @@ import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.StatementContext;
 import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rules.StoredZoneRules;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.nio.file.Path;
@@ -61,7 +60,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
   private final OperationCount operations = new OperationCount();
-  private final ChangeCapture capture = new ChangeCapture(this);
+
   private boolean closed;
 
   /** Whether {@code nextval()} is registered. */
@@ -135,11 +134,6 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    */
   public Connection connection() {
     return connection;
-  }
-
-  /** Returns the object that records which rows this writer's statements read and change. */
-  public ChangeCapture capture() {
-    return capture;
   }
 
   /**

@@ -32,10 +32,12 @@ final class Database implements AutoCloseable {
   static final String FAILED = "failed";
 
   final SqliteWriter writer;
+  final ChangeCapture capture;
   final StatementAnalyzer analyzer;
 
   Database(Path file, List<String> definitions) throws SQLException {
     writer = SqliteWriter.open(file);
+    capture = new ChangeCapture(writer);
     writer.execute("BEGIN");
     for (String definition : definitions) {
       writer.execute(definition);
@@ -103,7 +105,6 @@ final class Database implements AutoCloseable {
    * @param undone whether the capture may see the old values
    */
   Effects effects(Call call, boolean undone) throws SQLException {
-    ChangeCapture capture = writer.capture();
     mark();
     capture.begin(ranges(call), call.rows());
     if (run(call).equals(FAILED)) {

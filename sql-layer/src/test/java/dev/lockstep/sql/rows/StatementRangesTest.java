@@ -257,7 +257,7 @@ class StatementRangesTest {
   @Test
   void captureLeavesTheCountersOfTheSessionAlone() throws SQLException {
     Call insert = call("INSERT INTO job (state) VALUES (abs(1)), (abs(2))");
-    ChangeCapture capture = database.writer.capture();
+    ChangeCapture capture = database.capture;
     database.mark();
 
     capture.begin(database.ranges(insert), insert.rows());
