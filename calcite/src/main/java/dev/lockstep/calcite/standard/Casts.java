@@ -45,9 +45,11 @@ final class Casts {
       // Cast the decimal to REAL, so that SQLite does not use integer division on a value such as
       // 5::numeric. Skip the cast for values with more than the 15 digits that a REAL holds.
       case DECIMAL ->
-          Template.fill(
-              "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",
-              converted(value, type));
+          Volatility.isVolatile(value)
+              ? volatileDecimal(converted(value, type))
+              : Template.fill(
+                  "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",
+                  converted(value, type));
       case TIMESTAMP ->
           textOf(value) != null && DateTimes.hasZone(textOf(value))
               ? DateTimes.timestamp(declaration, textOf(value))
@@ -57,18 +59,27 @@ final class Casts {
     };
   }
 
+  /** Casts to REAL without a test. A sequence's number fails rather than lose digits. */
+  private static SqlNode volatileDecimal(SqlNode value) throws InvalidStatementException {
+    ColumnType below1e15 = ColumnType.of("DECIMAL(30,15)");
+    return Nodes.cast(
+        Volatility.hasSideEffect(value) ? converted(value, below1e15) : value, SqlTypeName.REAL);
+  }
+
   private static SqlNode other(SqlCall cast, String declaration) throws UntranslatableException {
     SqlNode value = cast.operand(0);
     return switch (declaration) {
       // The class Intervals translates this cast together with the enclosing date arithmetic.
       case "INTERVAL" -> cast;
       case "JSON", "JSONB" ->
-          Template.fill("CASE WHEN \"json\"(?1) IS NOT NULL THEN ?1 END", value);
+          Volatility.isVolatile(value)
+              ? Nodes.call("json", value)
+              : Template.fill("CASE WHEN \"json\"(?1) IS NOT NULL THEN ?1 END", value);
       case "BYTEA", "BLOB", "BINARY", "VARBINARY" ->
           Template.fill(
               "CASE WHEN substr(?1, 1, 2) = '\\x' THEN coalesce(unhex(substr(?1, 3)),"
                   + " lockstep_error(?2)) ELSE CAST(?1 AS blob) END",
-              value,
+              Volatility.repeatableIfRandomDigits(value),
               Nodes.text(
                   new InvalidValueException(
                           InvalidValueException.INVALID_TEXT, "invalid hexadecimal digits")

@@ -200,9 +200,9 @@ final class DateTimes {
       case "TIME" -> Template.fill("time(?1)", operand);
       case "TIMESTAMP", "DATETIME" ->
           Template.fill(
-              "strftime(CASE WHEN ?1 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE '%Y-%m-%d %H:%M:%S'"
+              "strftime(CASE WHEN ?2 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE '%Y-%m-%d %H:%M:%S'"
                   + " END, ?1)",
-              operand);
+              operand, Volatility.repeatable(operand));
       default -> node;
     };
   }
@@ -300,7 +300,8 @@ final class DateTimes {
     return Template.fill(
         "substr(strftime('"
             + beginning
-            + "', ?1), 1, CASE WHEN length(?1) <= 10 THEN 10 ELSE 19 END)",
-        moment(from));
+            + "', ?1), 1, CASE WHEN length(?2) <= 10 THEN 10 ELSE 19 END)",
+        moment(from),
+        Volatility.repeatable(moment(from)));
   }
 }

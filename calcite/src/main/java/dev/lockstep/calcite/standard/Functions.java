@@ -5,6 +5,7 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
@@ -150,6 +151,12 @@ final class Functions {
     List<SqlNode> operands = operands(call);
     String template = TEMPLATES.get(name + "/" + operands.size());
     if (template != null) {
+      if (name.equals("lpad") || name.equals("overlay")) {
+        operands.replaceAll(Volatility::repeatableIfRandomDigits);
+      }
+      if (operands.stream().anyMatch(Volatility::isVolatile)) {
+        template = Objects.requireNonNullElse(SingleUseTemplates.of(name, operands), template);
+      }
       return Template.fill(template, operands.toArray(SqlNode[]::new));
     }
     if (operands.size() == 1 && FIELDS.containsKey(name)) {
@@ -236,11 +243,12 @@ final class Functions {
       return call;
     }
     boolean not = call.getOperator().getName().startsWith("NOT");
+    String template =
+        Volatility.isVolatile(call.operand(0))
+            ? "(?1 BETWEEN min(?2, ?3) AND max(?2, ?3))"
+            : "((?1 BETWEEN ?2 AND ?3) OR (?1 BETWEEN ?3 AND ?2))";
     return Template.fill(
-        (not ? "NOT " : "") + "((?1 BETWEEN ?2 AND ?3) OR (?1 BETWEEN ?3 AND ?2))",
-        call.operand(0),
-        call.operand(1),
-        call.operand(2));
+        (not ? "NOT " : "") + template, call.operand(0), call.operand(1), call.operand(2));
   }
 
   private static SqlNode dateTrunc(SqlCall call) throws UntranslatableException {

@@ -207,7 +207,7 @@ record Intervals(List<Amount> amounts) {
   SqlNode addTo(SqlNode start, boolean negative) {
     SqlNode moment = DateTimes.moment(start);
     List<SqlNode> arguments = new ArrayList<>();
-    arguments.add(format(moment));
+    arguments.add(format(Volatility.repeatable(moment)));
     arguments.add(moment);
     for (Amount amount : amounts) {
       arguments.add(modifier(amount, negative));
@@ -226,6 +226,12 @@ record Intervals(List<Amount> amounts) {
       java.math.BigDecimal signed = negative ? value.negate() : value;
       return Nodes.text(
           (signed.signum() < 0 ? "" : "+") + signed.toPlainString() + " " + amount.unit);
+    }
+    if (Volatility.isVolatile(count)) {
+      String signed = negative ? "-(?1)" : "?1";
+      String number = isOfTheCalendar(amount.unit) ? "trunc(" + signed + ")" : signed;
+      return Nodes.concat(
+          Template.fill("CAST(" + number + " AS text)", count), Nodes.text(" " + amount.unit));
     }
     String conversion =
         amount.unit.equals("seconds") ? "%+.3f " : isOfTheCalendar(amount.unit) ? "%+d " : "%+.9f ";

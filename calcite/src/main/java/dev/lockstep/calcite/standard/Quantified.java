@@ -52,6 +52,9 @@ final class Quantified {
     if (value.getKind() == SqlKind.ROW) {
       throw new UntranslatableException("quantified comparison of rows");
     }
+    if (Volatility.isVolatile(value)) {
+      throw Volatility.refusal(all ? "all" : "any");
+    }
     return hasAggregate(value) ? byExtreme() : byRow();
   }
 

@@ -101,6 +101,15 @@ final class Rewriter {
     if (call instanceof SqlJoin || call instanceof SqlWith) {
       return call;
     }
+    SqlNode translation = translate(call);
+    if (translation != call) {
+      Volatility.refuseRepetition(call, translation);
+    }
+    return translation;
+  }
+
+  /** Translates a call whose operands are already rewritten. */
+  private SqlNode translate(SqlCall call) throws UntranslatableException, SQLException {
     return switch (call.getKind()) {
       case AS -> DerivedColumns.rewrite(call);
       case UNION, EXCEPT, INTERSECT -> new SetOperations(this).rewrite(call);

@@ -1,0 +1,158 @@
+package dev.lockstep.calcite.standard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A translation evaluates an operand such as {@code nextval('s')} once per row, or is refused. */
+final class VolatileOperandsTest {
+  /** Expressions in which # stands for the numbers 1 to 9. */
+  private static final List<String> EXPRESSIONS =
+      List.of(
+          "lpad(CAST(# AS text), 6, '0')",
+          "lpad(CAST(nullif(#, 2) * 30 AS text), 2)",
+          "lpad(CAST(# AS text), id - 3, 'ü')",
+          "rpad(# * 30, id - 2, 'xy')",
+          "rpad(CAST(nullif(#, 2) AS text), 3)",
+          "left(# || 'üb', id - 5)",
+          "left('aüc', nullif(#, 2) - 5)",
+          "left(# || 'ab', 2147483647)",
+          "right(# || 'üb', id - 5)",
+          "right('aüc', nullif(#, 2) - 5)",
+          "repeat('a b', nullif(#, 5) - 2)",
+          "ascii(substr('aüc', nullif(#, 5), 1)) || 'x'",
+          "trunc(nullif(#, 2) * 19.99, 2)",
+          "round(truncate(# * -17.77, -1), 2)",
+          "width_bucket(#, 3, 7, 2)",
+          "width_bucket(nullif(#, 1), 7, 3, 2)",
+          "# BETWEEN SYMMETRIC 6 AND 3",
+          "# NOT BETWEEN SYMMETRIC 3 AND nullif(6, id)",
+          "round(cbrt(abs(#) * 8), 2)",
+          "round(#::numeric / 2, 2)",
+          "('[' || # || ']')::json",
+          "DATE '2024-01-31' + nullif(#, 2) * INTERVAL '1' MONTH",
+          "TIMESTAMP '2024-01-31 10:00:00' - (# - 2.5) * INTERVAL '1' HOUR",
+          "TIMESTAMPADD(SECOND, #, TIMESTAMP '2024-01-31 10:00:00')",
+          "lpad(left(# || 'ab', -1), 4, '0')");
+
+  @TempDir Path directory;
+  private SqliteWriter writer;
+  private StatementAnalyzer analyzer;
+
+  private void open(boolean standard) throws Exception {
+    Path file = directory.resolve("data.db");
+    writer = SqliteWriter.open(file);
+    writer.offerSequences();
+    writer.offerValueFunctions();
+    writer.beginStatement(0, 7, 0);
+    if (standard) {
+      SqlMode.markStandard(writer.connection());
+    }
+    analyzer = StatementAnalyzer.open(file);
+    run("CREATE SEQUENCE s");
+    run("CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
+    run("INSERT INTO t (id) VALUES (1), (2), (3), (4), (5), (6), (7), (8), (9)");
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    analyzer.close();
+    writer.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSequenceGivesTheSameResultsAsAColumn(boolean standard) throws Exception {
+    open(standard);
+    for (String expression : EXPRESSIONS) {
+      String update = "UPDATE t SET v = CAST(" + expression + " AS text) RETURNING v";
+      run("ALTER SEQUENCE s RESTART WITH 1");
+      List<String> expected = run(update.replace("#", "id"));
+      assertThat(run(update.replace("#", "nextval('s')"))).as(expression).isEqualTo(expected);
+      assertThat(run("SELECT nextval('s')")).as(expression).containsExactly("10");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everyInsertedRowTakesOneNumber(boolean standard) throws Exception {
+    open(standard);
+    assertThat(
+            run(
+                "INSERT INTO t SELECT id + 10, lpad(CAST(nextval('s') AS text), 3, '0') FROM t"
+                    + " WHERE id < 4 RETURNING v"))
+        .containsExactly("001", "002", "003");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void randomOperandsGiveWellFormedResults(boolean standard) throws Exception {
+    open(standard);
+    String number = standard ? "CAST(floor(random() * 20) AS INTEGER)" : "(abs(random()) % 20)";
+    for (String tenCharacters :
+        List.of(
+            "lpad(CAST(# AS text), 10, '0')",
+            "left(gen_random_uuid(), 10)",
+            "left(gen_random_uuid(), -26)",
+            "lpad(lower(hex(randomblob(2))), 10, 'xy')",
+            "overlay(hex(randomblob(5)) PLACING '4' FROM 3)",
+            "lpad(CAST(row_number() OVER (ORDER BY random()) AS text), 10, 'xy')",
+            "lpad(CAST(sum(#) AS text), 10, 'xy')",
+            "date(date_trunc('month', DATE '2024-01-31' + # * INTERVAL '1' DAY))",
+            "date(DATE '2024-01-31' + # * INTERVAL '1' DAY + INTERVAL '1' MONTH)")) {
+      assertThat(run("SELECT DISTINCT length(" + tenCharacters.replace("#", number) + ") FROM t"))
+          .as(tenCharacters)
+          .containsExactly("10");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void otherRepetitionsAreRefused(boolean standard) throws Exception {
+    open(standard);
+    for (String expression :
+        List.of(
+            "lpad('a', nextval('s'))",
+            "lpad(CAST(nextval('s') AS text), 6, 'xy')",
+            "overlay((SELECT v FROM t ORDER BY random() LIMIT 1) PLACING 'x' FROM 2)",
+            "id BETWEEN SYMMETRIC random() AND 3",
+            "cbrt(likely(random()) - 1)",
+            "random() > ALL (SELECT id FROM t)")) {
+      assertThatThrownBy(() -> run("UPDATE t SET v = CAST(" + expression + " AS text)"), expression)
+          .isInstanceOfSatisfying(
+              StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("0AL01"))
+          .hasMessageContaining("store the operand in a column first");
+    }
+  }
+
+  /** Executes SQL and returns the first column of its result. */
+  private List<String> run(String sql) throws Exception {
+    List<String> values = new ArrayList<>();
+    for (AnalyzedStatement analyzed : analyzer.analyze(sql).statements()) {
+      try (Statement statement = writer.connection().createStatement()) {
+        if (statement.execute(analyzed.sql())) {
+          ResultSet rows = statement.getResultSet();
+          while (rows.next()) {
+            values.add(rows.getString(1));
+          }
+        }
+      }
+    }
+    analyzer.schemaChanged(writer.schemaVersion());
+    return values;
+  }
+}
