@@ -4,6 +4,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDialect;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
@@ -108,7 +109,34 @@ final class SqliteDialect extends SqliteSqlDialect {
       case CAST -> writeCast(writer, call);
       case RLIKE -> writeMatch(writer, call, "GLOB");
       case SIMILAR -> writeMatch(writer, call, "REGEXP");
-      default -> super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
+      case LIKE, IN, NOT_IN, IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM ->
+          writePredicate(writer, call, Math.max(leftPrecedence, rightPrecedence));
+      default -> writeOther(writer, call, leftPrecedence, rightPrecedence);
+    }
+  }
+
+  /**
+   * Parenthesizes a predicate inside a comparison, because SQLite binds it less tightly than
+   * Calcite.
+   */
+  private void writePredicate(SqlWriter writer, SqlCall call, int outerPrecedence) {
+    boolean isCompared = outerPrecedence >= SqlStdOperatorTable.EQUALS.getLeftPrec();
+    SqlWriter.Frame frame = writer.startList(isCompared ? "(" : "", isCompared ? ")" : "");
+    super.unparseCall(writer, call, 0, 0);
+    writer.endList(frame);
+  }
+
+  /**
+   * Keeps the parentheses of {@code (a * b) || c}: unlike Calcite, SQLite binds {@code ||} first.
+   */
+  private void writeOther(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
+    SqlOperator operator = call.getOperator();
+    if (operator.getName().equals("||") && call.operand(0).isA(SqlKind.BINARY_ARITHMETIC)) {
+      call.operand(0).unparse(writer, 100, 100);
+      writer.keyword("||");
+      call.operand(1).unparse(writer, operator.getRightPrec(), rightPrecedence);
+    } else {
+      super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
   }
 
