@@ -14,7 +14,6 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockRequest;
-import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.error.SqlState;
@@ -196,9 +195,8 @@ public final class ActiveTransaction {
     }
     if (outcome == LockRequest.Outcome.DEADLOCK) {
       throw state.lose(
-          new TransactionLostException(
-              SqlState.DEADLOCK_DETECTED.code(),
-              "deadlock: two transactions wait for rows that the other one has locked"));
+          SqlState.DEADLOCK_DETECTED,
+          "deadlock: two transactions wait for rows that the other one has locked");
     }
   }
 
@@ -379,7 +377,7 @@ public final class ActiveTransaction {
       state.check();
       return CANCELLED;
     } catch (SQLException e) {
-      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+      throw state.lose(e);
     }
   }
 
@@ -430,7 +428,7 @@ public final class ActiveTransaction {
     try {
       return session.run(step.statements(), work);
     } catch (TransactionLostException e) {
-      if (step.ranges().writes() && e.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
+      if (step.ranges().writes() && e.state() == SqlState.SERIALIZATION_FAILURE) {
         // The write conflicted with another transaction. Record which rows it tried to change, so
         // that the client's retry locks those rows as soon as it reads them.
         locks.learnFromLoss(step.ranges().coarseChanges());
@@ -596,19 +594,17 @@ public final class ActiveTransaction {
       }
       if (!start.session().isNone() && !committing.equals(start.session())) {
         throw state.lose(
-            new TransactionLostException(
-                SqlState.INVALID_TRANSACTION_STATE.code(),
-                "the transaction began with another session than it is committed with"));
+            SqlState.INVALID_TRANSACTION_STATE,
+            "the transaction began with another session than it is committed with");
       }
       view.dropSnapshot();
       committer.commit(committing, sequence, proposer);
       return true;
     } catch (Interrupted e) {
       state.check();
-      throw state.lose(
-          new TransactionLostException(SqlState.QUERY_CANCELED.code(), "the commit was cancelled"));
+      throw state.lose(SqlState.QUERY_CANCELED, "the commit was cancelled");
     } catch (SQLException e) {
-      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+      throw state.lose(e);
     }
   }
 
@@ -661,7 +657,7 @@ public final class ActiveTransaction {
       state.check();
       return CANCELLED.result();
     } catch (SQLException e) {
-      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+      throw state.lose(e);
     }
   }
 

@@ -96,7 +96,7 @@ public final class BlockingBudget {
 
   TransactionLostException exceeded() {
     return new TransactionLostException(
-        SqlState.BLOCKING_LIMIT_EXCEEDED.code(),
+        SqlState.BLOCKING_LIMIT_EXCEEDED,
         "the transaction is rolled back: its statements kept other writes waiting for more than "
             + budgetMillis
             + " ms; run it again in smaller transactions, or when others write less, or allow it"

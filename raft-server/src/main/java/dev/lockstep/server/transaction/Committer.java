@@ -245,9 +245,7 @@ final class Committer {
     } catch (OutOfMemoryError e) {
       // End the transaction, which would otherwise wait for a commit that never happens.
       throw state.lose(
-          new TransactionLostException(
-              SqlState.OUT_OF_MEMORY.code(),
-              "this node is short of memory: the transaction is rolled back"));
+          SqlState.OUT_OF_MEMORY, "this node is short of memory: the transaction is rolled back");
     }
   }
 
@@ -267,7 +265,8 @@ final class Committer {
         keepInPlace(entry, result);
       }
       BooleanSupplier proposal = () -> proposer.propose(entry);
-      given = needsHold ? proposeUnderHold(proposal) : longWork.propose(proposal);
+      given =
+          needsHold ? longWork.proposeUnder(validatedUnder, proposal) : longWork.propose(proposal);
       locks.releaseReads();
     } finally {
       longWork.release();
@@ -275,22 +274,6 @@ final class Committer {
         state.end(null);
       }
     }
-  }
-
-  /**
-   * Proposes the commit to the Raft log, provided that the barrier that blocked other writes during
-   * validation is still in force. If it is not, the data may have changed, and a serialization
-   * failure is thrown.
-   */
-  private boolean proposeUnderHold(BooleanSupplier proposal) throws TransactionLostException {
-    return longWork
-        .proposeUnder(validatedUnder, proposal)
-        .orElseThrow(
-            () ->
-                new TransactionLostException(
-                    SqlState.SERIALIZATION_FAILURE.code(),
-                    "could not serialize access: other writes may have come between the check of"
-                        + " the steps and the commit"));
   }
 
   private void keepInPlace(byte[] entry, CommandResult result) {

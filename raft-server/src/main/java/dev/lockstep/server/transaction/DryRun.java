@@ -72,7 +72,7 @@ public final class DryRun {
     }
     try {
       if (access.connection() == null) {
-        throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN.code(), "this node stops");
+        throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
       return run(context, write, limit);

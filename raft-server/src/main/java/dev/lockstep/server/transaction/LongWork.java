@@ -7,8 +7,8 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.error.SqlState;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -319,10 +319,12 @@ final class LongWork implements WriterLock.Interruptible {
 
   /**
    * Runs {@code proposal} ahead of the writes that the hold {@code required} is keeping out of the
-   * log, and returns its result. If that hold is null or has been released, returns empty without
-   * running the proposal.
+   * log, and returns its result.
+   *
+   * @throws TransactionLostException with 40001 if that hold is null or has been released, because
+   *     the data may then have changed; the proposal is not run
    */
-  Optional<Boolean> proposeUnder(LogHold required, BooleanSupplier proposal) {
+  boolean proposeUnder(LogHold required, BooleanSupplier proposal) throws TransactionLostException {
     boolean[] inForce = {false};
     boolean given =
         required != null
@@ -331,7 +333,13 @@ final class LongWork implements WriterLock.Interruptible {
                   inForce[0] = isInForce(required);
                   return inForce[0] && proposal.getAsBoolean();
                 });
-    return inForce[0] ? Optional.of(given) : Optional.empty();
+    if (!inForce[0]) {
+      throw new TransactionLostException(
+          SqlState.SERIALIZATION_FAILURE,
+          "could not serialize access: other writes may have come between the check of"
+              + " the steps and the commit");
+    }
+    return given;
   }
 
   /**

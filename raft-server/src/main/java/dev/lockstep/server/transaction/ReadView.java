@@ -8,7 +8,6 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
-import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.QueryMemory;
@@ -283,7 +282,7 @@ final class ReadView {
         throw new Interrupted();
       }
       context.replica.readFailed(e);
-      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+      throw state.lose(e);
     } finally {
       setCandidate(null);
       synchronized (this) {

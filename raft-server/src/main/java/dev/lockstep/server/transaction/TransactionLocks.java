@@ -392,7 +392,7 @@ final class TransactionLocks {
     context.counters.count(Event.LOST);
     learnIfDeadlockVictim();
     return new TransactionLostException(
-        SqlState.SERIALIZATION_FAILURE.code(),
+        SqlState.SERIALIZATION_FAILURE,
         "could not serialize access: what the transaction read has changed");
   }
 

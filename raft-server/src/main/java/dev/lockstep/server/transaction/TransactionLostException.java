@@ -10,9 +10,9 @@ import dev.lockstep.sql.error.SqlState;
 public final class TransactionLostException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final String sqlState;
+  private final SqlState sqlState;
 
-  TransactionLostException(String sqlState, String message) {
+  TransactionLostException(SqlState sqlState, String message) {
     // Do not capture a stack trace. It is never logged, and would be a cost for every transaction,
     // since each one creates an instance of this exception.
     super(message, null, true, false);
@@ -24,10 +24,10 @@ public final class TransactionLostException extends Exception {
    * SQLSTATE.
    */
   static TransactionLostException of(ReplicaFault fault) {
-    String sqlState =
+    SqlState sqlState =
         fault.isDiskFull()
-            ? SqlState.DISK_FULL.code()
-            : fault.isNoMemory() ? SqlState.OUT_OF_MEMORY.code() : SqlState.IO_ERROR.code();
+            ? SqlState.DISK_FULL
+            : fault.isNoMemory() ? SqlState.OUT_OF_MEMORY : SqlState.IO_ERROR;
     return new TransactionLostException(sqlState, fault.getMessage());
   }
 
@@ -39,6 +39,10 @@ public final class TransactionLostException extends Exception {
    * leader), 57P01 (shutdown), 53100 (disk full) and 58030 (I/O error).
    */
   public String sqlState() {
+    return sqlState.code();
+  }
+
+  SqlState state() {
     return sqlState;
   }
 }

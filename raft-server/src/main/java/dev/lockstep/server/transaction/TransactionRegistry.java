@@ -136,11 +136,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
         return transaction;
       }
     }
-    transaction
-        .state()
-        .end(
-            new TransactionLostException(
-                SqlState.CANNOT_CONNECT_NOW.code(), "this node does not lead"));
+    transaction.state().lose(SqlState.CANNOT_CONNECT_NOW, "this node does not lead");
     return transaction;
   }
 
@@ -286,11 +282,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     synchronized (this) {
       leads = false;
     }
-    open.values()
-        .forEach(
-            each ->
-                each.state()
-                    .end(new TransactionLostException(SqlState.CANNOT_CONNECT_NOW.code(), reason)));
+    open.values().forEach(each -> each.state().lose(SqlState.CANNOT_CONNECT_NOW, reason));
     context.readers.closeUnused(reader -> true);
   }
 

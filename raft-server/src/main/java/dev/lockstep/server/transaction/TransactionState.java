@@ -2,7 +2,9 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.error.SqlState;
+import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -97,7 +99,7 @@ final class TransactionState {
           reason != null
               ? reason
               : new TransactionLostException(
-                  SqlState.NO_ACTIVE_TRANSACTION.code(), "the transaction is over");
+                  SqlState.NO_ACTIVE_TRANSACTION, "the transaction is over");
       phase = Phase.ENDED;
     }
     onEnd.run();
@@ -107,6 +109,14 @@ final class TransactionState {
   TransactionLostException lose(TransactionLostException reason) {
     end(reason);
     return reason;
+  }
+
+  TransactionLostException lose(SqlState sqlState, String message) {
+    return lose(new TransactionLostException(sqlState, message));
+  }
+
+  TransactionLostException lose(SQLException fault) {
+    return lose(TransactionLostException.of(ReplicaFault.of(fault)));
   }
 
   /**
@@ -139,13 +149,13 @@ final class TransactionState {
   }
 
   private void abort(SqlState sqlState, String reason) {
-    end(new TransactionLostException(sqlState.code(), "the transaction " + reason));
+    lose(sqlState, "the transaction " + reason);
   }
 
   /** Throws if the transaction has ended. */
   void check() throws TransactionLostException {
     if (phase == Phase.ENDED) {
-      throw new TransactionLostException(endReason.sqlState(), endReason.getMessage());
+      throw new TransactionLostException(endReason.state(), endReason.getMessage());
     }
   }
 

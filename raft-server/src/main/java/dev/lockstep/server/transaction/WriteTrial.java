@@ -74,16 +74,14 @@ public final class WriteTrial implements AutoCloseable {
       result = runWhenFree();
     } catch (TransactionLostException e) {
       result =
-          switch (SqlState.of(e.sqlState())) {
+          switch (e.state()) {
             case BLOCKING_LIMIT_EXCEEDED ->
-                failed(
-                    SqlState.QUERY_CANCELED.code(),
+                cancelled(
                     "canceling statement: it has kept other writes waiting for "
                         + transaction.longWork().budget().millis()
                         + " ms; write less at once, or allow it more time with"
                         + " Statement.setQueryTimeout");
-            case NO_ACTIVE_TRANSACTION ->
-                failed(SqlState.QUERY_CANCELED.code(), "the statement was cancelled");
+            case NO_ACTIVE_TRANSACTION -> cancelled("the statement was cancelled");
             default -> throw e;
           };
     }
@@ -105,8 +103,9 @@ public final class WriteTrial implements AutoCloseable {
     }
   }
 
-  private static CommandResult failed(String sqlState, String message) {
-    return new CommandResult.Failed(CommandResult.Cause.STATEMENT, sqlState, message);
+  private static CommandResult cancelled(String message) {
+    return new CommandResult.Failed(
+        CommandResult.Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), message);
   }
 
   /**

@@ -234,14 +234,13 @@ final class WriterSession {
         context.changesAfter(steps.validAt());
       }
     } catch (SQLException e) {
-      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+      throw state.lose(e);
     }
     longWork.lockWriter();
     try {
       state.check();
       if (access.connection() == null) {
-        throw state.lose(
-            new TransactionLostException(SqlState.ADMIN_SHUTDOWN.code(), "this node stops"));
+        throw state.lose(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       return undoneOnFailure(work);
     } catch (SQLException e) {
@@ -273,9 +272,8 @@ final class WriterSession {
     } catch (TransactionAbortedException e) {
       access.rollback();
       throw state.lose(
-          new TransactionLostException(
-              SqlState.ROLLED_BACK_BY_CONSTRAINT.code(),
-              e.result().message() + "; this statement has rolled back the transaction"));
+          SqlState.ROLLED_BACK_BY_CONSTRAINT,
+          e.result().message() + "; this statement has rolled back the transaction");
     }
   }
 
