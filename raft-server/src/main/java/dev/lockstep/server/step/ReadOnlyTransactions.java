@@ -34,6 +34,7 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 
 /**
  * Runs the read-only transactions of one connection, one at a time. They work on any node, and need
@@ -111,9 +112,9 @@ public final class ReadOnlyTransactions {
         request,
         snapshot,
         execute,
-        (lease, results, indexMin) -> {
-          ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
-          ModeAnswers.attach(request, results.plan());
+        reading -> {
+          ServerMessage answer = step(execute, plan, reading);
+          ModeAnswers.attach(request, reading.results.plan());
           return answer;
         });
   }
@@ -131,9 +132,9 @@ public final class ReadOnlyTransactions {
         request,
         latest,
         null,
-        (lease, results, indexMin) -> {
-          SqliteReader reader = lease.reader();
-          int schemaVersion = PinnedState.of(database, reader, indexMin).schemaVersion();
+        reading -> {
+          SqliteReader reader = reading.lease.reader();
+          int schemaVersion = PinnedState.of(database, reader, reading.indexMin).schemaVersion();
           return statements.describedUnder(schemaVersion, reader, describe);
         });
   }
@@ -143,12 +144,11 @@ public final class ReadOnlyTransactions {
    */
   public ServerMessage resume(Request request, Resume resume) throws RefusedException {
     begin(resume.transaction(), resume.options(), resume.clockMillis(), resume.seed());
-    SnapshotTransaction snapshot = latest;
     return inSnapshot(
         request,
-        snapshot,
+        latest,
         Steps.executeOf(resume, resume.steps().get(0)),
-        (lease, results, indexMin) -> replay(request, resume, snapshot, lease, results, indexMin));
+        reading -> replay(request, resume, reading));
   }
 
   /**
@@ -156,13 +156,19 @@ public final class ReadOnlyTransactions {
    * response.
    */
   private interface Work {
-    /**
-     * Runs the action.
-     *
-     * @param indexMin the log index that the snapshot must at least include
-     */
-    ServerMessage run(ReaderPool.Lease lease, OpenResults results, long indexMin)
-        throws SQLException, RefusedException;
+    ServerMessage run(Reading reading) throws SQLException, RefusedException;
+  }
+
+  /**
+   * What one request needs to read from the transaction's snapshot.
+   *
+   * @param indexMin the log index that the snapshot must at least include
+   */
+  private record Reading(
+      SnapshotTransaction snapshot, ReaderPool.Lease lease, OpenResults results, long indexMin) {
+    Reading withOtherResults() {
+      return new Reading(snapshot, lease, results.others(), indexMin);
+    }
   }
 
   /**
@@ -185,24 +191,24 @@ public final class ReadOnlyTransactions {
       return over(snapshot);
     }
     try {
-      return reads.run(request, lease, results -> run(work, lease, results, indexMin));
+      return reads.run(
+          request, lease, results -> run(work, new Reading(snapshot, lease, results, indexMin)));
     } finally {
       snapshot.leave();
     }
   }
 
-  private static ServerMessage run(
-      Work work, ReaderPool.Lease lease, OpenResults results, long indexMin)
+  private static ServerMessage run(Work work, Reading reading)
       throws SQLException, RefusedException {
     try {
-      return work.run(lease, results, indexMin);
+      return work.run(reading);
     } catch (SQLException e) {
       if (!SqlErrors.isNoMemory(e)) {
         throw e;
       }
       // End the transaction: SQLite drops the snapshot when it runs out of memory, so later queries
       // would see newer data.
-      lease.spoil();
+      reading.lease.spoil();
       throw new RefusedException(Failures.MEMORY_LOST);
     }
   }
@@ -212,40 +218,30 @@ public final class ReadOnlyTransactions {
     return expired == null ? Failures.transactionLost(WritingTransactions.OVER) : expired;
   }
 
-  private ServerMessage step(
-      Execute execute,
-      Plan plan,
-      SnapshotTransaction snapshot,
-      ReaderPool.Lease lease,
-      OpenResults results,
-      long indexMin)
+  private ServerMessage step(Execute execute, Plan plan, Reading reading)
       throws SQLException, RefusedException {
-    int before = snapshot.statementsRun();
+    int before = reading.snapshot.statementsRun();
     ServerMessage answer = null;
     try {
-      answer = run(execute, plan, snapshot, lease, results, indexMin);
+      answer = run(execute, plan, reading);
       return answer;
     } finally {
       if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
         // The client will not replay this statement after a failover, so take it out of the
         // statement count. The values of random() depend on that count, which must therefore be the
         // same in a replay.
-        snapshot.setStatementsRun(before);
+        reading.snapshot.setStatementsRun(before);
       }
     }
   }
 
-  private ServerMessage run(
-      Execute execute,
-      Plan plan,
-      SnapshotTransaction snapshot,
-      ReaderPool.Lease lease,
-      OpenResults results,
-      long indexMin)
+  private ServerMessage run(Execute execute, Plan plan, Reading reading)
       throws SQLException, RefusedException {
+    SnapshotTransaction snapshot = reading.snapshot;
+    OpenResults results = reading.results;
     try {
       ServerMessage.Executed executed =
-          runner.run(execute, plan, lease, results, snapshot::nextClock, indexMin);
+          runner.run(execute, plan, reading.lease, results, snapshot::nextClock, reading.indexMin);
       check(snapshot, executed.appliedIndex());
       if (results.plan().isOfTheNode()) {
         // Another node could not reproduce this result. Answer without a receipt, so that the
@@ -260,49 +256,37 @@ public final class ReadOnlyTransactions {
           || executed.isOfTheNode()) {
         throw e;
       }
-      check(snapshot, PinnedState.of(database, lease.reader(), indexMin).index());
-      Failure failure = reads.failure(e, results.statement(), lease);
-      return new ServerMessage.Stepped(snapshot.receipt(fingerprint(failure)), null, failure);
+      check(snapshot, PinnedState.of(database, reading.lease.reader(), reading.indexMin).index());
+      Failure failure = reads.failure(e, results.statement(), reading.lease);
+      return new ServerMessage.Stepped(
+          snapshot.receipt(fingerprint(failure::encode)), null, failure);
     }
   }
 
-  private ServerMessage replay(
-      Request request,
-      Resume resume,
-      SnapshotTransaction snapshot,
-      ReaderPool.Lease lease,
-      OpenResults results,
-      long indexMin)
+  private ServerMessage replay(Request request, Resume resume, Reading reading)
       throws SQLException, RefusedException {
     for (ScriptStep step : resume.steps()) {
       Execute execute = Steps.executeOf(resume, step);
-      if (request.isOver()
-          || !replaysIdentically(execute, step, snapshot, lease, results.others(), indexMin)) {
-        snapshot.end();
+      if (request.isOver() || !replaysIdentically(execute, step, reading.withOtherResults())) {
+        reading.snapshot.end();
         return Failures.transactionLost(Steps.CHANGED);
       }
     }
     return database.done();
   }
 
-  private boolean replaysIdentically(
-      Execute execute,
-      ScriptStep step,
-      SnapshotTransaction snapshot,
-      ReaderPool.Lease lease,
-      OpenResults results,
-      long indexMin)
+  private boolean replaysIdentically(Execute execute, ScriptStep step, Reading reading)
       throws SQLException, RefusedException {
-    try (results) {
+    try (OpenResults results = reading.results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Cancellation.ENDLESS);
       if (plan.joinsSystemTables()) {
         // Do not rerun a query that joins system tables with user tables. Its result changes
         // constantly, and it may have side effects, such as terminating other connections. Just
         // count it, so that later statements keep their numbers.
-        snapshot.setStatementsRun(snapshot.statementsRun() + 1);
+        reading.snapshot.setStatementsRun(reading.snapshot.statementsRun() + 1);
         return true;
       }
-      ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
+      ServerMessage answer = step(execute, plan, reading);
       if (!(answer instanceof ServerMessage.Stepped stepped)
           || !(stepped.receipt().seen().equals(step.seen())
               || hasShownWhole(stepped, step, results))) {
@@ -350,18 +334,12 @@ public final class ReadOnlyTransactions {
   }
 
   private static Fingerprint fingerprint(ServerMessage.Executed executed) {
-    WireWriter out = new WireWriter(BUFFER_BYTES, Integer.MAX_VALUE - 64);
-    ServerMessage.Executed.encodeResults(out, executed.results());
-    return fingerprint(out);
+    return fingerprint(out -> ServerMessage.Executed.encodeResults(out, executed.results()));
   }
 
-  private static Fingerprint fingerprint(Failure failure) {
+  private static Fingerprint fingerprint(Consumer<WireWriter> encoder) {
     WireWriter out = new WireWriter(BUFFER_BYTES, Integer.MAX_VALUE - 64);
-    failure.encode(out);
-    return fingerprint(out);
-  }
-
-  private static Fingerprint fingerprint(WireWriter out) {
+    encoder.accept(out);
     Digest digest = Digest.of(out.buffer(), 0, out.size());
     return new Fingerprint(digest.high(), digest.low());
   }
