@@ -17,7 +17,6 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.sql.error.SqlState;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -165,11 +164,9 @@ final class LargeResults {
    * looked up by its fingerprint, since equal fingerprints mean equal rows.
    */
   ServerMessage claim(Request request, Execute execute, long appliedIndex) throws RefusedException {
-    for (Iterator<Map.Entry<Long, Fingerprint>> each = unclaimed.entrySet().iterator();
-        each.hasNext(); ) {
-      Map.Entry<Long, Fingerprint> kept = each.next();
+    for (Map.Entry<Long, Fingerprint> kept : unclaimed.entrySet()) {
       if (kept.getValue().equals(execute.seen().digest())) {
-        each.remove();
+        unclaimed.remove(kept.getKey());
         RowSet rows = results.after(request, kept.getKey(), execute.seen().count());
         return new Executed(appliedIndex, false, List.of(StatementResult.ofRows(rows)));
       }

@@ -226,18 +226,19 @@ public final class Steps {
    * committed before the request arrived.
    */
   private void refresh(
-      Request request, Runnable interrupt, List<StatementCommand> step, OpenTransaction transaction)
+      Request request,
+      Runnable interrupt,
+      List<StatementCommand> step,
+      ActiveTransaction provisional)
       throws RefusedException {
-    transaction
-        .provisional()
-        .refresh(
-            step,
-            () -> {
-              long before = database.replica().appliedIndex();
-              boolean waited = freshness.awaitCommitted(request) > before;
-              request.enter(interrupt);
-              return waited;
-            });
+    provisional.refresh(
+        step,
+        () -> {
+          long before = database.replica().appliedIndex();
+          boolean waited = freshness.awaitCommitted(request) > before;
+          request.enter(interrupt);
+          return waited;
+        });
   }
 
   /**
@@ -275,15 +276,15 @@ public final class Steps {
    */
   public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
       throws RefusedException {
+    ActiveTransaction provisional = transaction.provisional();
     return inRequest(
         request,
         transaction,
-        transaction.provisional()::cancel,
+        provisional::cancel,
         () -> {
           try {
             return Descriptions.of(
-                transaction
-                    .provisional()
+                provisional
                     .schema()
                     .describe(database.analyzer(), describe.sql(), describe.statement()));
           } catch (StatementException e) {
@@ -298,15 +299,15 @@ public final class Steps {
    */
   ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
       throws RefusedException {
+    ActiveTransaction provisional = transaction.provisional();
     return inRequest(
         request,
         transaction,
-        transaction.provisional()::cancel,
+        provisional::cancel,
         () -> {
-          transaction.provisional().allow(resume.timeoutMillis());
-          transaction.provisional().resume();
-          refresh(
-              request, transaction.provisional()::cancel, NodeValueRule.PLACEHOLDER, transaction);
+          provisional.allow(resume.timeoutMillis());
+          provisional.resume();
+          refresh(request, provisional::cancel, NodeValueRule.PLACEHOLDER, provisional);
           for (ScriptStep step : resume.steps()) {
             if (request.isOver()
                 || !replaysIdentically(executeOf(resume, step), step, transaction)) {
@@ -356,12 +357,13 @@ public final class Steps {
       OpenTransaction transaction,
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    ActiveTransaction provisional = transaction.provisional();
     long index = database.replica().appliedIndex();
     Plan plan;
     try {
-      plan = plan(execute, transaction.provisional());
+      plan = plan(execute, provisional);
     } catch (RefusedException e) {
-      StepResult refusal = refusal(e, transaction.provisional());
+      StepResult refusal = refusal(e, provisional);
       if (refusal != null) {
         return refusal.seen() == null
             ? answer(index, refusal.result())
@@ -372,16 +374,16 @@ public final class Steps {
       }
       // The error was caused by the schema, such as a missing table, but refusal() could not
       // reproduce it. The schema may have changed in between, so plan the statement again.
-      plan = plan(execute, transaction.provisional());
+      plan = plan(execute, provisional);
     }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
     }
     if (plan.joinsSystemTables()) {
-      refresh(request, interrupt, NodeValueRule.PLACEHOLDER, transaction);
+      refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
     }
-    if (needsOwnConnection(plan, transaction.provisional())) {
+    if (needsOwnConnection(plan, provisional)) {
       return runOnOwnConnection(execute, plan, transaction, query);
     }
     writes.check(plan, zone);
@@ -392,18 +394,16 @@ public final class Steps {
           "nextval() is available when all members run a version that has it");
     }
     if (plan.isOfTheNode()) {
-      return answer(index, transaction.provisional().ask(commands));
+      return answer(index, provisional.ask(commands));
     }
-    transaction.provisional().allow(execute.timeoutMillis());
+    provisional.allow(execute.timeoutMillis());
     if (plan.rowLock() == null) {
-      refresh(request, interrupt, commands, transaction);
+      refresh(request, interrupt, commands, provisional);
     }
     KeyedStep keyed =
-        !transaction.provisional().definesSchema() && drawsKeys(plan)
-            ? keyed(plan, commands, 0)
-            : null;
+        !provisional.definesSchema() && drawsKeys(plan) ? keyed(plan, commands, 0) : null;
     RowChoice choice = new RowChoice(List.of());
-    StepResult result = run(plan, commands, keyed, choice, transaction.provisional());
+    StepResult result = run(plan, commands, keyed, choice, provisional);
     if (result.result() == ActiveTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
@@ -484,30 +484,23 @@ public final class Steps {
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
     provisional.expect(plan.cost(database.queries()));
-    StepResult result = take(plan.rowLock(), commands, keyed, choice, provisional);
+    RowLock lock = plan.rowLock();
+    StepResult result;
+    try {
+      if (lock == null) {
+        result = keyed == null ? provisional.step(commands) : provisional.step(keyed);
+      } else if (lock.write() == null) {
+        result = provisional.stepLocking(commands.get(0), lock, choice);
+      } else {
+        result = LockingWriteSteps.take(commands.get(0), lock, choice, provisional);
+      }
+    } catch (RowLockedException e) {
+      throw OpenTransaction.refusal(e);
+    }
     if (plan.nodeValues() == NodeValues.RANK && result.seen() != null) {
       provisional.keepLastStepFromReplicas();
     }
     return result;
-  }
-
-  private static StepResult take(
-      RowLock lock,
-      List<StatementCommand> commands,
-      KeyedStep keyed,
-      RowChoice choice,
-      ActiveTransaction provisional)
-      throws TransactionLostException, LockWaitException, RefusedException {
-    if (lock == null) {
-      return keyed == null ? provisional.step(commands) : provisional.step(keyed);
-    }
-    try {
-      return lock.write() == null
-          ? provisional.stepLocking(commands.get(0), lock, choice)
-          : LockingWriteSteps.take(commands.get(0), lock, choice, provisional);
-    } catch (RowLockedException e) {
-      throw OpenTransaction.refusal(e);
-    }
   }
 
   /**

@@ -169,18 +169,17 @@ public final class WritingTransactions {
 
   /** Returns the limits that the client requests. The registry caps them at the node's limits. */
   private static TransactionLimits limits(TransactionParameters options) {
-    TransactionLimits most = TransactionLimits.DEFAULT;
     return new TransactionLimits(
-        orElse(options.totalMillisMax(), Integer.MAX_VALUE),
-        orElse(options.idleMillisMax(), Integer.MAX_VALUE),
-        orElse(options.turnMillisMax(), Integer.MAX_VALUE),
-        Math.min(orElse(options.stepsMax(), Integer.MAX_VALUE), most.stepsMax()),
-        orElse(options.scriptBytesMax(), Integer.MAX_VALUE),
-        orElse(options.resultBytesMax(), Integer.MAX_VALUE));
+        orUnlimited(options.totalMillisMax()),
+        orUnlimited(options.idleMillisMax()),
+        orUnlimited(options.turnMillisMax()),
+        Math.min(orUnlimited(options.stepsMax()), TransactionLimits.DEFAULT.stepsMax()),
+        orUnlimited(options.scriptBytesMax()),
+        orUnlimited(options.resultBytesMax()));
   }
 
-  private static int orElse(int limit, int none) {
-    return limit == 0 ? none : limit;
+  private static int orUnlimited(int limit) {
+    return limit == 0 ? Integer.MAX_VALUE : limit;
   }
 
   /**
