@@ -81,7 +81,6 @@ public final class ActiveTransaction {
    */
   private Supplier<RowSink> sinks;
 
-  private QueryMemory room = QueryMemory.UNCOUNTED;
   private StepCost cost = StepCost.NONE;
 
   /**
@@ -125,7 +124,7 @@ public final class ActiveTransaction {
     this.view = new ReadView(context, start, state, steps, locks);
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
     this.numbers = new SequenceReservations(steps, session, longWork);
-    this.executor = new StepExecutor(context, steps, locks, session, numbers, limits);
+    this.executor = new StepExecutor(context, steps, locks, session, numbers);
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
   }
 
@@ -267,11 +266,11 @@ public final class ActiveTransaction {
    * instead of the write connection.
    */
   public void setRoom(QueryMemory newRoom) {
-    room = newRoom;
+    view.room = newRoom;
   }
 
   public QueryMemory room() {
-    return room;
+    return view.room;
   }
 
   // ---- steps
@@ -320,24 +319,22 @@ public final class ActiveTransaction {
    */
   public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException, RowLockedException {
-    RowLockedException[] taken = new RowLockedException[1];
+    LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
     StepResult result =
         step(
             List.of(query),
             false,
             step -> {
-              LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
+              locking.loadTables();
               NewStep small =
                   new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
-              LockingStep.End end = onWriter(step, () -> locking.run(small, choice));
-              taken[0] = end.taken();
-              if (end.taken() == null && end.result().seen() != null) {
-                steps.noteLocking();
-              }
-              return end.result();
+              return onWriter(step, () -> locking.run(small, choice));
             });
-    if (taken[0] != null) {
-      throw taken[0];
+    if (locking.conflict != null) {
+      throw locking.conflict;
+    }
+    if (result.seen() != null) {
+      steps.noteLocking();
     }
     return result;
   }
@@ -393,9 +390,7 @@ public final class ActiveTransaction {
     if (StepRanges.arePlainQueries(step.statements()) && (steps.onlyPlainReads() || isShort())) {
       List<KeyRange> reads = step.ranges().reads();
       StepResult result =
-          steps.neededBy(reads, steps.count(), Set.of()).isEmpty()
-              ? view.run(step, reads, limits, room)
-              : null;
+          steps.neededBy(reads, steps.count(), Set.of()).isEmpty() ? view.run(step, reads) : null;
       if (result != null) {
         return result;
       }
@@ -588,7 +583,7 @@ public final class ActiveTransaction {
     state.check();
     try {
       if (!hasWritten()) {
-        view.certify(hasReadOneState(), room);
+        view.certify(hasReadOneState());
         state.end(null);
         return false;
       }

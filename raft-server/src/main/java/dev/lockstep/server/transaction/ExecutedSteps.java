@@ -44,7 +44,7 @@ final class ExecutedSteps {
    */
   private static final int ROOM_BYTES = 64 << 10;
 
-  private final TransactionLimits limits;
+  final TransactionLimits limits;
   private final LongPredicate reserveMemory;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();

@@ -13,7 +13,6 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.statement.RowLock;
@@ -44,14 +43,6 @@ final class LockingStep {
    */
   private static final int ROW_RANGES_MAX = 128;
 
-  /**
-   * The outcome of the FOR UPDATE query.
-   *
-   * @param result the query's result, unless there was a lock conflict
-   * @param taken the conflict if another transaction has locked one of the rows, otherwise null
-   */
-  record End(StepResult result, RowLockedException taken) {}
-
   private final TransactionContext context;
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
@@ -65,35 +56,36 @@ final class LockingStep {
    */
   private boolean hasOwnRows;
 
-  /**
-   * Prepares to run a FOR UPDATE query. May block on SQL analysis, so the caller must not hold the
-   * write connection's lock.
-   */
+  /** The conflict if another transaction has locked one of the rows, otherwise null. */
+  RowLockedException conflict;
+
   LockingStep(
       TransactionContext context,
       ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
       StepExecutor executor,
-      RowLock lock)
-      throws SQLException {
+      RowLock lock) {
     this.context = context;
     this.steps = steps;
     this.locks = locks;
     this.session = session;
     this.executor = executor;
     this.lock = lock;
+  }
+
+  /**
+   * Loads the query's tables into the analyzer's cache. May block, so call it before taking the
+   * write connection's lock.
+   */
+  void loadTables() throws SQLException {
     for (RowLock.Key key : lock.keys()) {
-      // Called only for its side effect, which is to load the table into the analyzer's cache.
       context.analyzer.rowRanges(key, List.of(), null);
     }
   }
 
-  private SqliteWriter writer() {
-    return context.writer.connection().writer();
-  }
-
-  End run(NewStep step, RowChoice choice)
+  /** Returns the result of the query, or null after a {@link #conflict}. */
+  StepResult run(NewStep step, RowChoice choice)
       throws SQLException,
           TransactionAbortedException,
           Interrupted,
@@ -101,7 +93,7 @@ final class LockingStep {
           LockWaitException {
     session.validate();
     BitSet needs = executor.prepare(step.ranges(), step.ranges().reads());
-    List<KeyRange> reads = step.ranges().reads(writer());
+    List<KeyRange> reads = step.ranges().reads(session.writer());
     boolean skips = lock.whenTaken() == WhenTaken.SKIP;
     Map<String, Set<Object>> skipped = skips && !choice.isMade() ? lockedByOthers() : Map.of();
     String keyQuery =
@@ -121,7 +113,7 @@ final class LockingStep {
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
       // The internal query that finds the rows to lock has exceeded the size limit. Fail now. The
       // client's query returns fewer columns, so it might succeed without any row being locked.
-      return new End(new StepResult(keys, null), null);
+      return new StepResult(keys, null);
     }
     // If the query for the row keys failed for another reason, lock no rows. The client's query
     // will fail too, and report the error.
@@ -142,7 +134,8 @@ final class LockingStep {
           skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
           lock.whenTaken());
     } catch (RowLockedException e) {
-      return new End(null, e);
+      conflict = e;
+      return null;
     }
     Map<String, List<Object>> found =
         skips && keys instanceof CommandResult.Executed ? keysOf(rows) : null;
@@ -154,20 +147,15 @@ final class LockingStep {
               .filter(
                   range ->
                       lock.keys().stream().noneMatch(key -> key.table().equals(range.table())));
-      return new End(
-          executor.runLocked(
-              withText(step, named),
-              null,
-              Stream.concat(rowRanges.stream(), others).toList(),
-              needs),
-          null);
+      return executor.runLocked(
+          withText(step, named), null, Stream.concat(rowRanges.stream(), others).toList(), needs);
     }
     NewStep query = skipped.isEmpty() ? step : withText(step, lock.query(skipped));
-    return new End(executor.runLocked(query, step.ranges(), reads, needs), null);
+    return executor.runLocked(query, step.ranges(), reads, needs);
   }
 
-  private static End refusal(String message) {
-    return new End(new StepResult(ExecutedSteps.tooLarge(message), null), null);
+  private static StepResult refusal(String message) {
+    return new StepResult(ExecutedSteps.tooLarge(message), null);
   }
 
   private static boolean fits(String sql) {
@@ -191,14 +179,14 @@ final class LockingStep {
 
   private List<Object> keysIn(KeyRange range, RowLock.Key key) throws SQLException {
     try {
-      return range.select(key.unqualified(), ROWS_MAX, writer());
+      return range.select(key.unqualified(), ROWS_MAX, session.writer());
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
       // The query failed because the key range names columns from before a schema change. Use the
       // keys of the whole table instead.
-      return range.toTable().select(key.unqualified(), ROWS_MAX, writer());
+      return range.toTable().select(key.unqualified(), ROWS_MAX, session.writer());
     }
   }
 
@@ -252,7 +240,9 @@ final class LockingStep {
     }
     List<KeyRange> found =
         context.analyzer.rowRanges(
-            key, List.of(identity), steps.hasAppendedTo(table) ? committed.connection() : writer());
+            key,
+            List.of(identity),
+            steps.hasAppendedTo(table) ? committed.connection() : session.writer());
     hasOwnRows |= found.isEmpty();
     if (found.isEmpty() && identity instanceof String) {
       // The row may not have been found because its key contains a NUL character, at which SQLite's

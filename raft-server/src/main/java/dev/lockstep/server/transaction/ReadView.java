@@ -54,6 +54,9 @@ final class ReadView {
   /** Whether the transaction stays on its current snapshot and takes no more read locks. */
   private volatile boolean frozen;
 
+  /** The memory budget of the queries. */
+  QueryMemory room = QueryMemory.UNCOUNTED;
+
   ReadView(
       TransactionContext context,
       TransactionStart start,
@@ -91,12 +94,12 @@ final class ReadView {
    * @return the result, or null if the request depends on the transaction's earlier writes and must
    *     therefore run on the write connection
    */
-  StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
+  StepResult run(NewStep step, List<KeyRange> reads)
       throws TransactionLostException, LockWaitException, Interrupted {
     return work(
         () -> {
-          List<KeyRange> found = lockAndRefresh(step, reads, room);
-          return found == null ? null : runOnSnapshot(step, found, limits, room);
+          List<KeyRange> found = lockAndRefresh(step, reads);
+          return found == null ? null : runOnSnapshot(step, found);
         });
   }
 
@@ -104,7 +107,7 @@ final class ReadView {
    * Takes a query's read locks, advances the snapshot if it is stale, and returns the key ranges
    * that the query reads. Returns null if the query must run on the write connection instead.
    */
-  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
+  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved)
       throws SQLException, TransactionLostException, LockWaitException {
     // Decide whether this query takes read locks. It needs them, for example, when too many
     // snapshots are open: the node may then close this transaction's snapshot between requests, and
@@ -117,7 +120,7 @@ final class ReadView {
     if (locking && !resolves) {
       locks.lockReads(shape, unresolved);
     }
-    if (snapshot == null && !move(room)) {
+    if (snapshot == null && !move()) {
       return null;
     }
     for (int moves = 0; ; moves++) {
@@ -131,7 +134,7 @@ final class ReadView {
       if (!locking || moves == MOVES_MAX || !isStale(reads)) {
         return reads;
       }
-      if (!move(room)) {
+      if (!move()) {
         return null;
       }
       locking = !steps.onlyPlainReads() || !frozen;
@@ -150,7 +153,7 @@ final class ReadView {
    * @return false if the earlier requests can only be checked on the write connection, because they
    *     involve the transaction's own writes
    */
-  private boolean move(QueryMemory room) throws SQLException, TransactionLostException {
+  private boolean move() throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
     List<KeyRange> changes =
         steps.count() == 0
@@ -164,7 +167,7 @@ final class ReadView {
       if (!step.isPlainQuery || !step.needs.isEmpty()) {
         return false;
       }
-      if (!givesSameResult(step, candidate, room)) {
+      if (!givesSameResult(step, candidate)) {
         if (snapshot == null || !steps.onlyPlainReads()) {
           throw state.lose(locks.conflict());
         }
@@ -180,8 +183,7 @@ final class ReadView {
     return true;
   }
 
-  private boolean givesSameResult(ExecutedStep step, SnapshotReader reader, QueryMemory room)
-      throws SQLException {
+  private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
     ScriptContext script = scriptAt(step.firstStatement);
     StepResult now =
@@ -197,16 +199,12 @@ final class ReadView {
   }
 
   private ScriptContext scriptAt(int statement) {
-    ScriptContext script =
-        new ScriptContext(
-            start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+    ScriptContext script = context.newScript(start);
     script.setStatementsRun(statement);
     return script;
   }
 
-  private StepResult runOnSnapshot(
-      NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
-      throws SQLException {
+  private StepResult runOnSnapshot(NewStep step, List<KeyRange> reads) throws SQLException {
     context.counters.count(Event.READER_STEP);
     if (step.cost().loops() != Loops.NONE) {
       locks.setScanning();
@@ -218,9 +216,10 @@ final class ReadView {
     do {
       script = scriptAt(steps.nextStatement());
       tried = step.large().form(step.statements());
-      result = snapshot.run(tried, script, limits.resultBytesMax(), step.large().sink(), room);
+      result =
+          snapshot.run(tried, script, steps.limits.resultBytesMax(), step.large().sink(), room);
     } while (step.large().turnsOutLarge(tried, result.result()));
-    if (!step.counts(result.result(), limits)) {
+    if (!step.counts(result.result(), steps.limits)) {
       return new StepResult(result.result(), null);
     }
     ExecutedStep taken =
@@ -245,8 +244,7 @@ final class ReadView {
    * @param fresh whether Raft's ReadIndex protocol confirmed that the transaction's snapshots were
    *     up to date; if not, a new snapshot is taken for the check
    */
-  void certify(boolean fresh, QueryMemory room)
-      throws TransactionLostException, LockWaitException, Interrupted {
+  void certify(boolean fresh) throws TransactionLostException, LockWaitException, Interrupted {
     if (fresh && steps.ranOnSameSnapshot()) {
       return;
     }
@@ -257,7 +255,7 @@ final class ReadView {
             takeCandidate();
           }
           for (ExecutedStep step : steps.list()) {
-            if (step.ranAt != snapshot.index() && !givesSameResult(step, snapshot, room)) {
+            if (step.ranAt != snapshot.index() && !givesSameResult(step, snapshot)) {
               throw state.lose(locks.conflict());
             }
           }

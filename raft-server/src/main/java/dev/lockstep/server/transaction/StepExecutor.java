@@ -9,13 +9,11 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionAbortedException;
-import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
@@ -45,25 +43,18 @@ final class StepExecutor {
   private final TransactionLocks locks;
   private final WriterSession session;
   private final SequenceReservations numbers;
-  private final TransactionLimits limits;
 
   StepExecutor(
       TransactionContext context,
       ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
-      SequenceReservations numbers,
-      TransactionLimits limits) {
+      SequenceReservations numbers) {
     this.context = context;
     this.steps = steps;
     this.locks = locks;
     this.session = session;
     this.numbers = numbers;
-    this.limits = limits;
-  }
-
-  private SqliteWriter writer() {
-    return context.writer.connection().writer();
   }
 
   /**
@@ -101,7 +92,7 @@ final class StepExecutor {
       // table, so that this key can be read from the table itself.
       session.replay(steps.neededBy(List.of(), steps.count(), Set.of(keyed.table())));
     }
-    List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), writer(), own);
+    List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), session.writer(), own);
     StepRanges ranges =
         keyed.firstKey() == 0 ? withoutKeys : new StepRanges(drawn, step.ranges().ranges());
     StepResult result =
@@ -143,21 +134,19 @@ final class StepExecutor {
       locks.noteIntent(changes);
       locks.lockWrite(reads, changes, observed);
     } else {
-      reads = ranges.needsLookups() && !session.isLong() ? ranges.reads(writer()) : reads;
+      reads = ranges.needsLookups() && !session.isLong() ? ranges.reads(session.writer()) : reads;
       locks.lockReads(ContentionPolicy.shapeOf(step.statements().get(0).call().sql()), reads);
       locks.lockWrite(List.of(), List.of(), observed);
     }
-    Run run = execute(step);
-    if (run.step == null) {
+    Run run = execute(step, ranges, concat(reads, observed));
+    if (run.taken == null) {
       return run.toResult();
     }
-    ExecutedStep taken =
-        new ExecutedStep(run.step, steps.nextStatement(), ranges, concat(reads, observed));
-    taken.changes = changes;
+    run.taken.changes = changes;
     if (run.hasCountedRows()) {
       locks.pinChanges(changes, ranges.appendedTables());
     }
-    return add(taken, needs, step, run, true);
+    return add(run, needs, step, true);
   }
 
   private StepResult runAndLock(
@@ -177,11 +166,8 @@ final class StepExecutor {
         connection.savepoint();
       }
       SessionValues before = session.script().values();
-      Run run = execute(step);
-      ExecutedStep taken =
-          run.step == null
-              ? null
-              : new ExecutedStep(run.step, steps.nextStatement(), ranges, reads);
+      Run run = execute(step, ranges, reads);
+      ExecutedStep taken = run.taken;
       boolean succeeded = taken != null && run.result instanceof CommandResult.Executed;
       if (succeeded) {
         capture.afterRun();
@@ -207,7 +193,7 @@ final class StepExecutor {
       }
       lock(taken, ranges.returnsRows() ? concat(observed, taken.tableEnds) : observed);
       taken.reads = concat(taken.reads, observed);
-      return add(taken, needs, step, run, inPlace);
+      return add(run, needs, step, inPlace);
     } finally {
       capture.abort();
     }
@@ -233,27 +219,19 @@ final class StepExecutor {
    */
   StepResult runLocked(NewStep step, StepRanges ranges, List<KeyRange> reads, BitSet needs)
       throws SQLException, TransactionAbortedException, Interrupted {
-    Run run = execute(step);
-    return run.step == null
-        ? run.toResult()
-        : add(
-            new ExecutedStep(run.step, steps.nextStatement(), ranges, reads),
-            needs,
-            step,
-            run,
-            true);
+    Run run = execute(step, ranges, reads);
+    return run.taken == null ? run.toResult() : add(run, needs, step, true);
   }
 
   /**
    * The result of running the statements of one client request.
    *
-   * @param step the record of the request that the transaction keeps for replaying it; null if the
+   * @param taken the record of the request that the transaction keeps for replaying it; null if the
    *     statements were rolled back
    */
-  private record Run(
-      CommandResult result, Step step, int statementsRun, long operations, long cpuNanos) {
+  private record Run(CommandResult result, ExecutedStep taken, int statementsRun, long cpuNanos) {
     StepResult toResult() {
-      return new StepResult(result, step == null ? null : step.seen());
+      return new StepResult(result, taken == null ? null : taken.step.seen());
     }
 
     boolean hasCountedRows() {
@@ -264,7 +242,8 @@ final class StepExecutor {
     }
   }
 
-  private Run execute(NewStep step) throws SQLException, TransactionAbortedException, Interrupted {
+  private Run execute(NewStep step, StepRanges ranges, List<KeyRange> reads)
+      throws SQLException, TransactionAbortedException, Interrupted {
     context.counters.count(Event.WRITER_STEP);
     ScriptRunner runner = context.writer.runner();
     ScriptContext script = session.script();
@@ -280,32 +259,29 @@ final class StepExecutor {
             step.cost()
                 .valueLimit()
                 .run(
-                    writer(),
+                    session.writer(),
                     statements,
-                    () -> runner.runStep(statements, script, limits.resultBytesMax()));
+                    () -> runner.runStep(statements, script, steps.limits.resultBytesMax()));
       } finally {
         runner.sendRowsTo(RowSink.NOWHERE);
       }
       boolean lacked = numbers.lacked(runner);
       if (lacked || !step.large().turnsOutLarge(statements, result)) {
-        Step taken =
-            !lacked && step.counts(result, limits)
-                ? new Step(statements, runner.digestOf(result))
-                : null;
-        return new Run(
-            result,
-            taken,
-            script.statementsRun(),
-            runner.stepOperations(),
-            ProcessorTime.coarseNanos() - began);
+        if (lacked || !step.counts(result, steps.limits)) {
+          return new Run(result, null, 0, 0);
+        }
+        Step digested = new Step(statements, runner.digestOf(result));
+        long cpuNanos = ProcessorTime.coarseNanos() - began;
+        ExecutedStep taken = new ExecutedStep(digested, steps.nextStatement(), ranges, reads);
+        taken.operations = runner.stepOperations();
+        return new Run(result, taken, script.statementsRun(), cpuNanos);
       }
     }
   }
 
-  private StepResult add(ExecutedStep taken, BitSet needs, NewStep step, Run run, boolean inPlace) {
-    taken.needs = needs;
-    taken.operations = run.operations;
-    steps.add(taken, step.bytes(), run.statementsRun, run.cpuNanos);
+  private StepResult add(Run run, BitSet needs, NewStep step, boolean inPlace) {
+    run.taken.needs = needs;
+    steps.add(run.taken, step.bytes(), run.statementsRun, run.cpuNanos);
     if (inPlace) {
       session.ranLastStep();
     }

@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.lock.LockManager;
@@ -58,6 +59,10 @@ final class TransactionContext {
     this.keys = new RowidAllocator(nanoTime);
     this.readers = new SnapshotReaders(replica);
     applied.forget(replica.appliedIndex());
+  }
+
+  ScriptContext newScript(TransactionStart start) {
+    return new ScriptContext(start.clockMillis(), start.seed(), replica.valuesOf(start.session()));
   }
 
   /**

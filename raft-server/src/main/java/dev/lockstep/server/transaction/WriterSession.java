@@ -148,6 +148,10 @@ final class WriterSession {
     return schema.triggerDigest();
   }
 
+  SqliteWriter writer() {
+    return access.connection().writer();
+  }
+
   ScriptContext script() {
     return script;
   }
@@ -316,9 +320,7 @@ final class WriterSession {
     access.begin(this, start.foreignKeys());
     ran.clear();
     replayNanos = 0;
-    script =
-        new ScriptContext(
-            start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+    script = context.newScript(start);
   }
 
   /**
@@ -353,7 +355,7 @@ final class WriterSession {
     schema = access.schema();
   }
 
-  BitSet allSteps() {
+  private BitSet allSteps() {
     BitSet all = new BitSet(steps.count());
     all.set(0, steps.count());
     return all;
@@ -371,7 +373,6 @@ final class WriterSession {
     if (!ran.isEmpty()) {
       restart();
     }
-    SqliteWriter writer = access.connection().writer();
     ChangeCapture capture = access.connection().capture();
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
@@ -384,7 +385,7 @@ final class WriterSession {
         if (captures) {
           capture.begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
         } else if (step.ranges != null && step.ranges.needsLookups()) {
-          step.reads = step.ranges.reads(writer);
+          step.reads = step.ranges.reads(writer());
         }
         if (runAgain(i, step) instanceof CommandResult.Executed && captures) {
           capture.afterRun();
@@ -429,7 +430,7 @@ final class WriterSession {
   private CommandResult runAgain(int number, ExecutedStep step)
       throws SQLException, Interrupted, TransactionLostException {
     context.counters.count(Event.REPLAYED_STEP);
-    SqliteWriter writer = access.connection().writer();
+    SqliteWriter writer = writer();
     ScriptRunner runner = access.runner();
     if (writer.isStopRequested()) {
       throw new Interrupted();
