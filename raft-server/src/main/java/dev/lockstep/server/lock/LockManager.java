@@ -272,7 +272,7 @@ public final class LockManager {
     if (idleness == null
         || !conflict.held()
         || conflict.isPinned()
-        || conflict.blocker().isIrrevocable()) {
+        || conflict.blocker().irrevocable) {
       return false;
     }
     long now = nanoTime.getAsLong();

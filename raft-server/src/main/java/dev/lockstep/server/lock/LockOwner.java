@@ -16,7 +16,7 @@ public final class LockOwner {
   /** When the owner became idle, or null while it is busy. Written by the owner's thread. */
   volatile Idleness idleness;
 
-  private volatile boolean irrevocable;
+  volatile boolean irrevocable;
   volatile boolean revoked;
   volatile LockOwner yieldedTo;
   boolean closed;
@@ -70,10 +70,6 @@ public final class LockOwner {
   /** Sets whether the owner's locks are exempt from revocation by timeout. Thread-safe. */
   public void setIrrevocable(boolean now) {
     irrevocable = now;
-  }
-
-  boolean isIrrevocable() {
-    return irrevocable;
   }
 
   /** Whether any of this owner's locks was revoked since the last {@link #setBusy}. Thread-safe. */

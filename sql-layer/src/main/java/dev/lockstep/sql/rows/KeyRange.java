@@ -154,7 +154,7 @@ public final class KeyRange {
 
   /** Whether this range fixes every column of a unique key, and so contains at most one row. */
   public boolean isOneRow() {
-    return layout != null && layout.namesOneRow(intervals);
+    return layout != null && layout.keyNamedBy(intervals) != null;
   }
 
   /**

@@ -204,10 +204,7 @@ final class ScanFinder {
     Instruction record = keyLength(seek) == 0 ? data.record(seek.p3(), seek) : null;
     int length = record == null ? keyLength(seek) : record.p2();
     for (int i = 0; i < length; i++) {
-      key.add(
-          record == null
-              ? data.values(seek.p3() + i, seek, SqliteValues.BLOB)
-              : data.field(record, i));
+      key.add(record == null ? keyField(seek, i) : data.field(record, i));
     }
     return key.isEmpty() ? List.of(List.of(Term.UNKNOWN)) : key;
   }
@@ -263,6 +260,11 @@ final class ScanFinder {
     } else {
       scan.conditions.add(new Equal(field.axis(), terms));
     }
+  }
+
+  /** Returns the values that one field of the instruction's search key may have. */
+  private List<Term> keyField(Instruction op, int field) throws SQLException {
+    return data.values(op.p3() + field, op, SqliteValues.BLOB);
   }
 
   private static int keyLength(Instruction op) {
@@ -358,10 +360,7 @@ final class ScanFinder {
       // SQLite scans this index in two passes: one for NULLs and one for other values. The search
       // key's last field differs between the passes, so use only the fields before it.
       for (int field = 0; field < keyLength(firstPass) - 1; field++) {
-        addEqual(
-            scan,
-            tree.fields().get(field),
-            data.values(firstPass.p3() + field, firstPass, SqliteValues.BLOB));
+        addEqual(scan, tree.fields().get(field), keyField(firstPass, field));
       }
       return;
     }
@@ -377,8 +376,7 @@ final class ScanFinder {
     for (;
         field < Math.min(startLength, endLength) && isSameInBothKeys(field, seek, end);
         field++) {
-      addEqual(
-          scan, tree.fields().get(field), data.values(seek.p3() + field, seek, SqliteValues.BLOB));
+      addEqual(scan, tree.fields().get(field), keyField(seek, field));
     }
     if (field < tree.fields().size() && Math.max(startLength, endLength) <= field + 1) {
       addLimit(scan, tree.fields().get(field), seek, (end == null ? seek : end).at() + 1);
@@ -395,9 +393,9 @@ final class ScanFinder {
         scan,
         bounded.axis(),
         ascends(seek) != bounded.descending(),
-        field < startLength ? data.values(seek.p3() + field, seek, SqliteValues.BLOB) : List.of(),
+        field < startLength ? keyField(seek, field) : List.of(),
         startLength == field + 1 && seek.opcode().endsWith("T"),
-        field < endLength ? data.values(end.p3() + field, end, SqliteValues.BLOB) : List.of(),
+        field < endLength ? keyField(end, field) : List.of(),
         endLength == field + 1 && end.opcode().endsWith("E"));
   }
 

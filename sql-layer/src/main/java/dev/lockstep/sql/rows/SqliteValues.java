@@ -41,17 +41,14 @@ final class SqliteValues {
       return value;
     }
     return switch (affinity) {
-      case TEXT -> value instanceof Long ? value.toString() : isReal(value) ? UNKNOWN : value;
+      case TEXT ->
+          value instanceof Long ? value.toString() : value instanceof Double ? UNKNOWN : value;
       case NUMERIC -> value instanceof String text ? toNumber(text) : value;
       case REAL -> toReal(convert(value, NUMERIC));
       case 'b' -> value instanceof String ? value : UNKNOWN;
       case 'c', 'd' -> value instanceof Long ? value : UNKNOWN;
       default -> UNKNOWN;
     };
-  }
-
-  private static boolean isReal(Object value) {
-    return value instanceof Double;
   }
 
   private static Object toNumber(String text) {

@@ -152,14 +152,6 @@ final class Table {
   }
 
   /**
-   * Returns whether at most one row can match, because the intervals restrict every column of a
-   * unique key to a single non-null value.
-   */
-  boolean namesOneRow(Interval[] intervals) {
-    return keyNamedBy(intervals) != null;
-  }
-
-  /**
    * Returns the first unique key whose columns are all restricted to a single non-null value, as by
    * {@code WHERE id = 5}. Returns null if there is none. The key's columns are given as indexes
    * into {@link #axes}.

@@ -96,11 +96,6 @@ sealed interface Term {
       return value == null ? SqliteValues.UNKNOWN : value;
     }
 
-    @Override
-    public Term origin() {
-      return this;
-    }
-
     boolean mayBeChosen(Object[] parameters) {
       if (given.origin() instanceof Computed computed) {
         return computed.nullable();
