@@ -153,7 +153,7 @@ final class AnalysisConnection implements AutoCloseable {
       }
       // Check that the statement compiles, because RowAccesses assumes valid SQL.
       connection.prepareStatement(statement.sql()).close();
-      return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
+      return RowAccesses.of(statement.sql(), schema());
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
         // The schema has changed since the statement was analysed. The compile error is reported

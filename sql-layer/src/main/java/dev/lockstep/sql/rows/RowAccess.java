@@ -11,9 +11,9 @@ import java.util.Map;
  * @param numbers how many values one execution takes from each sequence. Only calls visible in the
  *     SQL and in column defaults are counted, so an execution may take more
  */
-public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, boolean returnsRows) {
+public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers) {
   /** The placeholder for a statement whose use of generated keys and sequences was not analysed. */
-  public static final RowAccess UNKNOWN = new RowAccess(null, Map.of(), true);
+  public static final RowAccess UNKNOWN = new RowAccess(null, Map.of());
 
   public RowAccess {
     numbers = Map.copyOf(numbers);

@@ -26,7 +26,7 @@ public final class RowAccesses {
   private RowAccesses() {}
 
   /** Analyses a single statement that is known to compile. */
-  public static RowAccess of(String sql, boolean returnsRows, Schema schema) throws SQLException {
+  public static RowAccess of(String sql, Schema schema) throws SQLException {
     InsertText insert = InsertText.of(sql);
     List<Row> found =
         insert == null ? List.of() : schema.query(DEFINITION_WITHOUT_TRIGGERS, insert.table);
@@ -35,7 +35,7 @@ public final class RowAccesses {
     if (found.isEmpty()
         || insert.table.startsWith("sqlite_")
         || hasWord(found.get(0).text(0), "CONFLICT")) {
-      return new RowAccess(null, Map.of(), returnsRows);
+      return RowAccess.UNKNOWN;
     }
     Table table = schema.table(insert.table);
     List<Row> columns =
@@ -45,8 +45,7 @@ public final class RowAccesses {
     boolean autoincrement = hasWord(found.get(0).text(0), "AUTOINCREMENT");
     return new RowAccess(
         KeyedInsert.of(insert, given, table, autoincrement),
-        numbers(insert, given, table, columns),
-        returnsRows);
+        numbers(insert, given, table, columns));
   }
 
   private static Map<String, Long> numbers(
