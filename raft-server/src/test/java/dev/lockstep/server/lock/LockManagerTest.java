@@ -101,6 +101,45 @@ final class LockManagerTest {
   }
 
   @Test
+  void waitingRequestForEverythingIsNotPassed() {
+    holds(alice, LockMode.UPDATE, "a");
+    manager.acquire(bob, List.of(new Lock(LockMode.UPDATE, KeyRange.EVERYTHING)));
+
+    waits(carol, LockMode.UPDATE, "b");
+  }
+
+  @Test
+  void requestForEverythingQueuesBehindAWaiterForOneTable() {
+    holds(alice, LockMode.SHARED, "a");
+    waits(bob, LockMode.COMMIT, "a");
+
+    manager.acquire(carol, List.of(new Lock(LockMode.SHARED, KeyRange.EVERYTHING)));
+
+    assertThat(manager.waitOf(carol).blockerId()).isEqualTo(bob.id());
+  }
+
+  @Test
+  void waiterDelaysNoRequestForAnotherTable() {
+    holds(alice, LockMode.UPDATE, "an");
+    waits(bob, LockMode.UPDATE, "an");
+
+    assertThat("c0").hasSameHashCodeAs("an");
+    holds(carol, LockMode.UPDATE, "c0");
+    holds(carol, LockMode.UPDATE, "b");
+  }
+
+  @Test
+  void requestForAFreeLockWithdrawsTheOwnersWaitingRequest() {
+    holds(alice, LockMode.UPDATE, "a");
+    CompletableFuture<Outcome> replaced = waits(bob, LockMode.UPDATE, "a");
+
+    holds(bob, LockMode.UPDATE, "b");
+
+    assertThat(replaced).isCompletedWithValue(Outcome.WITHDRAWN);
+    assertThat(manager.waiting()).isZero();
+  }
+
+  @Test
   void readersQueueBehindACommitExceptThoseThatItWaitsFor() {
     holds(alice, LockMode.SHARED, "a");
     LockRequest commit =

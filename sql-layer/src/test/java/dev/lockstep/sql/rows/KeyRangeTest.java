@@ -1,0 +1,115 @@
+package dev.lockstep.sql.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The hashes with which {@link KeyRange#overlaps} rejects pairs must never change its answer. */
+final class KeyRangeTest {
+  /** More axes than the signature of a range has bytes. */
+  private static final int AXES = 11;
+
+  /**
+   * Values of every type. Some are equal in SQLite but not in Java, such as 1 and 1.0. Others
+   * differ but have the same hash code, such as "Aa" and "BB", or NULL, 0 and -1.
+   */
+  private static final List<List<?>> VALUES =
+      List.of(
+          Arrays.asList(null, 0L, 1L, -1L, 1L << 53, (1L << 53) + 1),
+          List.of(Long.MIN_VALUE, Long.MAX_VALUE, -0x1p63, 0x1p63),
+          List.of(0.0, -0.0, 1.0, 1.5, 0x1p53, Double.POSITIVE_INFINITY, Double.NaN),
+          List.of("", "1", "a", "A", "a ", "Aa", "BB", "é"),
+          List.of(new byte[0], new byte[] {'a'}, new byte[] {'a'}, new byte[] {-1}));
+
+  private final Table table = table("t", AXES);
+
+  private static Table table(String name, int axes) {
+    Table table = new Table(name);
+    for (int column = 0; column < axes; column++) {
+      table.columns.add("c" + column);
+      table.axes.add(new Table.Axis(column, "binary"));
+    }
+    return table;
+  }
+
+  private static KeyRange point(Table table, int axis, Object value) {
+    Interval[] intervals = new Interval[table.axes.size()];
+    intervals[axis] = Interval.point(value);
+    return KeyRange.of(table, intervals, Table.ALL, false);
+  }
+
+  private static boolean meet(Interval a, Interval b) {
+    return a == null || b == null || a.meets(b);
+  }
+
+  private static void assertOverlapsAgreesWithIntervals(List<KeyRange> ranges) {
+    for (KeyRange a : ranges) {
+      List<KeyRange> expected =
+          ranges.stream()
+              .filter(
+                  b -> IntStream.range(0, AXES).allMatch(i -> meet(a.interval(i), b.interval(i))))
+              .toList();
+      assertThat(ranges.stream().filter(a::overlaps).toList()).as("%s", a).isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"binary", "nocase", "rtrim"})
+  void pointsOfAllTypesOverlapIfTheirIntervalsMeet(String collation) {
+    List<KeyRange> ranges = new ArrayList<>();
+    for (int axis : new int[] {0, 1, 4, 7, 8, 10}) {
+      VALUES.stream()
+          .flatMap(List::stream)
+          .forEach(
+              value -> ranges.add(point(table, axis, SqliteValues.canonical(value, collation))));
+    }
+
+    assertOverlapsAgreesWithIntervals(ranges);
+  }
+
+  @Test
+  void rangesOverlapIfTheirIntervalsMeetOnEveryAxis() {
+    Random random = new Random(1);
+    List<KeyRange> ranges = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      Interval[] intervals = new Interval[AXES];
+      Arrays.setAll(intervals, axis -> randomInterval(random));
+      ranges.add(KeyRange.of(table, intervals, Table.ALL, false));
+    }
+
+    assertOverlapsAgreesWithIntervals(ranges);
+  }
+
+  private static Interval randomInterval(Random random) {
+    long low = random.nextInt(3);
+    return switch (random.nextInt(8)) {
+      case 0, 1 -> Interval.point(low);
+      case 2 -> Interval.from(low);
+      case 3 ->
+          new Interval(low, random.nextBoolean(), low + random.nextInt(3), random.nextBoolean());
+      default -> null;
+    };
+  }
+
+  @Test
+  void tablesWhoseNamesHaveTheSameHashDoNotOverlap() {
+    assertThat("an").hasSameHashCodeAs("c0");
+
+    assertThat(KeyRange.wholeTable("an").overlaps(KeyRange.wholeTable("c0"))).isFalse();
+  }
+
+  @Test
+  void keysAreComparedOnlyWhileTheTableHasTheSameIndexes() {
+    KeyRange first = point(table, 0, 1L);
+
+    assertThat(first.overlaps(point(table("t", AXES), 0, 2L))).isFalse();
+    assertThat(first.overlaps(point(table("t", AXES - 1), 0, 2L))).isTrue();
+  }
+}
