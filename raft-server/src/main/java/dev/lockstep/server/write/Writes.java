@@ -218,7 +218,11 @@ public final class Writes implements AutoCloseable {
     Plan.Statement only = keys.isEmpty() ? null : plan.soleInsert();
     RowAccess access = only == null ? null : database.analyzer().rowAccessIfKnown(only.analyzed());
     KeyedInsert insert = access == null ? null : access.keyedInsert();
-    return insert != null && keys.has(insert.table()) ? insert : null;
+    return insert != null
+            && keys.has(insert.table())
+            && insert.generatesKeysFor(only.call().parameterRows())
+        ? insert
+        : null;
   }
 
   private void propose(Request request, Plan plan, ExecuteCommand command, boolean isShort)

@@ -19,7 +19,7 @@ final class InsertText {
    * @param token the index of its first token
    * @param sequence the sequence name if the value is a {@code nextval()} call, otherwise null
    */
-  record Value(int token, boolean isNull, String sequence) {}
+  record Value(int token, boolean isNull, boolean isParameter, String sequence) {}
 
   /**
    * An INSERT statement, split at the position where a new parameter will be added.
@@ -115,7 +115,10 @@ final class InsertText {
       depth += is(i, "(") ? 1 : is(i, ")") ? -1 : 0;
       if (depth == 0 || (depth == 1 && is(i, ","))) {
         boolean isNull = i == first + 1 && is(first, "null");
-        row.add(new Value(first, isNull, NextValueFunction.calledAt(sql, tokens, first, i)));
+        boolean isParameter = i == first + 1 && is(first, "?");
+        row.add(
+            new Value(
+                first, isNull, isParameter, NextValueFunction.calledAt(sql, tokens, first, i)));
         first = i + 1;
       }
     }

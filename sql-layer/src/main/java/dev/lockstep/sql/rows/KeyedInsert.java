@@ -34,7 +34,16 @@ public final class KeyedInsert {
   private final String atLeast;
   private final boolean resolvesConflicts;
 
-  private KeyedInsert(InsertText insert, Table into, boolean autoincrement, InsertText.Gap key) {
+  /** Whether the original INSERT already has a parameter for the key, which may be NULL. */
+  private final boolean keyIsBound;
+
+  private KeyedInsert(
+      InsertText insert,
+      Table into,
+      boolean autoincrement,
+      InsertText.Gap key,
+      boolean keyIsBound) {
+    this.keyIsBound = keyIsBound;
     resolvesConflicts = insert.resolvesConflicts;
     table = into.name;
     String greatest =
@@ -69,11 +78,11 @@ public final class KeyedInsert {
     }
     int place = columns.indexOf(table.rowidName);
     if (place < 0) {
-      return new KeyedInsert(insert, table, autoincrement, insert.gapFor(table.rowidName));
+      return new KeyedInsert(insert, table, autoincrement, insert.gapFor(table.rowidName), false);
     }
     InsertText.Value key = insert.rows.get(0).get(place);
-    return key.isNull() && place == columns.lastIndexOf(table.rowidName)
-        ? new KeyedInsert(insert, table, autoincrement, insert.gapAt(key))
+    return (key.isNull() || key.isParameter()) && place == columns.lastIndexOf(table.rowidName)
+        ? new KeyedInsert(insert, table, autoincrement, insert.gapAt(key), key.isParameter())
         : null;
   }
 
@@ -103,10 +112,16 @@ public final class KeyedInsert {
    * Whether this INSERT may be run with a fixed primary key ({@link #exact}). Returns false for an
    * upsert or REPLACE: if another writer had taken the key, the statement would overwrite that
    * writer's row instead of failing. {@link #atLeast} is always safe, because it never reuses a
-   * stored row's key.
+   * stored row's key. Also returns false if the client binds the key.
    */
   public boolean allowsExact() {
-    return !resolvesConflicts;
+    return !resolvesConflicts && !keyIsBound;
+  }
+
+  /** Whether the original INSERT lets SQLite choose the key for all these rows of parameters. */
+  public boolean generatesKeysFor(List<Object[]> rows) {
+    return !keyIsBound
+        || rows.stream().allMatch(row -> parameter < row.length && row[parameter] == null);
   }
 
   /**
@@ -129,10 +144,13 @@ public final class KeyedInsert {
   public List<Object[]> withKeys(List<Object[]> rows, long first) {
     List<Object[]> keyed = new ArrayList<>(rows.size());
     for (Object[] row : rows) {
-      Object[] longer = Arrays.copyOf(row, row.length + 1);
-      System.arraycopy(row, parameter, longer, parameter + 1, row.length - parameter);
-      longer[parameter] = first + keyed.size();
-      keyed.add(longer);
+      List<Object> values = new ArrayList<>(Arrays.asList(row));
+      if (keyIsBound) {
+        values.set(parameter, first + keyed.size());
+      } else {
+        values.add(parameter, first + keyed.size());
+      }
+      keyed.add(values.toArray());
     }
     return keyed;
   }

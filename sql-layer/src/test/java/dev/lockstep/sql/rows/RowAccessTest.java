@@ -116,6 +116,24 @@ class RowAccessTest {
   }
 
   @Test
+  void boundKeyIsDrawnOnlyIfItIsNullInEveryRow() throws Exception {
+    String sql = "REPLACE INTO sale (note, id, buyer) VALUES (?, ?, ?)";
+    Object[] generated = {"a", null, "b"};
+    Object[] given = {null, 1L, null};
+    Call own = new Call(sql, List.of(generated, generated));
+    KeyedInsert insert = access(sql).keyedInsert();
+    long next = Stepping.queryLong(database.writer.prepare(insert.greatestKey())) + 1;
+
+    assertThat(access(sql).exactInsert()).isNull();
+    assertThat(insert.generatesKeysFor(own.rows())).isTrue();
+    assertThat(insert.generatesKeysFor(List.of(generated, given))).isFalse();
+    for (long key = 1; key <= next; key++) {
+      Call keyed = new Call(insert.atLeast(), insert.withKeys(own.rows(), key));
+      assertThat(outcome(keyed, "sale")).isEqualTo(outcome(own, "sale"));
+    }
+  }
+
+  @Test
   void numbersAreCountedInValuesAndDefaults() throws Exception {
     assertThat(access("INSERT INTO ticket (note) VALUES (nextval('t')), (1)").numbers())
         .isEqualTo(Map.of("s", 2L, "t", 1L));

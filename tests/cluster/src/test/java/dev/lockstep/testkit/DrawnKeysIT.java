@@ -56,6 +56,38 @@ final class DrawnKeysIT {
     }
   }
 
+  @Test
+  void replaceWithABoundNullPassesTheKeysOfOpenTransactions() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+      cluster.awaitLeader(PATIENCE);
+      try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection single = DriverManager.getConnection(cluster.jdbcUrl());
+          Statement statement = single.createStatement()) {
+        statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT)");
+        statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
+        first.setAutoCommit(false);
+
+        assertThat(order(first, "a")).isEqualTo(1);
+        replace(single, null, "b");
+        replace(single, 7L, "c");
+        first.commit();
+        try (ResultSet rows =
+            statement.executeQuery("SELECT group_concat(id || buyer, ' ' ORDER BY id) FROM sale")) {
+          rows.next();
+          assertThat(rows.getString(1)).isEqualTo("1a 2b 7c");
+        }
+      }
+    }
+  }
+
+  private static void replace(Connection connection, Long id, String buyer) throws SQLException {
+    try (PreparedStatement sale = connection.prepareStatement("REPLACE INTO sale VALUES (?, ?)")) {
+      sale.setObject(1, id);
+      sale.setString(2, buyer);
+      sale.executeUpdate();
+    }
+  }
+
   private static long order(Connection connection, String buyer) throws SQLException {
     try (PreparedStatement sale =
             connection.prepareStatement(
