@@ -45,11 +45,12 @@ final class Casts {
       // Cast the decimal to REAL, so that SQLite does not use integer division on a value such as
       // 5::numeric. Skip the cast for values with more than the 15 digits that a REAL holds.
       case DECIMAL ->
-          Volatility.isVolatile(value)
-              ? volatileDecimal(converted(value, type))
+          Volatility.hasSideEffect(value)
+              ? decimalEvaluatedOnce(converted(value, type))
               : Template.fill(
-                  "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",
-                  converted(value, type));
+                  "CASE WHEN ?2 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?2 END",
+                  converted(value, type),
+                  Volatility.repeatable(converted(value, type)));
       case TIMESTAMP ->
           textOf(value) != null && DateTimes.hasZone(textOf(value))
               ? DateTimes.timestamp(declaration, textOf(value))
@@ -60,10 +61,9 @@ final class Casts {
   }
 
   /** Casts to REAL without a test. A sequence's number fails rather than lose digits. */
-  private static SqlNode volatileDecimal(SqlNode value) throws InvalidStatementException {
+  private static SqlNode decimalEvaluatedOnce(SqlNode value) throws InvalidStatementException {
     ColumnType below1e15 = ColumnType.of("DECIMAL(30,15)");
-    return Nodes.cast(
-        Volatility.hasSideEffect(value) ? converted(value, below1e15) : value, SqlTypeName.REAL);
+    return Nodes.cast(converted(value, below1e15), SqlTypeName.REAL);
   }
 
   private static SqlNode other(SqlCall cast, String declaration) throws UntranslatableException {
@@ -72,9 +72,12 @@ final class Casts {
       // The class Intervals translates this cast together with the enclosing date arithmetic.
       case "INTERVAL" -> cast;
       case "JSON", "JSONB" ->
-          Volatility.isVolatile(value)
+          Volatility.hasSideEffect(value)
               ? Nodes.call("json", value)
-              : Template.fill("CASE WHEN \"json\"(?1) IS NOT NULL THEN ?1 END", value);
+              : Template.fill(
+                  "CASE WHEN \"json\"(?2) IS NOT NULL THEN ?1 END",
+                  value,
+                  Volatility.repeatable(value));
       case "BYTEA", "BLOB", "BINARY", "VARBINARY" ->
           Template.fill(
               "CASE WHEN substr(?1, 1, 2) = '\\x' THEN coalesce(unhex(substr(?1, 3)),"

@@ -44,6 +44,7 @@ final class ParenthesesTest {
             "<>",
             "LIKE",
             "NOT LIKE",
+            "GLOB",
             "IS DISTINCT FROM",
             "IS NOT DISTINCT FROM",
             "AND",

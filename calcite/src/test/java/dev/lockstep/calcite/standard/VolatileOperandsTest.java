@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,7 @@ final class VolatileOperandsTest {
     for (String tenCharacters :
         List.of(
             "lpad(CAST(# AS text), 10, '0')",
+            "lpad(CAST(round(#::numeric, 2) AS text), 10)",
             "left(gen_random_uuid(), 10)",
             "left(gen_random_uuid(), -26)",
             "lpad(lower(hex(randomblob(2))), 10, 'xy')",
@@ -137,6 +139,14 @@ final class VolatileOperandsTest {
               StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("0AL01"))
           .hasMessageContaining("store the operand in a column first");
     }
+  }
+
+  @Test
+  void castsOfRandomValuesKeepTheirDigitsAndBlanks() throws Exception {
+    open(false);
+    assertThat(run("SELECT (9007199254740993 + random() % 1)::numeric"))
+        .containsExactly("9007199254740993");
+    assertThat(run("SELECT ('[ ' || (random() % 1) || ']')::json")).containsExactly("[ 0]");
   }
 
   /** Executes SQL and returns the first column of its result. */

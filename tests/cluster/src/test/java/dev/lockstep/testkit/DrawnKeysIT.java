@@ -13,6 +13,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Open transactions with generated keys, as one thread of an application can have them. */
 @Timeout(600)
@@ -56,13 +58,17 @@ final class DrawnKeysIT {
     }
   }
 
-  @Test
-  void replaceWithABoundNullPassesTheKeysOfOpenTransactions() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replaceWithABoundNullPassesTheKeysOfOpenTransactions(boolean standard) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       cluster.awaitLeader(PATIENCE);
       try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
           Connection single = DriverManager.getConnection(cluster.jdbcUrl());
           Statement statement = single.createStatement()) {
+        if (standard) {
+          statement.execute("ALTER DATABASE SET sql_mode = standard");
+        }
         statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT)");
         statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
         first.setAutoCommit(false);
