@@ -60,7 +60,9 @@ final class Casts {
     };
   }
 
-  /** Casts to REAL without a test. A sequence's number fails rather than lose digits. */
+  /**
+   * Casts a value such as {@code nextval('s')} to REAL. Fails if it has more than 15 whole digits.
+   */
   private static SqlNode decimalEvaluatedOnce(SqlNode value) throws InvalidStatementException {
     ColumnType below1e15 = ColumnType.of("DECIMAL(30,15)");
     return Nodes.cast(converted(value, below1e15), SqlTypeName.REAL);

@@ -1,6 +1,7 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.Collections;
@@ -107,7 +108,7 @@ final class Volatility {
   }
 
   private static boolean changesState(String function) {
-    return function.equals("nextval") || function.endsWith("lock");
+    return Set.of("nextval", LockFunction.LOCK, LockFunction.UNLOCK).contains(function);
   }
 
   private static boolean isRandomDigits(SqlNode node) {

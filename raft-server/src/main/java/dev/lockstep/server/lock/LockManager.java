@@ -196,10 +196,10 @@ public final class LockManager {
     revokeOverdue(blocker -> true);
   }
 
-  private void revokeOverdue(Predicate<LockOwner> from) {
+  private void revokeOverdue(Predicate<LockOwner> blockers) {
     for (LockRequest request : List.copyOf(queue)) {
       if (request.conflict != null
-          && from.test(request.conflict.blocker())
+          && blockers.test(request.conflict.blocker())
           && isRevocable(request, request.conflict)) {
         examine(request);
       }

@@ -67,7 +67,8 @@ public final class KeyedInsert {
 
   /**
    * Rewrites an INSERT to take its generated primary key as a parameter. Returns null if that is
-   * impossible, for example because the statement inserts several rows or supplies its own key.
+   * impossible, for example because the statement inserts several rows or has a key other than NULL
+   * or a parameter.
    *
    * @param columns the columns for which the statement supplies values
    */
