@@ -54,22 +54,10 @@ public final class Statements {
     try {
       Plan plan = Plan.of(execute, analyses, Plan.Purpose.AUTOCOMMIT);
       checkExplained(plan);
-      Plan.Statement insert = drawingInsert(plan);
-      return insert != null && database.analyzer().rowAccessIfKnown(insert.analyzed()) == null
-          ? null
-          : plan;
+      return plan;
     } catch (RefusedException e) {
       return null;
     }
-  }
-
-  /**
-   * Returns the plan's INSERT if the leader, instead of SQLite, may have to generate its primary
-   * keys. That is the case if the plan is a single INSERT and keys are currently reserved for other
-   * writers. Otherwise returns null.
-   */
-  private Plan.Statement drawingInsert(Plan plan) {
-    return database.transactions().keys().isEmpty() ? null : plan.soleInsert();
   }
 
   /** Analyzes, authorizes and plans a request. Blocks. */
@@ -81,13 +69,7 @@ public final class Statements {
           if (!fresh) {
             checkExplained(plan);
           }
-          Plan.Statement insert = drawingInsert(plan);
-          if (insert != null) {
-            // Analyze now which rows the INSERT accesses, so that the result is cached. The code
-            // that proposes the write to the Raft log needs that result, and must not block to
-            // compute it.
-            database.analyzer().rowAccess(insert.analyzed());
-          }
+
           ModeAnswers.attach(request, plan);
           return plan;
         });

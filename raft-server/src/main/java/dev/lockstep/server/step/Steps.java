@@ -252,7 +252,7 @@ public final class Steps {
     if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
       return false;
     }
-    KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).exactInsert();
+    KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
     return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
   }
 
@@ -266,7 +266,7 @@ public final class Steps {
       throws SQLException {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert =
-        only == null ? null : database.analyzer().rowAccess(only.analyzed()).exactInsert();
+        only == null ? null : database.analyzer().rowAccess(only.analyzed()).keyedInsert();
     return insert == null ? null : new KeyedStep(commands.get(0), insert, given);
   }
 

@@ -627,8 +627,10 @@ public final class ActiveTransaction {
   /**
    * Runs an autocommit write inside this transaction, to check that the write finishes before it is
    * proposed to the log. Other writes are kept out of the log meanwhile. Takes no row locks.
+   *
+   * @param finalForm supplies the statements to run, once other writes are kept out
    */
-  CommandResult tryOut(List<StatementCommand> write)
+  CommandResult tryOut(List<StatementCommand> write, Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
     session.becomeLong();
@@ -636,7 +638,7 @@ public final class ActiveTransaction {
       committer.holdLog(write);
       NewStep step =
           new NewStep(
-              StepRanges.of(write, sql -> StatementRanges.OPAQUE),
+              StepRanges.of(finalForm.get(), sql -> StatementRanges.OPAQUE),
               0,
               false,
               new LargeResult(null),

@@ -20,8 +20,13 @@ import java.util.function.BooleanSupplier;
 /**
  * Runs an autocommit write under a time limit on the leader's latest state, and rolls it back. This
  * shows whether the write is short enough to enter the log, where it can no longer be cancelled.
+ *
+ * @param result the write's result if the verdict is {@code SHORT}, otherwise null
  */
-public final class DryRun {
+public record DryRun(Verdict verdict, CommandResult result) {
+  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null);
+  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null);
+
   /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
 
@@ -56,19 +61,17 @@ public final class DryRun {
     WRITER_BUSY
   }
 
-  private DryRun() {}
-
   /**
    * Runs the write and rolls it back. Blocks for a fraction of a second at most.
    *
    * @throws TransactionLostException if this node cannot run the write
    */
-  public static Verdict of(TransactionRegistry registry, ExecuteCommand write, ValueLimit limit)
+  public static DryRun of(TransactionRegistry registry, ExecuteCommand write, ValueLimit limit)
       throws TransactionLostException {
     TransactionContext context = registry.context();
     WriterAccess access = context.writer;
     if (!access.lock().tryLockBriefly(BlockingBudget.SHORT_MILLIS)) {
-      return Verdict.WRITER_BUSY;
+      return BUSY;
     }
     try {
       if (access.connection() == null) {
@@ -87,7 +90,7 @@ public final class DryRun {
     }
   }
 
-  private static Verdict run(TransactionContext context, ExecuteCommand write, ValueLimit limit)
+  private static DryRun run(TransactionContext context, ExecuteCommand write, ValueLimit limit)
       throws SQLException {
     WriterAccess access = context.writer;
     SqliteWriter writer = access.connection().writer();
@@ -112,7 +115,7 @@ public final class DryRun {
     } catch (TransactionAbortedException e) {
       result = e.result();
     } catch (Interrupted e) {
-      return Verdict.LONG;
+      return TIMED_OUT;
     } catch (SQLException e) {
       return longIfInterrupted(e, e);
     } catch (ReplicaFault e) {
@@ -123,21 +126,21 @@ public final class DryRun {
       access.rollback();
     }
     if (result == ValueLimit.EXCEEDED) {
-      return Verdict.TOO_LARGE;
+      return new DryRun(Verdict.TOO_LARGE, null);
     }
-    return timeIsOver.getAsBoolean() ? Verdict.LONG : Verdict.SHORT;
+    return timeIsOver.getAsBoolean() ? TIMED_OUT : new DryRun(Verdict.SHORT, result);
   }
 
   /**
-   * Returns {@code LONG} if {@code cause} is an SQLite interrupt, and otherwise throws {@code
+   * Returns {@code TIMED_OUT} if {@code cause} is an SQLite interrupt, and otherwise throws {@code
    * failure}. A dry run is interrupted when it takes too long. That interrupt may hit an internal
    * statement before or after the write, instead of the write itself.
    */
-  private static <E extends Exception> Verdict longIfInterrupted(Throwable cause, E failure)
+  private static <E extends Exception> DryRun longIfInterrupted(Throwable cause, E failure)
       throws E {
     if (cause instanceof SQLException sql
         && SqlErrors.classify(sql).kind() == SqlFailure.Kind.INTERRUPTED) {
-      return Verdict.LONG;
+      return TIMED_OUT;
     }
     throw failure;
   }

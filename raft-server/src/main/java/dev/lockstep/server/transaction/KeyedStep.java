@@ -98,6 +98,6 @@ public final class KeyedStep {
 
   private List<StatementCommand> withKeys(long first) {
     List<Object[]> rows = insert.withKeys(command.call().parameterRows(), first);
-    return List.of(command.withCall(new StatementCall(insert.exact(), rows)));
+    return List.of(command.withCall(new StatementCall(insert.sql(), rows)));
   }
 }

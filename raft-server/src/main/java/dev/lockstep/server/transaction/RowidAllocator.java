@@ -104,7 +104,7 @@ public final class RowidAllocator {
    * Allocates consecutive keys for an autocommit insert. Returns the first key, or 0 if SQLite
    * should assign the keys.
    */
-  public synchronized long draw(String table, int count) {
+  public synchronized long draw(String table, long count) {
     Counter counter = counters.get(table);
     if (counter == null) {
       return 0;

@@ -7,7 +7,8 @@ import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlState;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Tries out a long autocommit write on the leader before proposing it to the Raft log. The trial
@@ -31,8 +32,9 @@ public final class WriteTrial implements AutoCloseable {
           TransactionLimits.RESULT_BYTES_MAX);
 
   private final TransactionContext context;
-  private final ExecuteCommand command;
+
   private final ActiveTransaction transaction;
+  private ExecuteCommand command;
   private CommandResult result;
   private boolean proposed;
 
@@ -65,13 +67,14 @@ public final class WriteTrial implements AutoCloseable {
   /**
    * Runs the write while other writes are kept out of the log. Blocks.
    *
+   * @param finish returns the write's final form; called when transactions can no longer write
    * @return the write's result; a failure with SQLSTATE 57014 if it was cancelled or blocked other
    *     writes for too long
    * @throws TransactionLostException if this node is no longer the leader, or has failed
    */
-  public CommandResult run() throws TransactionLostException {
+  public CommandResult run(UnaryOperator<ExecuteCommand> finish) throws TransactionLostException {
     try {
-      result = runWhenFree();
+      result = runWhenFree(finish);
     } catch (TransactionLostException e) {
       result =
           switch (e.state()) {
@@ -92,10 +95,17 @@ public final class WriteTrial implements AutoCloseable {
     return result;
   }
 
-  private CommandResult runWhenFree() throws TransactionLostException {
+  private CommandResult runWhenFree(UnaryOperator<ExecuteCommand> finish)
+      throws TransactionLostException {
+    ExecuteCommand original = command;
     while (true) {
       try {
-        return transaction.tryOut(command.statements());
+        return transaction.tryOut(
+            original.statements(),
+            () -> {
+              command = finish.apply(original);
+              return command.statements();
+            });
       } catch (LockWaitException wait) {
         wait.outcome().join();
         transaction.state().check();
@@ -131,11 +141,9 @@ public final class WriteTrial implements AutoCloseable {
    * {@code random()}. With other values, a recursive query that ended in the trial run might loop
    * forever.
    *
-   * @param proposer receives the final command and its encoding, and returns whether the log
-   *     accepted it
+   * @param proposer receives the command's log entry, and returns whether the log accepted it
    */
-  public void propose(BiPredicate<ExecuteCommand, byte[]> proposer)
-      throws TransactionLostException {
+  public void propose(Predicate<byte[]> proposer) throws TransactionLostException {
     long operationsMax =
         Math.max(
             OperationBudget.untried(command), OperationBudget.afterTrial(transaction.operations()));
@@ -150,7 +158,7 @@ public final class WriteTrial implements AutoCloseable {
             tried.encode(),
             makesIndex(command) ? result : null,
             entry -> {
-              proposed = proposer.test(tried, entry);
+              proposed = proposer.test(entry);
               return proposed;
             });
   }

@@ -61,6 +61,7 @@ final class LongWrites {
   private final ServedDatabase database;
   private final Proposals proposals;
 
+  private final KeyFloors floors;
   private final Followers followers;
   private final ThreadPoolExecutor thread;
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
@@ -76,10 +77,11 @@ final class LongWrites {
    */
   private boolean followersLag;
 
-  LongWrites(ServedDatabase database, Proposals proposals, Followers followers) {
+  LongWrites(ServedDatabase database, Proposals proposals, KeyFloors floors, Followers followers) {
     this.database = database;
     this.proposals = proposals;
 
+    this.floors = floors;
     this.followers = followers;
     this.thread =
         new ThreadPoolExecutor(
@@ -298,7 +300,7 @@ final class LongWrites {
       QueryMemoryGuard.Query memory = database.queries().begin(request);
       CommandResult result;
       try {
-        result = trial.run();
+        result = trial.run(write -> floors.apply(floors.find(plan, true), write));
       } finally {
         memory.end();
         watch.cancel(false);
@@ -317,10 +319,10 @@ final class LongWrites {
         followersLag = true;
       }
       trial.propose(
-          (tried, entry) ->
+          entry ->
               request.outcome().claim()
                   && proposals.propose(
-                      request, entry, new LongWrite(tried, refusals, trials + 1, plan, trial)));
+                      request, entry, new LongWrite(command, refusals, trials + 1, plan, trial)));
       return null;
     }
   }

@@ -2,6 +2,7 @@ package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ValueLimit;
@@ -14,6 +15,8 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DryRun;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.program.StatementCost.Loops;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decides how an autocommit write is checked before it enters the log. Replicas cannot cancel an
@@ -83,13 +86,13 @@ final class WriteScreening {
 
   private boolean passesDryRun(Request request, Plan plan, ExecuteCommand write)
       throws RefusedException {
-    DryRun.Verdict verdict = dryRun(plan, write);
+    DryRun.Verdict verdict = dryRun(plan, write).verdict();
     while (verdict == DryRun.Verdict.WRITER_BUSY) {
       LogFailure failure = request.await(holds.passBarrier(write.session()));
       if (failure != null) {
         throw new RefusedException(database.failureOfRead(failure));
       }
-      verdict = dryRun(plan, write);
+      verdict = dryRun(plan, write).verdict();
     }
     if (verdict == DryRun.Verdict.TOO_LARGE) {
       throw new RefusedException(Failures.failure(ValueLimit.EXCEEDED));
@@ -97,12 +100,42 @@ final class WriteScreening {
     return verdict == DryRun.Verdict.SHORT;
   }
 
-  private DryRun.Verdict dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
+  /**
+   * Counts the keys that each INSERT … SELECT of a short write generates. Returns null if that
+   * takes long, so that the write must go through {@link LongWrites}: with a floor, an INSERT reads
+   * all its rows, even if it then fails at the first.
+   */
+  List<KeyFloors.Insert> countKeys(Plan plan, ExecuteCommand write, List<KeyFloors.Insert> inserts)
+      throws RefusedException {
+    if (inserts.isEmpty() || isPlain(plan)) {
+      return inserts;
+    }
+    List<KeyFloors.Insert> counted = new ArrayList<>();
+    for (KeyFloors.Insert insert : inserts) {
+      long keys = insert.keys();
+      if (insert.floored().keylessRows() != null) {
+        // The rows may depend on earlier statements of the write, which only a trial includes.
+        if (insert.index() > 0) {
+          return null;
+        }
+        DryRun run = dryRun(plan, insert.keylessRows(write));
+        if (run.verdict() != DryRun.Verdict.SHORT
+            || !(run.result() instanceof CommandResult.Executed rows)) {
+          return null;
+        }
+        keys = rows.results().get(0).rows().batch().rowCount();
+      }
+      counted.add(new KeyFloors.Insert(insert.index(), insert.floored(), keys));
+    }
+    return counted;
+  }
+
+  private DryRun dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
     try {
       // Postpone the test run of this write while a long transaction blocks the log. That
       // transaction commits first, and its changes may alter how long this write takes.
       return holds.isHeld()
-          ? DryRun.Verdict.WRITER_BUSY
+          ? DryRun.BUSY
           : DryRun.of(database.transactions(), write, limitOf(plan));
     } catch (TransactionLostException e) {
       Failure failure = Failures.of(e, database.topology());

@@ -98,7 +98,7 @@ final class FeedCaptureTest {
       }
       seen.add(analyzer.ranges(sql).reads(List.of()).toString());
       seen.add(analyzer.ranges(sql).coarseChanges(List.of()).toString());
-      seen.add(analyzer.rowAccess(cluster.analyze(sql)).exactInsert() != null);
+      seen.add(analyzer.rowAccess(cluster.analyze(sql)).keyedInsert() != null);
     }
     return seen;
   }

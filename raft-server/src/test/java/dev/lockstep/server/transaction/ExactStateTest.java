@@ -37,7 +37,7 @@ final class ExactStateTest extends TransactionFixture {
   void logStaysHeldBetweenTheTrialOfAWriteAndItsProposal() throws Exception {
     ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
     try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
-      assertThat(trial.run()).isInstanceOf(Executed.class);
+      assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
 
       cluster.pass(100);
       hold.poll.run();
@@ -52,10 +52,10 @@ final class ExactStateTest extends TransactionFixture {
     ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
     List<byte[]> proposed = new ArrayList<>();
     try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
-      assertThat(trial.run()).isInstanceOf(Executed.class);
+      assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
       hold.close();
 
-      assertLost("40001", () -> trial.propose((tried, entry) -> proposed.add(entry)));
+      assertLost("40001", () -> trial.propose(entry -> proposed.add(entry)));
     }
     assertThat(proposed).isEmpty();
   }

@@ -46,7 +46,7 @@ final class WriteTrialTest {
 
       Waiter proposal;
       try (WriteTrial trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0)) {
-        assertThat(trial.run()).isInstanceOf(Executed.class);
+        assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
         proposal = propose(cluster, trial);
       }
 
@@ -76,7 +76,7 @@ final class WriteTrialTest {
           TestReplica.execute(
               alice, cluster.nextSequence(alice), "CREATE UNIQUE INDEX by_value ON t(v)");
       trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0);
-      assertThat(trial.run()).isInstanceOf(Executed.class);
+      assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
     }
 
     void propose() throws TransactionLostException {
@@ -94,7 +94,7 @@ final class WriteTrialTest {
       throws TransactionLostException {
     Waiter[] proposal = new Waiter[1];
     trial.propose(
-        (tried, entry) -> {
+        entry -> {
           proposal[0] =
               new Waiter(entry) {
                 @Override

@@ -1,7 +1,9 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.RequiredRights;
@@ -46,11 +48,15 @@ final class AnalysisCache {
     final AtomicLong characters = new AtomicLong();
   }
 
+  /** The cached rewriting of a statement; {@code insert} is null if it cannot be rewritten. */
+  record Floored(FlooredInsert insert) {}
+
   private record Halves(Half young, Half old) {}
 
   private final int schemaVersion;
   private final ConcurrentHashMap<String, RequiredRights> required = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, RowAccess> rowAccesses = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Floored> floored = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, TableUse> tableUses = new ConcurrentHashMap<>();
   private final DescriptionCache descriptions = new DescriptionCache();
   private final AtomicReference<Halves> halves =
@@ -96,6 +102,20 @@ final class AnalysisCache {
       rowAccesses.clear();
     }
     rowAccesses.put(statement, access);
+  }
+
+  /** Returns the cached rewriting of a statement, or null. */
+  Floored floored(String statement) {
+    return floored.get(statement);
+  }
+
+  void putFloored(String statement, FlooredInsert insert) {
+    if (floored.size() >= ROW_ACCESSES_MAX) {
+      floored.clear();
+    }
+    if (statement.length() <= RowAccesses.CHARACTERS_MAX) {
+      floored.put(statement, new Floored(insert));
+    }
   }
 
   /** Returns the cached table usage of a statement, or null. */

@@ -10,6 +10,7 @@ import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
 import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.Schema;
@@ -159,6 +160,29 @@ final class AnalysisConnection implements AutoCloseable {
         // The schema has changed since the statement was analysed. The compile error is reported
         // when the statement runs.
         return RowAccess.UNKNOWN;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
+  /**
+   * Rewrites an INSERT to take a floor for its generated keys. Returns null if that is impossible,
+   * or if the current schema version differs from the given version.
+   */
+  FlooredInsert floored(AnalyzedStatement statement, int schemaVersion) throws SQLException {
+    begin.execute();
+    try {
+      if (readSchema() != schemaVersion) {
+        return null;
+      }
+      connection.prepareStatement(statement.sql()).close();
+      boolean readsSession = statement.usesLastInsertRowid() || statement.usesChanges();
+      return FlooredInsert.of(statement.sql(), readsSession, schema());
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return null;
       }
       throw e;
     } finally {

@@ -6,6 +6,7 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
@@ -172,6 +173,38 @@ public final class StatementAnalyzer implements AutoCloseable {
     }
     present.putRowAccess(statement.sql(), access);
     return access;
+  }
+
+  /** Whether the result of {@link #floored} is cached. Does not block. */
+  public boolean knowsFloored(AnalyzedStatement statement) {
+    return cache.floored(statement.sql()) != null;
+  }
+
+  /**
+   * Returns and caches the INSERT, rewritten to take a floor for its generated keys. Returns null
+   * if the statement cannot be rewritten.
+   *
+   * @param mayBlock false to return null on a cache miss
+   * @throws SQLException a fault of this node
+   */
+  public FlooredInsert floored(AnalyzedStatement statement, boolean mayBlock) throws SQLException {
+    AnalysisCache present = cache;
+    AnalysisCache.Floored known = present.floored(statement.sql());
+    if (known != null || !mayBlock) {
+      return known == null ? null : known.insert();
+    }
+    FlooredInsert insert;
+    try {
+      insert =
+          pool.use(
+              statement.sql().length(),
+              Cancellation.ENDLESS,
+              connection -> connection.floored(statement, present.schemaVersion()));
+    } catch (StatementException tooMuchToAnalyse) {
+      return null;
+    }
+    present.putFloored(statement.sql(), insert);
+    return insert;
   }
 
   /** Returns the statement's key ranges if cached, or null. Safe on event loops. */

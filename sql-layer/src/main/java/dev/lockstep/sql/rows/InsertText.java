@@ -4,80 +4,97 @@ import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** A parsed INSERT … VALUES statement, which must be known to compile. Names are in lower case. */
+/**
+ * A parsed INSERT or REPLACE, which must be known to compile. It consists of a head that names the
+ * table and columns, a source (VALUES or a query), and a tail (ON CONFLICT and RETURNING). Names
+ * are in lower case.
+ */
 final class InsertText {
-  private static final Set<String> NOT_SIMPLE =
-      Set.of("select", "union", "intersect", "except", "rowid", "oid", "_rowid_");
+  private static final Set<String> ROWID_NAMES = Set.of("rowid", "oid", "_rowid_");
 
   /**
    * One of the comma-separated expressions in a row of the INSERT's VALUES clause.
    *
    * @param token the index of its first token
+   * @param end the index after its last token
    * @param sequence the sequence name if the value is a {@code nextval()} call, otherwise null
    */
-  record Value(int token, boolean isNull, boolean isParameter, String sequence) {}
+  record Value(int token, int end, boolean isNull, boolean isNumber, String sequence) {}
 
-  /**
-   * An INSERT statement, split at the position where a new parameter will be added.
-   *
-   * @param before the SQL before the new parameter
-   * @param behind the SQL after the new parameter
-   * @param parameter the new parameter's 0-based index
-   */
-  record Gap(String before, String behind, int parameter) {}
+  /** An INSERT statement, split at the position where a key will be added. */
+  record Gap(String before, String behind) {}
 
   private final String sql;
   private final List<SqlToken> tokens;
+  private final int verb;
 
   String table;
 
   /** The INSERT's column list, or null if it has none. */
   List<String> columns;
 
+  /** The rows of the VALUES clause; empty if the source is a query. */
   final List<List<Value>> rows = new ArrayList<>();
 
   /** Whether the statement has conflict handling: REPLACE, INSERT OR or ON CONFLICT. */
   boolean resolvesConflicts;
 
-  /**
-   * The index in {@code tokens} at which the INSERT's column list ends. The next field does the
-   * same for the VALUES clause.
-   */
-  private int endOfColumns;
+  /** The token indexes of the source's outermost SELECT and VALUES keywords. */
+  final List<Integer> branches = new ArrayList<>();
 
-  private int endOfRows;
+  private int startOfSource;
+  private int startOfTail;
 
-  private InsertText(String sql) {
-    this.sql = sql;
-    this.tokens = SqlTokens.of(sql);
+  private InsertText(StatementShape shape) {
+    sql = shape.sql();
+    tokens = shape.tokens();
+    verb = shape.verb();
   }
 
-  /**
-   * Parses an INSERT … VALUES. Returns null for other statements, and for those with a subquery,
-   * numbered or named parameters, or a reference to the rowid.
-   */
+  /** Parses an INSERT or REPLACE. Returns null for other statements. */
   static InsertText of(String sql) {
-    InsertText text = new InsertText(sql);
-    return text.isSimple() && text.parse() ? text : null;
+    StatementShape shape = StatementShape.of(sql);
+    InsertText text = new InsertText(shape);
+    if (!text.is(text.verb, "insert") && !text.is(text.verb, "replace")) {
+      return null;
+    }
+    text.parseHead();
+    text.parseSource(shape.endsOfParentheses());
+    return text;
   }
 
-  private boolean isSimple() {
+  /**
+   * Whether this is an INSERT … VALUES without subqueries, numbered or named parameters, or a
+   * reference to the rowid.
+   */
+  boolean isSimple() {
     for (int i = 0; i < tokens.size(); i++) {
       boolean numbered = tokens.get(i).type() == SqlToken.Type.VARIABLE && !is(i, "?");
-      if (NOT_SIMPLE.contains(name(i)) || numbered || (is(i, "in") && !is(i + 1, "("))) {
+
+      if (ROWID_NAMES.contains(name(i)) || numbered) {
         return false;
       }
     }
-    return is(0, "insert") || is(0, "replace");
+    return verb == 0 && !hasQuery();
   }
 
-  private boolean parse() {
-    resolvesConflicts = is(0, "replace") || is(1, "or");
-    int i = is(1, "or") ? 4 : 2;
+  /** Whether the source is a query, or the statement has a subquery. */
+  boolean hasQuery() {
+    return rows.isEmpty()
+        || IntStream.range(0, tokens.size())
+            .anyMatch(i -> is(i, "select") || (is(i, "in") && !is(i + 1, "(")));
+  }
+
+  private void parseHead() {
+    resolvesConflicts = is(verb, "replace") || is(verb + 1, "or");
+    int i = verb + (is(verb + 1, "or") ? 4 : 2);
     i += is(i + 1, ".") ? 2 : 0;
     table = name(i++);
     i += is(i, "as") ? 2 : 0;
@@ -86,76 +103,136 @@ final class InsertText {
       for (; !is(i, ")"); i += 2) {
         columns.add(name(i + 1));
       }
-      endOfColumns = i++;
+      i++;
     }
-    if (is(i, "default")) {
-      columns = List.of();
-      rows.add(List.of());
-      endOfRows = i + 1;
-      return true;
-    } else if (!is(i, "values")) {
-      return false;
-    }
-    do {
-      endOfRows = parseRow(i + 1);
-      i = endOfRows + 1;
-    } while (is(i, ","));
-    resolvesConflicts |= is(i, "on");
-    return true;
+    startOfSource = i;
   }
 
-  /** Parses one VALUES row and returns the index of its closing parenthesis. */
-  private int parseRow(int parenthesis) {
+  private void parseSource(int[] closing) {
+    int i = startOfSource;
+    for (; i < tokens.size() && !startsTail(i); i = after(i, closing)) {
+      if (is(i, "select") || is(i, "values")) {
+        branches.add(i);
+      }
+    }
+    startOfTail = i;
+    resolvesConflicts |= is(i, "on");
+    if (is(startOfSource, "default")) {
+      columns = List.of();
+      rows.add(List.of());
+    } else if (branches.size() == 1 && is(branches.get(0), "values")) {
+      for (int row = branches.get(0) + 1; row < startOfTail; row = closing[row] + 2) {
+        rows.add(parseRow(row, closing));
+      }
+    }
+  }
+
+  private boolean startsTail(int i) {
+    return is(i, "returning")
+        || is(i, ";")
+        || (is(i, "on") && is(i + 1, "conflict") && (is(i + 2, "(") || is(i + 2, "do")));
+  }
+
+  private List<Value> parseRow(int parenthesis, int[] closing) {
     List<Value> row = new ArrayList<>();
     int first = parenthesis + 1;
-    int i = parenthesis;
-    int depth = 1;
-    while (depth > 0) {
-      i++;
-      depth += is(i, "(") ? 1 : is(i, ")") ? -1 : 0;
-      if (depth == 0 || (depth == 1 && is(i, ","))) {
-        boolean isNull = i == first + 1 && is(first, "null");
-        boolean isParameter = i == first + 1 && is(first, "?");
+    for (int i = first; i <= closing[parenthesis]; i = after(i, closing)) {
+      if (i == closing[parenthesis] || is(i, ",")) {
+        boolean alone = i == first + 1;
         row.add(
             new Value(
-                first, isNull, isParameter, NextValueFunction.calledAt(sql, tokens, first, i)));
+                first,
+                i,
+                alone && is(first, "null"),
+                alone && tokens.get(first).type() == SqlToken.Type.NUMBER,
+                NextValueFunction.calledAt(sql, tokens, first, i)));
         first = i + 1;
       }
     }
-    rows.add(row);
-    return i;
+    return row;
+  }
+
+  /** Returns the index of the next token at the same depth of parentheses. */
+  private int after(int token, int[] closing) {
+    return (is(token, "(") ? closing[token] : token) + 1;
+  }
+
+  /** Returns the WITH clause that precedes the INSERT, or an empty string. */
+  String with() {
+    return text(0, verb);
+  }
+
+  String head() {
+    return text(0, startOfSource);
+  }
+
+  /** Returns the head with one more column at the end of its column list. */
+  String headWith(String column) {
+    return (columns.isEmpty() ? head() + "(" : text(0, startOfSource - 1) + ", ")
+        + Table.quoted(column)
+        + ") ";
+  }
+
+  String tail() {
+    return text(startOfTail, tokens.size());
+  }
+
+  /**
+   * Returns the source as a query whose columns have no affinity, so that storing its rows in a
+   * temporary table converts no value. Returns null for a compound query that begins with VALUES.
+   */
+  String sourceWithoutAffinity(int width) {
+    int first = branches.get(0);
+    String with = text(startOfSource, first);
+    if (!rows.isEmpty()) {
+      return rows.stream()
+          .map(row -> row.stream().map(this::withoutAffinity).collect(Collectors.joining(",")))
+          .collect(Collectors.joining("),(", with + "VALUES (", ")"));
+    }
+    if (is(first, "values")) {
+      return null;
+    }
+    // A compound query takes its affinities from its first branch, and BLOB converts nothing. A
+    // simple query becomes a subquery, because its ORDER BY may be invalid in a compound one.
+    String query = text(first, startOfTail);
+    return with
+        + "SELECT CAST(0 AS BLOB)"
+        + ", CAST(0 AS BLOB)".repeat(width - 1)
+        + " WHERE 0 UNION ALL "
+        + (branches.size() == 1 ? "SELECT * FROM (" + query + ")" : query);
+  }
+
+  private String withoutAffinity(Value value) {
+    return value.end() == value.token() + 1 ? text(value) : "+(" + text(value) + ")";
   }
 
   /** Adds a column to a single-row INSERT and splits the SQL where the column's value belongs. */
   Gap gapFor(String column) {
-    SqlToken end = tokens.get(endOfRows);
-    if (columns.isEmpty()) {
-      String head = sql.substring(0, tokens.get(endOfRows - 1).start());
-      return new Gap(
-          head + "(" + Table.quoted(column) + ") VALUES (", ")" + sql.substring(end.end()), 0);
-    }
-    int columnsEnd = tokens.get(endOfColumns).start();
-    return new Gap(
-        sql.substring(0, columnsEnd)
-            + ", "
-            + Table.quoted(column)
-            + sql.substring(columnsEnd, end.start())
-            + ", ",
-        sql.substring(end.start()),
-        parametersBefore(endOfRows));
+    String values = columns.isEmpty() ? "VALUES (" : text(startOfSource, startOfTail - 1) + ", ";
+    return new Gap(headWith(column) + values, ") " + tail());
   }
 
-  /** Splits the SQL around a single-token value, so that a parameter can replace the value. */
+  /** Removes a value from the SQL, and splits the SQL where the value was. */
   Gap gapAt(Value value) {
-    return new Gap(
-        sql.substring(0, tokens.get(value.token()).start()),
-        sql.substring(tokens.get(value.token() + 1).start()),
-        parametersBefore(value.token()));
+    return new Gap(text(0, value.token()), text(value.end(), tokens.size()));
   }
 
-  private int parametersBefore(int token) {
-    return (int)
-        tokens.stream().limit(token).filter(each -> each.type() == SqlToken.Type.VARIABLE).count();
+  String text(Value value) {
+    return text(value.token(), value.end());
+  }
+
+  /** Returns the SQL from one token up to another, without a comment that ends the statement. */
+  private String text(int from, int to) {
+    return sql.substring(offset(from), offset(to));
+  }
+
+  private int offset(int token) {
+    return token < tokens.size() ? tokens.get(token).start() : tokens.get(token - 1).end();
+  }
+
+  /** Returns the 1-based parameter number of each token, or 0 for a token that is no parameter. */
+  int[] parameterNumbers() {
+    return SqlTokens.parameterNumbers(sql, tokens);
   }
 
   private boolean is(int token, String word) {

@@ -18,13 +18,4 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers) {
   public RowAccess {
     numbers = Map.copyOf(numbers);
   }
-
-  /**
-   * Returns a version of the INSERT that takes the generated primary key as a parameter, for use in
-   * a transaction. Returns null if there is no such version. Also returns null for statements such
-   * as upserts and REPLACE, which could overwrite another writer's row with that key.
-   */
-  public KeyedInsert exactInsert() {
-    return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;
-  }
 }

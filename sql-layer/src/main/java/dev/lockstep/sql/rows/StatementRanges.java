@@ -93,7 +93,7 @@ public final class StatementRanges {
    * @throws SQLException if the statement does not compile, or the database fails
    */
   public static StatementRanges of(String sql, Schema schema) throws SQLException {
-    String exact = KeyedInsert.exactFormOf(sql);
+    String exact = FlooredInsert.exactFormOf(sql);
     List<Instruction> code = Instruction.explain(schema.connection(), exact == null ? sql : exact);
     if (isOpaque(code, schema)) {
       return OPAQUE;
@@ -116,9 +116,9 @@ public final class StatementRanges {
   }
 
   /**
-   * Corrects the analysis of a {@link KeyedInsert#atLeast} statement. The analysis assumes that the
-   * new row's rowid equals the key parameter, but the statement may choose a greater one. This
-   * method extends the written range to all greater rowids.
+   * Corrects the analysis of a single-row {@link FlooredInsert}. The analysis assumes that the new
+   * row's rowid equals the key parameter, but the statement may choose a greater one. This method
+   * extends the written range to all greater rowids.
    */
   private void allowGreaterRowid() {
     for (RowWrite write : writes) {

@@ -1,7 +1,10 @@
 package dev.lockstep.sql.text;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Cuts a text into tokens by the rules of SQLite's {@code tokenize.c}. */
 public final class SqlTokens {
@@ -178,6 +181,36 @@ public final class SqlTokens {
     while (position < text.length() && part.test(text.charAt(position))) {
       position++;
     }
+  }
+
+  /**
+   * Returns the number that SQLite gives each parameter among the tokens, and 0 for other tokens.
+   */
+  public static int[] parameterNumbers(String text, List<SqlToken> tokens) {
+    int[] numbers = new int[tokens.size()];
+    Map<String, Integer> named = new HashMap<>();
+    int greatest = 0;
+    for (int i = 0; i < numbers.length; i++) {
+      SqlToken token = tokens.get(i);
+      if (token.type() == SqlToken.Type.VARIABLE) {
+        String name = text.substring(token.start(), token.end());
+        int next = greatest + 1;
+        if (name.equals("?")) {
+          numbers[i] = next;
+        } else if (name.startsWith("?")) {
+          numbers[i] = Integer.parseInt(name.substring(1));
+        } else {
+          numbers[i] = named.computeIfAbsent(name, added -> next);
+        }
+        greatest = Math.max(greatest, numbers[i]);
+      }
+    }
+    return numbers;
+  }
+
+  /** Returns the greatest parameter number in the text. */
+  public static int parameterCount(String text) {
+    return Arrays.stream(parameterNumbers(text, of(text))).max().orElse(0);
   }
 
   private static boolean isDigit(int c) {

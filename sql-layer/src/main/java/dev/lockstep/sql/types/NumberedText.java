@@ -3,9 +3,7 @@ package dev.lockstep.sql.types;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A statement with explicitly numbered parameters such as {@code ?1}, so that its parts can be
@@ -23,23 +21,12 @@ public record NumberedText(String text, List<SqlToken> tokens) {
   /** Numbers the parameters among the given tokens of a text. */
   public static NumberedText of(String sql, List<SqlToken> tokens) {
     StringBuilder out = new StringBuilder(sql.length() + 16);
-    Map<String, Integer> numbers = new HashMap<>();
-    int greatest = 0;
+    int[] numbers = SqlTokens.parameterNumbers(sql, tokens);
     int written = 0;
-    for (SqlToken token : tokens) {
+    for (int i = 0; i < numbers.length; i++) {
+      SqlToken token = tokens.get(i);
       if (token.type() == SqlToken.Type.VARIABLE) {
-        String name = sql.substring(token.start(), token.end());
-        int number;
-        if (name.equals("?")) {
-          number = greatest + 1;
-        } else if (name.startsWith("?")) {
-          number = Integer.parseInt(name.substring(1));
-        } else {
-          int next = greatest + 1;
-          number = numbers.computeIfAbsent(name, added -> next);
-        }
-        greatest = Math.max(greatest, number);
-        out.append(sql, written, token.start()).append('?').append(number).append(' ');
+        out.append(sql, written, token.start()).append('?').append(numbers[i]).append(' ');
         written = token.end();
       }
     }

@@ -64,11 +64,14 @@ class RowAccessTest {
     KeyedInsert insert = access(sql).keyedInsert();
     long next = Stepping.queryLong(database.writer.prepare(insert.greatestKey())) + 1;
 
+    FlooredInsert.Call atNext = floored(sql).call(own.rows(), next);
+    FlooredInsert.Call below = floored(sql).call(own.rows(), next - 1);
+
     for (Call same :
         List.of(
-            new Call(insert.exact(), insert.withKeys(own.rows(), next)),
-            new Call(insert.atLeast(), insert.withKeys(own.rows(), next)),
-            new Call(insert.atLeast(), insert.withKeys(own.rows(), next - 1)))) {
+            new Call(insert.sql(), insert.withKeys(own.rows(), next)),
+            new Call(atNext.sql(), atNext.parameterRows()),
+            new Call(below.sql(), below.parameterRows()))) {
       assertThat(outcome(same, insert.table())).isEqualTo(outcome(own, insert.table()));
       assertThat(database.ranges(same).reads(same.rows()))
           .isNotEmpty()
@@ -87,12 +90,13 @@ class RowAccessTest {
       })
   void upsertTakesAKeyOnlyAsALowerBound(String sql) throws Exception {
     Call own = Call.of(sql);
-    KeyedInsert insert = access(sql).keyedInsert();
-    long next = Stepping.queryLong(database.writer.prepare(insert.greatestKey())) + 1;
+    FlooredInsert insert = floored(sql);
+    long next = insert.table().equals("sale") ? 6 : 4;
 
-    assertThat(access(sql).exactInsert()).isNull();
+    assertThat(access(sql).keyedInsert()).isNull();
     for (long key = 1; key <= next; key++) {
-      Call keyed = new Call(insert.atLeast(), insert.withKeys(own.rows(), key));
+      FlooredInsert.Call call = insert.call(own.rows(), key);
+      Call keyed = new Call(call.sql(), call.parameterRows());
       assertThat(outcome(keyed, insert.table())).isEqualTo(outcome(own, insert.table()));
     }
   }
@@ -104,6 +108,7 @@ class RowAccessTest {
         "INSERT INTO sale (note) VALUES (?1)",
         "INSERT INTO sale (note) SELECT 1",
         "INSERT INTO sale (id) VALUES (7)",
+        "INSERT INTO sale (id) VALUES (?)",
         "INSERT INTO sale (rowid) VALUES (7)",
         "INSERT INTO sale (id, id) VALUES (NULL, 7)",
         "INSERT INTO refund (product) VALUES (1)",
@@ -116,28 +121,14 @@ class RowAccessTest {
   }
 
   @Test
-  void boundKeyIsDrawnOnlyIfItIsNullInEveryRow() throws Exception {
-    String sql = "REPLACE INTO sale (note, id, buyer) VALUES (?, ?, ?)";
-    Object[] generated = {"a", null, "b"};
-    Object[] given = {null, 1L, null};
-    Call own = new Call(sql, List.of(generated, generated));
-    KeyedInsert insert = access(sql).keyedInsert();
-    long next = Stepping.queryLong(database.writer.prepare(insert.greatestKey())) + 1;
-
-    assertThat(access(sql).exactInsert()).isNull();
-    assertThat(insert.generatesKeysFor(own.rows())).isTrue();
-    assertThat(insert.generatesKeysFor(List.of(generated, given))).isFalse();
-    for (long key = 1; key <= next; key++) {
-      Call keyed = new Call(insert.atLeast(), insert.withKeys(own.rows(), key));
-      assertThat(outcome(keyed, "sale")).isEqualTo(outcome(own, "sale"));
-    }
-  }
-
-  @Test
   void numbersAreCountedInValuesAndDefaults() throws Exception {
     assertThat(access("INSERT INTO ticket (note) VALUES (nextval('t')), (1)").numbers())
         .isEqualTo(Map.of("s", 2L, "t", 1L));
     assertThat(access("INSERT INTO ticket VALUES (1, 1)").numbers()).isEmpty();
+  }
+
+  private static FlooredInsert floored(String sql) throws Exception {
+    return database.analyzer.floored(database.analyzer.analyze(sql).statements().get(0), true);
   }
 
   private static RowAccess access(String sql) throws Exception {

@@ -209,8 +209,10 @@ class StatementRangesTest {
               .analyzer
               .rowAccess(database.analyzer.analyze(sql).statements().get(0))
               .keyedInsert();
-      Call exact = Call.of(insert.exact(), 20);
-      Call atLeast = Call.of(insert.atLeast(), 20);
+      Call exact = Call.of(insert.sql(), 20);
+      FlooredInsert floored =
+          database.analyzer.floored(database.analyzer.analyze(sql).statements().get(0), true);
+      Call atLeast = Call.of(floored.call(Call.of(sql).rows(), 20).sql(), 20);
 
       assertThat(shown(database.ranges(exact).reads(exact.rows()))).isEqualTo(table + "(id=20)");
       assertThat(shown(database.ranges(atLeast).reads(exact.rows()))).isEqualTo(table + "(id=20)");

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -10,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 final class DrawnKeysIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final List<String> WRITES =
+      List.of(
+          "REPLACE INTO sale (buyer) VALUES ('a'), ('b')",
+          "INSERT INTO sale (buyer) VALUES ('a'), ('c') ON CONFLICT (buyer) DO NOTHING RETURNING"
+              + " id",
+          "REPLACE INTO sale SELECT NULL, 'd' || buyer FROM line ORDER BY sale DESC",
+          "WITH RECURSIVE i(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM i WHERE n < 2) INSERT INTO"
+              + " sale (buyer) SELECT 'e' || n FROM i",
+          "REPLACE INTO sale (buyer) VALUES ('f'); REPLACE INTO sale (buyer) SELECT 'g' ||"
+              + " min(buyer) FROM line",
+          "REPLACE INTO sale (buyer) VALUES ('h')" + ", ('h')".repeat(2_000));
 
   @TempDir Path directory;
 
@@ -81,6 +95,46 @@ final class DrawnKeysIT {
             statement.executeQuery("SELECT group_concat(id || buyer, ' ' ORDER BY id) FROM sale")) {
           rows.next();
           assertThat(rows.getString(1)).isEqualTo("1a 2b 7c");
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void writesOfSeveralRowsPassTheKeysOfOpenTransactions(boolean standard) throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+      cluster.awaitLeader(PATIENCE);
+      try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection single = DriverManager.getConnection(cluster.jdbcUrl());
+          Statement statement = single.createStatement();
+          PreparedStatement batch = single.prepareStatement("REPLACE INTO sale VALUES (?, ?)")) {
+        if (standard) {
+          statement.execute("ALTER DATABASE SET sql_mode = standard");
+        }
+        statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT UNIQUE)");
+        statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
+        first.setAutoCommit(false);
+
+        for (int i = 0; i < WRITES.size(); i++) {
+          order(first, "" + i);
+          statement.execute(WRITES.get(i));
+          assertThatCode(first::commit).as(WRITES.get(i)).doesNotThrowAnyException();
+        }
+        order(first, "last");
+        for (int i = 0; i < 1_500; i++) {
+          batch.setObject(1, i % 2 == 0 ? 0 : null);
+          batch.setString(2, i % 2 == 0 ? "given" : "generated");
+          batch.addBatch();
+        }
+        batch.executeBatch();
+        first.commit();
+
+        try (ResultSet rows =
+            statement.executeQuery("SELECT group_concat(buyer, ' ' ORDER BY id) FROM sale")) {
+          rows.next();
+          assertThat(rows.getString(1))
+              .isEqualTo("given 0 a b 1 c 2 d1 d0 3 e1 e2 4 f g0 5 h last generated");
         }
       }
     }

@@ -1,0 +1,143 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.RowidAllocator;
+import dev.lockstep.sql.rows.FlooredInsert;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementKind;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps autocommit writes from generating the primary keys that open transactions have drawn. Each
+ * INSERT into a table with such keys becomes a {@link FlooredInsert}. Thread-safe.
+ */
+final class KeyFloors {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyFloors.class);
+
+  /**
+   * An INSERT that needs a floor.
+   *
+   * @param index the statement's position in its write
+   * @param keys how many keys to reserve, so that transactions draw greater ones until the INSERT
+   *     is applied
+   */
+  record Insert(int index, FlooredInsert floored, long keys) {
+    /** Returns a command that yields one row for each key that this INSERT … SELECT generates. */
+    ExecuteCommand keylessRows(ExecuteCommand write) {
+      StatementCommand insert = write.statements().get(index);
+      return write.withStatements(
+          List.of(
+              new StatementCommand(
+                  new StatementCall(floored.keylessRows(), insert.call().parameterRows()),
+                  StatementCommand.Kind.QUERY,
+                  StatementCommand.Rows.RESULT,
+                  0,
+                  insert.zone())));
+    }
+  }
+
+  private final ServedDatabase database;
+  private final RowidAllocator keys;
+
+  KeyFloors(ServedDatabase database) {
+    this.database = database;
+    this.keys = database.transactions().keys();
+  }
+
+  /** Whether {@link #find} can do without blocking, because all analyses are cached. */
+  boolean areKnown(Plan plan) {
+    return keys.isEmpty()
+        || plan.statements().stream()
+            .allMatch(
+                each -> !mayNeedFloor(each) || database.analyzer().knowsFloored(each.analyzed()));
+  }
+
+  private boolean mayNeedFloor(Plan.Statement statement) {
+    AnalyzedStatement analyzed = statement.analyzed();
+    // The analysis names the table of every INSERT except one with RETURNING.
+    return analyzed.insertTarget() != null
+        ? keys.has(SqlNames.lower(analyzed.insertTarget().table()))
+        : analyzed.kind() == StatementKind.DML && analyzed.returnsRows();
+  }
+
+  /**
+   * Returns the plan's INSERTs that need a floor. Those after DDL are left out, because they will
+   * run under another schema.
+   *
+   * @param mayBlock false on an event loop
+   */
+  List<Insert> find(Plan plan, boolean mayBlock) {
+    if (keys.isEmpty()) {
+      return List.of();
+    }
+    List<Insert> inserts = new ArrayList<>();
+    for (int i = 0; i < plan.statements().size(); i++) {
+      Plan.Statement statement = plan.statements().get(i);
+      if (statement.analyzed().kind() == StatementKind.DDL) {
+        break;
+      }
+      FlooredInsert floored = mayNeedFloor(statement) ? analyze(statement, mayBlock) : null;
+      if (floored != null && keys.has(floored.table())) {
+        long count = floored.keysFor(statement.call().parameterRows());
+        if (count > 0) {
+          inserts.add(new Insert(i, floored, count));
+        }
+      }
+    }
+    return inserts;
+  }
+
+  private FlooredInsert analyze(Plan.Statement statement, boolean mayBlock) {
+    try {
+      return database.analyzer().floored(statement.analyzed(), mayBlock);
+    } catch (SQLException e) {
+      LOG.warn("Cannot analyse an INSERT, which may now take the key of an open transaction", e);
+      return null;
+    }
+  }
+
+  /**
+   * Reserves keys for the INSERTs, and returns the write with their floors. Returns the write
+   * unchanged if the floors would make it too large for the log.
+   */
+  ExecuteCommand apply(List<Insert> inserts, ExecuteCommand write) {
+    if (inserts.isEmpty()) {
+      return write;
+    }
+    List<StatementCommand> statements = new ArrayList<>(write.statements());
+    for (Insert insert : inserts) {
+      long floor = keys.draw(insert.floored().table(), insert.keys());
+      if (floor > 0) {
+        StatementCommand statement = statements.get(insert.index());
+        FlooredInsert.Call call = insert.floored().call(statement.call().parameterRows(), floor);
+        statements.set(
+            insert.index(),
+            statement.withCall(new StatementCall(call.sql(), call.parameterRows())));
+      }
+    }
+    ExecuteCommand floored = write.withStatements(statements);
+    return fits(floored) ? floored : write;
+  }
+
+  private boolean fits(ExecuteCommand write) {
+    try {
+      // A trial run adds a budget to the entry, so measure the entry with the largest budget.
+      int bytes = write.withOperationsMax(Long.MAX_VALUE).encode().length;
+      return bytes <= database.limits().writeBytesMax()
+          && (bytes <= Command.FORMAT_1_BYTES_MAX || database.replica().format() > 1);
+    } catch (ProtocolException | OutOfMemoryError tooLarge) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.rows.InsertText.Gap;
+import dev.lockstep.sql.rows.InsertText.Value;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * An INSERT that is rewritten to generate no INTEGER PRIMARY KEY below a given floor, so that it
+ * skips the keys of open transactions. Immutable.
+ *
+ * <p>The floor applies only if it is greater than all keys in the table; otherwise the key is NULL,
+ * and SQLite generates it as usual. So an upsert or REPLACE never overwrites a row because of the
+ * floor. A single row takes the floor as its key. Several rows are first stored in a temporary
+ * table, and then numbered from the floor on.
+ */
+public final class FlooredInsert {
+  private static final String ROWS = "lockstep_new_rows";
+
+  /** The most parameters that a statement in the log may have. */
+  private static final int PARAMETERS_MAX = 32_766;
+
+  /** Keys are not counted on from a given key above this one, because they could overflow. */
+  private static final long GIVEN_KEY_MAX = 1L << 62;
+
+  /** Matches the key of a single row that has no key of its own, which alone uses the alias k. */
+  private static final Pattern SOLE_KEY =
+      Pattern.compile(
+          "\\(SELECT k FROM \\(SELECT \\? AS k\\) WHERE k > (max\\()?"
+              + "\\(SELECT ifnull\\(max\\((?:`[^`]*+`)++\\), 0\\) FROM main\\.(?:`[^`]*+`)++\\)"
+              + "(, \\(SELECT [^']{1,120}(?:'[^']*+')++\\)\\))?\\)");
+
+  /** The rewritten INSERT with its rows of parameters. */
+  public record Call(String sql, List<Object[]> parameterRows) {}
+
+  private final String table;
+
+  /** The rewritten SQL, split where the floor belongs. */
+  private final Gap gap;
+
+  /** The rewritten SQL with a parameter for the floor, or null if no parameter can be added. */
+  private final String parameterized;
+
+  /** The 0-based index of the floor's parameter. */
+  private final int parameter;
+
+  /** The 0-based indexes of the parameters that are keys of rows. */
+  private final List<Integer> boundKeys = new ArrayList<>();
+
+  /** The number of other rows whose key may be generated. A SELECT counts as one row. */
+  private final int unboundKeys;
+
+  private final String keylessRows;
+
+  private FlooredInsert(ParsedInsert insert, Gap gap, int parameters, String keylessRows) {
+    this.table = insert.table().name;
+    this.gap = gap;
+    this.keylessRows = keylessRows;
+    unboundKeys = findKeys(insert);
+    // A new parameter must not disturb those behind it. They either all move up by one, or all
+    // have fixed numbers.
+    List<String> behind =
+        SqlTokens.of(gap.behind()).stream()
+            .filter(token -> token.type() == SqlToken.Type.VARIABLE)
+            .map(token -> gap.behind().substring(token.start(), token.end()))
+            .toList();
+    boolean move = behind.stream().allMatch("?"::equals);
+    boolean stay = behind.stream().allMatch(name -> name.matches("\\?\\d+"));
+    parameter = move ? parameters - behind.size() : parameters;
+    parameterized =
+        (move || stay) && parameters < PARAMETERS_MAX
+            ? gap.before() + (move ? "?" : "?" + (parameters + 1)) + gap.behind()
+            : null;
+  }
+
+  /** Fills {@link #boundKeys}, and returns the value for {@link #unboundKeys}. */
+  private int findKeys(ParsedInsert insert) {
+    InsertText text = insert.text();
+    if (text.rows.isEmpty() || insert.keyPlace() < 0) {
+      return Math.max(text.rows.size(), text.branches.size());
+    }
+    int[] numbers = text.parameterNumbers();
+    int unbound = 0;
+    for (List<Value> row : text.rows) {
+      Value key = row.get(insert.keyPlace());
+      if (key.end() == key.token() + 1 && numbers[key.token()] > 0) {
+        boundKeys.add(numbers[key.token()] - 1);
+      } else if (!key.isNumber()) {
+        unbound++;
+      }
+    }
+    return unbound;
+  }
+
+  /**
+   * Rewrites a statement that is known to compile. Returns null if it is no INSERT into a table
+   * with an INTEGER PRIMARY KEY, or if rewriting could change more than its generated keys.
+   *
+   * @param readsSession whether it calls a function like {@code last_insert_rowid()}, whose value
+   *     changes from row to row
+   * @throws SQLException also if the rewritten statement exceeds a limit of SQLite
+   */
+  public static FlooredInsert of(String sql, boolean readsSession, Schema schema)
+      throws SQLException {
+    InsertText text = InsertText.of(sql);
+    ParsedInsert insert = text == null ? null : ParsedInsert.of(text, schema);
+    if (insert == null || !insert.hasRowidKey()) {
+      return null;
+    }
+    int parameters = SqlTokens.parameterCount(sql);
+    FlooredInsert floored;
+    if (text.rows.size() == 1) {
+      floored = new FlooredInsert(insert, ofOneRow(insert), parameters, null);
+    } else {
+      String source = text.sourceWithoutAffinity(insert.given().size());
+      if (source == null
+          || readsSession
+          || SqlNames.lower(sql).contains(ROWS)
+          || mayStoreOtherKeys(insert, schema)) {
+        return null;
+      }
+      floored = ofRows(insert, source, parameters);
+    }
+    schema.connection().prepareStatement(floored.withLiteral(0)).close();
+    return floored;
+  }
+
+  private static Gap ofOneRow(ParsedInsert insert) {
+    Gap key = insert.keyGap();
+    if (insert.omitsKey()) {
+      return withFloor(insert, key.before(), "k", key.behind());
+    }
+    String given = insert.text().text(insert.keyOfFirstRow());
+    return withFloor(insert, key.before() + "ifnull(" + given + ", ", "f", ")" + key.behind());
+  }
+
+  private static FlooredInsert ofRows(ParsedInsert insert, String source, int parameters) {
+    InsertText text = insert.text();
+    int width = insert.given().size();
+    boolean given = insert.keyPlace() >= 0;
+    int place = given ? insert.keyPlace() : width;
+    List<String> names = IntStream.range(0, width).mapToObj(i -> "c" + i).toList();
+    String rows =
+        " WITH %s(%s) AS MATERIALIZED (%s)".formatted(ROWS, String.join(", ", names), source);
+    String key = given ? names.get(place) : "NULL";
+
+    StringBuilder before =
+        new StringBuilder(given ? text.head() : text.headWith(insert.table().rowidName));
+    before.append(rows).append(" SELECT ");
+    names.stream().limit(place).forEach(name -> before.append(name).append(", "));
+    StringBuilder behind = new StringBuilder();
+    if (given) {
+      // Generated keys begin above the given ones, so that no row replaces another.
+      before.append("ifnull(" + key + ", max(");
+      behind.append(
+          ", (SELECT g + 1 FROM (SELECT ifnull(max(CAST(" + key + " + 0 AS INTEGER)), 0)");
+      behind.append(" AS g FROM " + ROWS + ") WHERE g < " + GIVEN_KEY_MAX + "))");
+      behind.append(" + sum(" + key + " IS NULL) OVER (ROWS UNBOUNDED PRECEDING) - 1)");
+    } else {
+      behind.append(" + row_number() OVER () - 1");
+    }
+    names.stream().skip(place + 1L).forEach(name -> behind.append(", ").append(name));
+    behind.append(" FROM " + ROWS + " WHERE 1 ").append(text.tail());
+
+    // The query mentions the last parameter, so that it takes as many values as the INSERT.
+    String last = parameters == 0 ? "0" : "?" + parameters;
+    String keylessRows =
+        "%s SELECT NULL FROM (%s SELECT %s FROM %s WHERE %s IS NULL)"
+            .formatted(text.with(), rows, last, ROWS, key);
+    return new FlooredInsert(
+        insert,
+        withFloor(insert, before.toString(), "f", behind.toString()),
+        parameters,
+        text.hasQuery() ? keylessRows : null);
+  }
+
+  /** Adds a subquery that yields the floor if it exceeds all keys in the table, or else NULL. */
+  private static Gap withFloor(ParsedInsert insert, String before, String alias, String behind) {
+    return new Gap(
+        before + "(SELECT " + alias + " FROM (SELECT ",
+        " AS " + alias + ") WHERE " + alias + " > " + insert.greatestKey() + ")" + behind);
+  }
+
+  /**
+   * Whether resolving a conflict may store a row under a key that is meant for a later row. An
+   * upsert can change a key, and a foreign key action can fire a trigger that inserts a row.
+   */
+  private static boolean mayStoreOtherKeys(ParsedInsert insert, Schema schema) throws SQLException {
+    InsertText text = insert.text();
+    if (!text.resolvesConflicts) {
+      return false;
+    }
+    String oneRow = " VALUES (NULL" + ", NULL".repeat(insert.given().size() - 1) + ") ";
+    List<RowWrite> stores =
+        StatementRanges.of(text.head() + oneRow + text.tail(), schema).writes.stream()
+            .filter(
+                write -> write.kind() == RowWrite.Kind.INSERT && write.table() == insert.table())
+            .toList();
+    return stores.size() != 1 || !stores.get(0).hooked();
+  }
+
+  /**
+   * If the SQL is a rewritten INSERT of a single row without a key, returns an INSERT that stores
+   * exactly the floor as its key. Returns null for any other SQL.
+   */
+  static String exactFormOf(String sql) {
+    Matcher key = SOLE_KEY.matcher(sql);
+    return key.find() ? key.replaceFirst("?") : null;
+  }
+
+  /** Returns the table name in lower case. */
+  public String table() {
+    return table;
+  }
+
+  /** Returns how many keys the INSERT may generate, counting a SELECT as one row. */
+  public long keysFor(List<Object[]> parameterRows) {
+    long keys = (long) unboundKeys * parameterRows.size();
+    if (!boundKeys.isEmpty()) {
+      for (Object[] row : parameterRows) {
+        keys += boundKeys.stream().filter(key -> row[key] == null).count();
+      }
+    }
+    return keys;
+  }
+
+  /**
+   * Returns a query that takes the INSERT's parameters and yields a row for each generated key.
+   * Returns null if the INSERT has a single row or no query, so that {@link #keysFor} suffices.
+   */
+  public String keylessRows() {
+    return keylessRows;
+  }
+
+  /**
+   * Returns the rewritten INSERT. All executions of a batch share the floor, because SQLite counts
+   * on from the first row that is stored. The floor is a parameter where possible, so that replicas
+   * compile the statement only once.
+   */
+  public Call call(List<Object[]> parameterRows, long floor) {
+    if (parameterized == null || parameterRows.size() > KeyedInsert.ROWS_MAX) {
+      return new Call(withLiteral(floor), parameterRows);
+    }
+    return new Call(
+        parameterized,
+        parameterRows.stream().map(row -> KeyedInsert.withKey(row, parameter, floor)).toList());
+  }
+
+  private String withLiteral(long floor) {
+    return gap.before() + floor + gap.behind();
+  }
+}
