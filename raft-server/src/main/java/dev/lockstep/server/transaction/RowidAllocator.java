@@ -37,6 +37,12 @@ public final class RowidAllocator {
     long proposed;
 
     /**
+     * How many keys are allocated to autocommit inserts that are not applied yet. If another write
+     * stores greater keys first, SQLite gives these inserts the keys after the stored ones.
+     */
+    long pending;
+
+    /**
      * When an autocommit insert last ran concurrently with an open transaction that had primary
      * keys allocated in this table. {@code LINGER_NANOS} counts from this time.
      */
@@ -80,7 +86,13 @@ public final class RowidAllocator {
    */
   synchronized long draw(Object transaction, String table, long stored, int count) {
     Counter counter = counters.get(table);
-    long last = counter == null ? stored : Math.max(stored, counter.greatest(transaction));
+    if (stored >= 1L << KEY_BITS) {
+      return 0;
+    }
+    long last =
+        counter == null
+            ? stored
+            : Math.max(stored + counter.pending, counter.greatest(transaction));
     if (last < 0 || last >= (1L << KEY_BITS) - count) {
       return 0;
     }
@@ -102,7 +114,7 @@ public final class RowidAllocator {
 
   /**
    * Allocates consecutive keys for an autocommit insert. Returns the first key, or 0 if SQLite
-   * should assign the keys.
+   * should assign the keys. Call {@link #settle} afterwards.
    */
   public synchronized long draw(String table, long count) {
     Counter counter = counters.get(table);
@@ -112,8 +124,17 @@ public final class RowidAllocator {
     if (!counter.open.isEmpty()) {
       counter.metNanos = nanoTime.getAsLong();
     }
+    counter.pending += count;
     counter.proposed = counter.greatest(null) + count;
     return counter.proposed - count + 1;
+  }
+
+  /** Records that an autocommit insert with so many allocated keys was applied or has failed. */
+  public synchronized void settle(String table, long count) {
+    Counter counter = counters.get(table);
+    if (counter != null) {
+      counter.pending = Math.max(0, counter.pending - count);
+    }
   }
 
   /** Releases the keys of a transaction that has committed or rolled back. */

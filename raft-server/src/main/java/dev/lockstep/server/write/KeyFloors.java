@@ -109,7 +109,8 @@ final class KeyFloors {
 
   /**
    * Reserves keys for the INSERTs, and returns the write with their floors. Returns the write
-   * unchanged if the floors would make it too large for the log.
+   * unchanged if the floors would make it too large for the log. Call {@link #settle} when the
+   * write has ended.
    */
   ExecuteCommand apply(List<Insert> inserts, ExecuteCommand write) {
     if (inserts.isEmpty()) {
@@ -128,6 +129,23 @@ final class KeyFloors {
     }
     ExecuteCommand floored = write.withStatements(statements);
     return fits(floored) ? floored : write;
+  }
+
+  void settle(List<Insert> inserts) {
+    inserts.forEach(insert -> keys.settle(insert.floored().table(), insert.keys()));
+  }
+
+  /**
+   * Returns a long write with its floors. Its keys need not be counted, because no transaction
+   * writes until it is applied. Blocks.
+   */
+  ExecuteCommand applyToLongWrite(Plan plan, ExecuteCommand write) {
+    List<Insert> inserts = find(plan, true);
+    try {
+      return apply(inserts, write);
+    } finally {
+      settle(inserts);
+    }
   }
 
   private boolean fits(ExecuteCommand write) {

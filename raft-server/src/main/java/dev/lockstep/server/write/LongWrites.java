@@ -100,10 +100,11 @@ final class LongWrites {
    * operations, the callbacks queue it for a trial run on the leader after all.
    *
    * @param refusals answers the request if the write is not applied
+   * @param release runs when the proposal has ended in any way
    */
   PendingWrite.Proposer proposerOf(
-      ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
-    return new LongWrite(command, refusals, 0, plan, null);
+      ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals, Runnable release) {
+    return new LongWrite(command, refusals, 0, plan, release);
   }
 
   /**
@@ -127,7 +128,7 @@ final class LongWrites {
    */
   void tryFirst(
       Request request, ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
-    new LongWrite(command, refusals, 0, plan, null).returned(request);
+    new LongWrite(command, refusals, 0, plan, () -> {}).returned(request);
   }
 
   /**
@@ -163,10 +164,8 @@ final class LongWrites {
 
     private final Plan plan;
 
-    /**
-     * The leader's trial run that preceded this attempt, or null if the write has had no trial run.
-     */
-    private final WriteTrial trial;
+    /** Releases what this attempt holds until its proposal ends: a trial run, or reserved keys. */
+    private final Runnable release;
 
     /** The client's request; null until the write is queued for a trial run on the leader. */
     private volatile Request returned;
@@ -176,8 +175,8 @@ final class LongWrites {
         PendingWrite.Proposer refusals,
         int trials,
         Plan plan,
-        WriteTrial trial) {
-      this.trial = trial;
+        Runnable release) {
+      this.release = release;
       this.plan = plan;
       this.command = command;
       this.refusals = refusals;
@@ -188,27 +187,21 @@ final class LongWrites {
       return command.sequence() == sequence && command.session().equals(session);
     }
 
-    private void endTrial() {
-      if (trial != null) {
-        trial.ended();
-      }
-    }
-
     @Override
     public ServerMessage ended(ServerMessage answer) {
-      endTrial();
+      release.run();
       return answer;
     }
 
     @Override
     public void notDone(Request request, Failure why) {
-      endTrial();
+      release.run();
       refusals.notDone(request, why);
     }
 
     @Override
     public void returned(Request request, CommandResult why) {
-      endTrial();
+      release.run();
       if (why instanceof OverBudget) {
         returned(request);
       } else {
@@ -300,7 +293,7 @@ final class LongWrites {
       QueryMemoryGuard.Query memory = database.queries().begin(request);
       CommandResult result;
       try {
-        result = trial.run(write -> floors.apply(floors.find(plan, true), write));
+        result = trial.run(write -> floors.applyToLongWrite(plan, write));
       } finally {
         memory.end();
         watch.cancel(false);
@@ -322,7 +315,9 @@ final class LongWrites {
           entry ->
               request.outcome().claim()
                   && proposals.propose(
-                      request, entry, new LongWrite(command, refusals, trials + 1, plan, trial)));
+                      request,
+                      entry,
+                      new LongWrite(command, refusals, trials + 1, plan, trial::ended)));
       return null;
     }
   }

@@ -196,7 +196,8 @@ public final class Writes implements AutoCloseable {
       longWrites.tryFirst(request, command, plan, outcomes);
       return;
     }
-    PendingWrite.Proposer proposer = longWrites.proposerOf(command, plan, outcomes);
+    PendingWrite.Proposer proposer =
+        longWrites.proposerOf(command, plan, outcomes, () -> floors.settle(inserts));
     if (inserts.isEmpty()) {
       proposals.propose(request, command, proposer);
       return;

@@ -13,6 +13,18 @@ final class RowidAllocatorTest {
   @TempDir Path directory;
 
   @Test
+  void transactionLeavesRoomForPendingInsertsWhoseKeysWereOvertaken() {
+    RowidAllocator keys = new RowidAllocator(() -> 0);
+    assertThat(keys.draw(new Object(), "t", 0, 1)).isEqualTo(1);
+    assertThat(keys.draw("t", 3)).isEqualTo(2);
+
+    assertThat(keys.draw(new Object(), "t", 100, 1)).isEqualTo(104);
+    keys.settle("t", 3);
+    assertThat(keys.draw(new Object(), "t", 200, 1)).isEqualTo(201);
+    assertThat(keys.draw(new Object(), "t", Long.MAX_VALUE, 1)).isZero();
+  }
+
+  @Test
   void keysAreThoseOfSqliteAgainSoonAfterAnAutocommitInsertHasMetATransaction() {
     try (LeaderAndFollower cluster = new LeaderAndFollower(directory)) {
       RowidAllocator keys = cluster.registry().keys();
