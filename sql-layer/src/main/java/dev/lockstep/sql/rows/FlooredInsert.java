@@ -156,18 +156,22 @@ public final class FlooredInsert {
     before.append(rows).append(" SELECT ");
     names.stream().limit(place).forEach(name -> before.append(name).append(", "));
     StringBuilder behind = new StringBuilder();
+    String from = ROWS;
     if (given) {
       // Generated keys begin above the given ones, so that no row replaces another.
       before.append("ifnull(" + key + ", max(");
-      behind.append(
-          ", (SELECT g + 1 FROM (SELECT ifnull(max(CAST(" + key + " + 0 AS INTEGER)), 0)");
-      behind.append(" AS g FROM " + ROWS + ") WHERE g < " + GIVEN_KEY_MAX + "))");
+      behind.append(", CASE WHEN g < " + GIVEN_KEY_MAX + " THEN g + 1 END)");
       behind.append(" + sum(" + key + " IS NULL) OVER (ROWS UNBOUNDED PRECEDING) - 1)");
+      // The greatest given key must come from a join. For a scalar subquery next to a window
+      // function, SQLite recurses once per row of VALUES, and overflows the native stack.
+      from =
+          "(SELECT ifnull(max(CAST(%s + 0 AS INTEGER)), 0) AS g FROM %s) CROSS JOIN %s"
+              .formatted(key, ROWS, ROWS);
     } else {
       behind.append(" + row_number() OVER () - 1");
     }
     names.stream().skip(place + 1L).forEach(name -> behind.append(", ").append(name));
-    behind.append(" FROM " + ROWS + " WHERE 1 ").append(text.tail());
+    behind.append(" FROM " + from + " WHERE 1 ").append(text.tail());
 
     // The query mentions the last parameter, so that it takes as many values as the INSERT.
     String last = parameters == 0 ? "0" : "?" + parameters;

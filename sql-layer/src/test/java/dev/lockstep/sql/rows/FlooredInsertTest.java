@@ -130,6 +130,14 @@ class FlooredInsertTest {
   }
 
   @Test
+  void manyRowsDoNotOverflowTheNativeStack() throws Exception {
+    Call own = Call.of("INSERT INTO t (id, v) VALUES (NULL, 7)" + ", (NULL, 7)".repeat(30_000));
+
+    assertThat(after(floored(own, 50), "SELECT min(id), max(id) FROM t WHERE v = 7"))
+        .isEqualTo("50, 30050");
+  }
+
+  @Test
   void largeBatchKeepsItsParameters() throws Exception {
     Call own =
         new Call("INSERT INTO t (v) VALUES (?)", Collections.nCopies(1_001, new Object[] {7L}));
