@@ -37,6 +37,10 @@ public final class FlooredInsert {
               + "\\(SELECT ifnull\\(max\\((?:`[^`]*+`)++\\), 0\\) FROM main\\.(?:`[^`]*+`)++\\)"
               + "(, \\(SELECT [^']{1,120}(?:'[^']*+')++\\)\\))?\\)");
 
+  /** Matches EXPLAIN's name of a function that tells a JSON value from the same plain text. */
+  private static final Pattern READS_SUBTYPE =
+      Pattern.compile("(subtype|jsonb?_(\\w*(array|object|insert)|replace|set|quote))\\(-?\\d+\\)");
+
   /** The rewritten INSERT with its rows of parameters. */
   public record Call(String sql, List<Object[]> parameterRows) {}
 
@@ -123,6 +127,7 @@ public final class FlooredInsert {
       if (source == null
           || readsSession
           || SqlNames.lower(sql).contains(ROWS)
+          || readsJsonSubtype(insert, schema)
           || mayStoreOtherKeys(insert, schema)) {
         return null;
       }
@@ -197,17 +202,30 @@ public final class FlooredInsert {
    * upsert can change a key, and a foreign key action can fire a trigger that inserts a row.
    */
   private static boolean mayStoreOtherKeys(ParsedInsert insert, Schema schema) throws SQLException {
-    InsertText text = insert.text();
-    if (!text.resolvesConflicts) {
+    if (!insert.text().resolvesConflicts) {
       return false;
     }
-    String oneRow = " VALUES (NULL" + ", NULL".repeat(insert.given().size() - 1) + ") ";
     List<RowWrite> stores =
-        StatementRanges.of(text.head() + oneRow + text.tail(), schema).writes.stream()
+        StatementRanges.of(withRowOfNulls(insert), schema).writes.stream()
             .filter(
                 write -> write.kind() == RowWrite.Kind.INSERT && write.table() == insert.table())
             .toList();
     return stores.size() != 1 || !stores.get(0).hooked();
+  }
+
+  /**
+   * Whether an upsert, RETURNING or the table's definition builds JSON. A JSON value loses its
+   * subtype in the temporary table, so a function like {@code json_insert()} would quote it.
+   */
+  private static boolean readsJsonSubtype(ParsedInsert insert, Schema schema) throws SQLException {
+    return Instruction.explain(schema.connection(), withRowOfNulls(insert)).stream()
+        .anyMatch(each -> each.p4() != null && READS_SUBTYPE.matcher(each.p4()).matches());
+  }
+
+  /** Returns the INSERT with a trivial source, so that its bytecode shows how a row is stored. */
+  private static String withRowOfNulls(ParsedInsert insert) {
+    String row = " VALUES (NULL" + ", NULL".repeat(insert.given().size() - 1) + ") ";
+    return insert.text().head() + row + insert.text().tail();
   }
 
   /**

@@ -29,6 +29,7 @@ class FlooredInsertTest {
       CREATE TABLE "a `b'" (size AS (length(name)), name, "the id" INTEGER PRIMARY KEY AUTOINCREMENT)
       INSERT INTO "a `b'" VALUES ('gone', 9)
       DELETE FROM "a `b'"
+      CREATE TABLE wrapped (id INTEGER PRIMARY KEY, v, list AS (json_array(v)) STORED)
       CREATE TABLE parent (id INTEGER PRIMARY KEY, name UNIQUE)
       CREATE TABLE child (parent REFERENCES parent ON DELETE CASCADE)
       CREATE TRIGGER again AFTER DELETE ON child BEGIN INSERT INTO parent (name) VALUES (0); END
@@ -77,6 +78,7 @@ class FlooredInsertTest {
     REPLACE INTO t SELECT id, name, n FROM s LEFT JOIN t USING (name)
     WITH t(id) AS (VALUES (0)) REPLACE INTO t (v) SELECT id FROM t
     INSERT INTO t (v) WITH RECURSIVE i(n) AS (SELECT 1 UNION SELECT n + 1 FROM i LIMIT 3) SELECT n FROM i
+    INSERT INTO t (v) SELECT json_array(json_object('n', n)) FROM s RETURNING json_type(v)
     INSERT INTO t (v) SELECT value FROM json_each('[1, 1.0, "1"]')
     """
         .lines();
@@ -161,6 +163,9 @@ class FlooredInsertTest {
   @ValueSource(
       strings = {
         "INSERT INTO t (name) VALUES ('a'), ('c') ON CONFLICT DO UPDATE SET id = 51",
+        "INSERT INTO t (name, v) VALUES ('a', json(?)), ('c', json(?))"
+            + " ON CONFLICT DO UPDATE SET v = json_insert(v, '$[#]', excluded.v)",
+        "INSERT INTO wrapped (v) SELECT json_object('n', n) FROM s",
         "REPLACE INTO parent (name) VALUES (1), (2)",
         "INSERT INTO t (v) VALUES (1), (last_insert_rowid())",
         "INSERT INTO t (v) VALUES (1), (2) UNION SELECT 3",
