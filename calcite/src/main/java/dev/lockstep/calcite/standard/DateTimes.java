@@ -199,10 +199,13 @@ final class DateTimes {
       case "DATE" -> Template.fill("date(?1)", operand);
       case "TIME" -> Template.fill("time(?1)", operand);
       case "TIMESTAMP", "DATETIME" ->
-          Template.fill(
-              "strftime(CASE WHEN ?2 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE '%Y-%m-%d %H:%M:%S'"
-                  + " END, ?1)",
-              operand, Volatility.repeatable(operand));
+          VolatileCases.perBranch(
+              operand,
+              value ->
+                  Template.fill(
+                      "strftime(CASE WHEN ?2 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE '%Y-%m-%d"
+                          + " %H:%M:%S' END, ?1)",
+                      value, Volatility.repeatable(value)));
       default -> node;
     };
   }
@@ -297,11 +300,14 @@ final class DateTimes {
           case "SECOND" -> "%Y-%m-%d %H:%M:%S";
           default -> throw new UntranslatableException("the beginning of a " + unit);
         };
-    return Template.fill(
-        "substr(strftime('"
-            + beginning
-            + "', ?1), 1, CASE WHEN length(?2) <= 10 THEN 10 ELSE 19 END)",
+    return VolatileCases.perBranch(
         moment(from),
-        Volatility.repeatable(moment(from)));
+        value ->
+            Template.fill(
+                "substr(strftime('"
+                    + beginning
+                    + "', ?1), 1, CASE WHEN length(?2) <= 10 THEN 10 ELSE 19 END)",
+                value,
+                Volatility.repeatable(value)));
   }
 }

@@ -156,6 +156,9 @@ final class Functions {
       }
       if (operands.stream().anyMatch(Volatility::isVolatile)) {
         template = Objects.requireNonNullElse(SingleUseTemplates.of(name, operands), template);
+        if (name.startsWith("trunc") && operands.size() == 2) {
+          return SingleUseTemplates.truncate(template, operands.get(0), operands.get(1));
+        }
       }
       return Template.fill(template, operands.toArray(SqlNode[]::new));
     }

@@ -205,7 +205,10 @@ record Intervals(List<Amount> amounts) {
    * Returns an expression that adds this interval to a date, time or timestamp, or subtracts it.
    */
   SqlNode addTo(SqlNode start, boolean negative) {
-    SqlNode moment = DateTimes.moment(start);
+    return VolatileCases.perBranch(DateTimes.moment(start), moment -> shift(moment, negative));
+  }
+
+  private SqlNode shift(SqlNode moment, boolean negative) {
     List<SqlNode> arguments = new ArrayList<>();
     arguments.add(format(Volatility.repeatable(moment)));
     arguments.add(moment);

@@ -21,6 +21,7 @@ import org.apache.calcite.sql.SqlPivot;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnpivot;
 import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.fun.SqlCase;
 
 /**
  * Rewrites a syntax tree bottom-up, replacing constructs that SQLite lacks. Constructs that SQLite
@@ -89,6 +90,9 @@ final class Rewriter {
       return rewrite(duration);
     }
     DateTimes.checkArithmetic(call);
+    if (call instanceof SqlCase choice) {
+      VolatileCases.restoreOperand(choice);
+    }
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
       if (operand != null && !isName(call, i)) {

@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
@@ -43,6 +44,37 @@ final class SingleUseTemplates {
           "CAST(max(-1, min(?4, floor((((?1) - (?2)) * 1.0 * (?4)) / ((?3) - (?2)))))"
               + " AS INTEGER) + 1";
       default -> null;
+    };
+  }
+
+  /**
+   * Translates {@code trunc(value, digits)}. Large random integers keep their digits; other values
+   * use the given floating-point template.
+   */
+  static SqlNode truncate(String template, SqlNode value, SqlNode digits) {
+    if (!hasFixedType(value)) {
+      return Template.fill(template, value, digits);
+    }
+    return Template.fill(
+        "CASE WHEN typeof(?3) = 'integer' AND ?2 >= -18"
+            + " AND (?2 < 0 OR abs(?3 * pow(10, ?2)) >= 1e15) THEN ?1 / ?4 * ?4 ELSE "
+            + template
+            + " END",
+        value,
+        digits,
+        Volatility.repeatable(value),
+        Template.fill("CAST(pow(10, max(-(?1), 0)) AS BIGINT)", digits));
+  }
+
+  /** Whether one draw tells the type of the next. Products are excluded, as they often overflow. */
+  private static boolean hasFixedType(SqlNode node) {
+    if (!(node instanceof SqlCall call) || !Volatility.isVolatile(call)) {
+      return true;
+    }
+    return switch (SqlNames.lower(call.getOperator().getName())) {
+      case "random", "abs", "+", "-", "/", "%" ->
+          call.getOperandList().stream().allMatch(SingleUseTemplates::hasFixedType);
+      default -> false;
     };
   }
 

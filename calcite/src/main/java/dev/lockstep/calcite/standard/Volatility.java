@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlCase;
 
 /**
  * Keeps translations from repeating a volatile operand: one such as {@code random()}, which has a
@@ -81,6 +83,8 @@ final class Volatility {
       // SQLite computes identical aggregates once, and sorts once for identical windows.
       if (call.getOperator().equals(REPEATABLE) || GroupingSets.isAggregate(call)) {
         return Stream.empty();
+      } else if (call instanceof SqlCase choice) {
+        return volatilePartsOfCase(choice);
       } else if (call.getKind() == SqlKind.OVER) {
         return calls(call.operand(0), Volatility::varies) ? Stream.of(call) : Stream.empty();
       } else if (call.isA(SqlKind.QUERY) || varies(name(call))) {
@@ -92,6 +96,19 @@ final class Volatility {
       volatileParts(child).forEach(parts);
     }
     return parts.build();
+  }
+
+  /** Only one result of a CASE is evaluated, so a part that several results share counts once. */
+  private static Stream<SqlNode> volatilePartsOfCase(SqlCase choice) {
+    List<SqlNode> parts = new ArrayList<>(volatileParts(choice.getElseOperand()).toList());
+    for (SqlNode result : choice.getThenOperands()) {
+      List<SqlNode> ofResult = volatileParts(result).toList();
+      ofResult.forEach(parts::remove);
+      parts.addAll(ofResult);
+    }
+    volatileParts(choice.getValueOperand()).forEach(parts::add);
+    volatileParts(choice.getWhenOperands()).forEach(parts::add);
+    return parts.stream();
   }
 
   private static boolean calls(SqlNode node, Predicate<String> function) {

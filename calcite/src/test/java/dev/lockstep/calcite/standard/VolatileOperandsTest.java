@@ -48,6 +48,14 @@ final class VolatileOperandsTest {
           "DATE '2024-01-31' + nullif(#, 2) * INTERVAL '1' MONTH",
           "TIMESTAMP '2024-01-31 10:00:00' - (# - 2.5) * INTERVAL '1' HOUR",
           "TIMESTAMPADD(SECOND, #, TIMESTAMP '2024-01-31 10:00:00')",
+          "lpad(CASE # % 3 WHEN 0 THEN 'a' WHEN 1 THEN 'b' WHEN 2 THEN 'c' END, 2)",
+          "CASE left(# || 'x', 1) WHEN '2' THEN 'a' WHEN '3' THEN 'b' ELSE 'c' END",
+          "CASE WHEN # > 4 THEN DATE '2024-01-01' ELSE TIMESTAMP '2024-05-05 10:00:00' END +"
+              + " INTERVAL '1' DAY + INTERVAL '1' MONTH",
+          "date_trunc('hour', iif(# > 4, DATE '2024-01-01', TIMESTAMP '2024-05-05 10:30:00'))",
+          "CAST(CASE # WHEN 1 THEN '2024-01-01' WHEN 2 THEN '2024-05-05 10:00:00.5' END AS"
+              + " TIMESTAMP) - INTERVAL '1' DAY",
+          "iif(random() IS NULL, DATE '2024-01-01', DATE '2024-02-02') + # * INTERVAL '1' DAY",
           "lpad(left(# || 'ab', -1), 4, '0')");
 
   @TempDir Path directory;
@@ -109,6 +117,7 @@ final class VolatileOperandsTest {
             "lpad(CAST(# AS text), 10, '0')",
             "lpad(CAST(round(#::numeric, 2) AS text), 10)",
             "left(gen_random_uuid(), 10)",
+            "lpad(CAST(trunc(random(), 2) AS text), 10)",
             "left(gen_random_uuid(), -26)",
             "lpad(lower(hex(randomblob(2))), 10, 'xy')",
             "overlay(hex(randomblob(5)) PLACING '4' FROM 3)",
@@ -147,6 +156,25 @@ final class VolatileOperandsTest {
     assertThat(run("SELECT (9007199254740993 + random() % 1)::numeric"))
         .containsExactly("9007199254740993");
     assertThat(run("SELECT ('[ ' || (random() % 1) || ']')::json")).containsExactly("[ 0]");
+  }
+
+  @Test
+  void truncatedRandomIntegersKeepTheirDigits() throws Exception {
+    open(false);
+    assertThat(run("SELECT trunc(random() % 1 - 900719925474099377, id - 2) FROM t WHERE id < 4"))
+        .containsExactly("-900719925474099370", "-900719925474099377", "-900719925474099377");
+    assertThat(run("SELECT trunc(random() % 1 + 5, 2) / 2")).containsExactly("2.5");
+    assertThat(run("SELECT trunc(random() % 1 + 19.999, 2)")).containsExactly("19.99");
+  }
+
+  @Test
+  void conditionsThatAreWrittenTwiceAreEvaluatedTwice() throws Exception {
+    open(false);
+    assertThat(
+            run(
+                "INSERT INTO t (v) VALUES (CASE WHEN nextval('s') = 0 THEN 'a' WHEN nextval('s') ="
+                    + " 2 THEN chr(98) END) RETURNING v"))
+        .containsExactly("b");
   }
 
   /** Executes SQL and returns the first column of its result. */
