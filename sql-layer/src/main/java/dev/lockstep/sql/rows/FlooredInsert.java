@@ -27,6 +27,12 @@ public final class FlooredInsert {
   /** The most parameters that a statement in the log may have. */
   private static final int PARAMETERS_MAX = 32_766;
 
+  /**
+   * The most rows of a VALUES clause inside a query. After a WITH, which the rewriting adds, SQLite
+   * compiles each row as a SELECT. That can take quadratic time, or overflow the native stack.
+   */
+  private static final int NESTED_ROWS_MAX = 1_000;
+
   /** Keys are not counted on from a given key above this one, because they could overflow. */
   private static final long GIVEN_KEY_MAX = 1L << 62;
 
@@ -126,6 +132,7 @@ public final class FlooredInsert {
       String source = text.sourceWithoutAffinity(insert.given().size());
       if (source == null
           || readsSession
+          || text.mostNestedRows > NESTED_ROWS_MAX
           || SqlNames.lower(sql).contains(ROWS)
           || readsJsonSubtype(insert, schema)
           || mayStoreOtherKeys(insert, schema)) {

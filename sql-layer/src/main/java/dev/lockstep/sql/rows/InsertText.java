@@ -49,6 +49,9 @@ final class InsertText {
   /** The token indexes of the source's outermost SELECT and VALUES keywords. */
   final List<Integer> branches = new ArrayList<>();
 
+  /** The most rows in any VALUES clause other than that of {@link #rows}. */
+  int mostNestedRows;
+
   private int startOfSource;
   private int startOfTail;
 
@@ -66,7 +69,9 @@ final class InsertText {
       return null;
     }
     text.parseHead();
-    text.parseSource(shape.endsOfParentheses());
+    int[] closing = shape.endsOfParentheses();
+    text.parseSource(closing);
+    text.countNestedRows(closing);
     return text;
   }
 
@@ -123,6 +128,18 @@ final class InsertText {
     } else if (branches.size() == 1 && is(branches.get(0), "values")) {
       for (int row = branches.get(0) + 1; row < startOfTail; row = closing[row] + 2) {
         rows.add(parseRow(row, closing));
+      }
+    }
+  }
+
+  private void countNestedRows(int[] closing) {
+    for (int i = 0; i < tokens.size(); i++) {
+      if (is(i, "values") && (rows.isEmpty() || i != branches.get(0))) {
+        int count = 1;
+        for (int row = i + 1; is(closing[row] + 1, ","); row = closing[row] + 2) {
+          count++;
+        }
+        mostNestedRows = Math.max(mostNestedRows, count);
       }
     }
   }

@@ -139,6 +139,18 @@ class FlooredInsertTest {
         .isEqualTo("50, 30050");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO t (v) SELECT * FROM (VALUES (1)%s) WHERE column1 > 1",
+        "INSERT INTO t (v) SELECT row_number() OVER () IN (VALUES (1)%s)",
+        "INSERT INTO t (v) VALUES (1), (2) RETURNING v IN (VALUES (1)%s)"
+      })
+  void longValuesClauseInASubqueryLeavesTheKeysToSqlite(String sql) throws Exception {
+    assertThat(insert(sql.formatted(", (2)".repeat(999)))).isNotNull();
+    assertThat(insert(sql.formatted(", (2)".repeat(1_000)))).isNull();
+  }
+
   @Test
   void largeBatchKeepsItsParameters() throws Exception {
     Call own =
