@@ -8,7 +8,6 @@ import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -35,13 +34,6 @@ public final class FlooredInsert {
 
   /** Keys are not counted on from a given key above this one, because they could overflow. */
   private static final long GIVEN_KEY_MAX = 1L << 62;
-
-  /** Matches the key of a single row that has no key of its own, which alone uses the alias k. */
-  private static final Pattern SOLE_KEY =
-      Pattern.compile(
-          "\\(SELECT k FROM \\(SELECT \\? AS k\\) WHERE k > (max\\()?"
-              + "\\(SELECT ifnull\\(max\\((?:`[^`]*+`)++\\), 0\\) FROM main\\.(?:`[^`]*+`)++\\)"
-              + "(, \\(SELECT [^']{1,120}(?:'[^']*+')++\\)\\))?\\)");
 
   /** Matches EXPLAIN's name of a function that tells a JSON value from the same plain text. */
   private static final Pattern READS_SUBTYPE =
@@ -147,10 +139,11 @@ public final class FlooredInsert {
   private static Gap ofOneRow(ParsedInsert insert) {
     Gap key = insert.keyGap();
     if (insert.omitsKey()) {
-      return withFloor(insert, key.before(), "k", key.behind());
+      return FloorSubquery.asKey(insert, key);
     }
     String given = insert.text().text(insert.keyOfFirstRow());
-    return withFloor(insert, key.before() + "ifnull(" + given + ", ", "f", ")" + key.behind());
+    return FloorSubquery.asOperand(
+        insert, new Gap(key.before() + "ifnull(" + given + ", ", ")" + key.behind()));
   }
 
   private static FlooredInsert ofRows(ParsedInsert insert, String source, int parameters) {
@@ -192,16 +185,9 @@ public final class FlooredInsert {
             .formatted(text.with(), rows, last, ROWS, key);
     return new FlooredInsert(
         insert,
-        withFloor(insert, before.toString(), "f", behind.toString()),
+        FloorSubquery.asOperand(insert, new Gap(before.toString(), behind.toString())),
         parameters,
         text.hasQuery() ? keylessRows : null);
-  }
-
-  /** Adds a subquery that yields the floor if it exceeds all keys in the table, or else NULL. */
-  private static Gap withFloor(ParsedInsert insert, String before, String alias, String behind) {
-    return new Gap(
-        before + "(SELECT " + alias + " FROM (SELECT ",
-        " AS " + alias + ") WHERE " + alias + " > " + insert.greatestKey() + ")" + behind);
   }
 
   /**
@@ -233,15 +219,6 @@ public final class FlooredInsert {
   private static String withRowOfNulls(ParsedInsert insert) {
     String row = " VALUES (NULL" + ", NULL".repeat(insert.given().size() - 1) + ") ";
     return insert.text().head() + row + insert.text().tail();
-  }
-
-  /**
-   * If the SQL is a rewritten INSERT of a single row without a key, returns an INSERT that stores
-   * exactly the floor as its key. Returns null for any other SQL.
-   */
-  static String exactFormOf(String sql) {
-    Matcher key = SOLE_KEY.matcher(sql);
-    return key.find() ? key.replaceFirst("?") : null;
   }
 
   /** Returns the table name in lower case. */

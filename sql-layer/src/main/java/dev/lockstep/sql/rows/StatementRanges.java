@@ -93,7 +93,7 @@ public final class StatementRanges {
    * @throws SQLException if the statement does not compile, or the database fails
    */
   public static StatementRanges of(String sql, Schema schema) throws SQLException {
-    String exact = FlooredInsert.exactFormOf(sql);
+    String exact = FloorSubquery.exactFormOf(sql);
     List<Instruction> code = Instruction.explain(schema.connection(), exact == null ? sql : exact);
     if (isOpaque(code, schema)) {
       return OPAQUE;
