@@ -3,6 +3,7 @@ package dev.lockstep.sql.rows;
 import dev.lockstep.sql.rows.Scan.Between;
 import dev.lockstep.sql.rows.Scan.Condition;
 import dev.lockstep.sql.rows.Scan.Equal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,11 @@ final class Binding {
   private final Object[] parameters;
   private final Map<Term.Cell, List<Object>> cells;
   private boolean open;
+
+  /** Whether the scan has a {@link Term.PrefixBound}, and so needs a second range for blobs. */
+  private boolean hasPrefix;
+
+  private boolean prefixAsBlob;
 
   private Binding(Scan scan, Object[] parameters, Map<Term.Cell, List<Object>> cells) {
     this.scan = scan;
@@ -110,6 +116,10 @@ final class Binding {
       ranges.add(
           KeyRange.of(scan.table, boxes == null ? box : boxes.get(i), scan.columns, read && open));
     }
+    if (hasPrefix && !prefixAsBlob) {
+      prefixAsBlob = true;
+      addTo(ranges, read);
+    }
   }
 
   private boolean skipsNull(int axis) {
@@ -172,6 +182,10 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
+    if (term instanceof Term.PrefixBound bound) {
+      hasPrefix = true;
+      value = prefixAsBlob ? bound.text().getBytes(StandardCharsets.UTF_8) : bound.text();
+    }
     // If the key's value is unknown, the range covers more rows than the statement really reads.
     // Mark it as "open", which may exempt it from locking. Do not mark it if the key comes from a
     // parameter or literal, because such ranges should still be locked.

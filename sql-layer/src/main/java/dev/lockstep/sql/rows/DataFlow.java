@@ -330,10 +330,16 @@ final class DataFlow {
       case "Int64" -> new Term.Literal(op.p4() == null ? bits : Long.parseLong(op.p4()));
       case "Real" ->
           op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.UNKNOWN;
-      // A string instruction with operand P3 set is a bound of the index range for a LIKE. SQLite
-      // scans that range twice, with the bound as text and as a blob, so treat the value as
-      // unknown.
-      default -> op.p3() == 0 && op.p4() != null ? new Term.Literal(op.p4()) : Term.UNKNOWN;
+      default -> op.p4() == null ? Term.UNKNOWN : text(op);
     };
+  }
+
+  private static Term text(Instruction op) {
+    if (op.p3() == 0) {
+      return new Term.Literal(op.p4());
+    }
+    // Operand P3 marks the bound of a prefix. An upper bound may be invalid UTF-8, which Java reads
+    // with a replacement character.
+    return op.p4().contains("\uFFFD") ? Term.UNKNOWN : new Term.PrefixBound(op.p4());
   }
 }

@@ -37,6 +37,17 @@ sealed interface Term {
     }
   }
 
+  /**
+   * A bound of the index range for a LIKE or GLOB prefix. SQLite scans that range twice, with the
+   * bound as text and as a blob, so the term has no single value.
+   */
+  record PrefixBound(String text) implements Term {
+    @Override
+    public Object value(Object[] parameters, Object cell) {
+      return SqliteValues.UNKNOWN;
+    }
+  }
+
   /** The result of a function or an operator. */
   record Computed(boolean nullable) implements Term {
     @Override

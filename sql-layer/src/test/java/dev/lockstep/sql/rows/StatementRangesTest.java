@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.rows.ChangeCapture.Effects;
 import dev.lockstep.sql.rows.Database.Call;
 import dev.lockstep.sql.statement.RowLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -198,6 +199,27 @@ class StatementRangesTest {
   void statementBeyondRowsIsOpaque(String sql) throws SQLException {
     assertThat(database.analyzer.ranges(sql).isOpaque()).isTrue();
     assertThat(reads(sql)).containsExactly(KeyRange.EVERYTHING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "person, mail, LIKE 'Ca%'",
+    "person, mail, LIKE 'ca_%' ORDER BY mail DESC",
+    "setting, name, GLOB 'ca*'"
+  })
+  void literalPrefixReadsItsTextsAndBlobs(String table, String column, String condition)
+      throws SQLException {
+    List<KeyRange> reads =
+        reads("SELECT * FROM %s WHERE %s %s".formatted(table, column, condition));
+
+    for (String text : List.of("cat", "Bat", "cb", "z")) {
+      for (Object value : List.of(text, text.getBytes(StandardCharsets.UTF_8))) {
+        Call insert = Call.of("INSERT INTO %s (%s) VALUES (?)".formatted(table, column), value);
+        assertThat(Database.overlap(reads, database.effects(insert, true).changes()))
+            .as("%s", insert)
+            .isEqualTo(text.equals("cat"));
+      }
+    }
   }
 
   @Test
