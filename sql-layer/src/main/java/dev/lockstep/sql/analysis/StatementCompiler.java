@@ -21,6 +21,7 @@ import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.rules.WindowRules;
 import dev.lockstep.sql.standard.StandardSql;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
@@ -157,6 +158,7 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape typed = StatementShape.of(sql);
+    WindowRules.check(typed);
     WaitParser waiting = WaitParser.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));

@@ -71,7 +71,7 @@ final class InsertText {
     text.parseHead();
     int[] closing = shape.endsOfParentheses();
     text.parseSource(closing);
-    text.countNestedRows(closing);
+    text.countNestedRows(shape, closing);
     return text;
   }
 
@@ -132,14 +132,10 @@ final class InsertText {
     }
   }
 
-  private void countNestedRows(int[] closing) {
+  private void countNestedRows(StatementShape shape, int[] closing) {
     for (int i = 0; i < tokens.size(); i++) {
       if (is(i, "values") && (rows.isEmpty() || i != branches.get(0))) {
-        int count = 1;
-        for (int row = i + 1; is(closing[row] + 1, ","); row = closing[row] + 2) {
-          count++;
-        }
-        mostNestedRows = Math.max(mostNestedRows, count);
+        mostNestedRows = Math.max(mostNestedRows, shape.rowsOfValues(i, closing));
       }
     }
   }

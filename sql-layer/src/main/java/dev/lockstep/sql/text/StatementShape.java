@@ -113,4 +113,19 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
     }
     return ends;
   }
+
+  /**
+   * Counts the rows of the VALUES clause that begins at the given token.
+   *
+   * @param ends the result of {@link #endsOfParentheses}
+   */
+  public int rowsOfValues(int keyword, int[] ends) {
+    int rows = 0;
+    for (int i = keyword;
+        (i == keyword || isSymbol(i, ',')) && isSymbol(i + 1, '(');
+        i = ends[i + 1] + 1) {
+      rows++;
+    }
+    return rows;
+  }
 }

@@ -1,0 +1,87 @@
+package dev.lockstep.sql.rules;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.StatementShape;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Refuses statements that would crash SQLite's compiler. In a SELECT with a window function, the
+ * compiler recurses once for each row of VALUES that a subquery among the results or sort keys
+ * reads. Too many rows overflow the native stack, which ends the process.
+ */
+public final class WindowRules {
+  /** The most rows that fit safely in a stack of 1 MiB, the JVM's default. */
+  static final int ROWS_MAX = 10_000;
+
+  /** What has been read of one SELECT. */
+  private static final class Select {
+    final int depth;
+    boolean inResultsOrSortKeys = true;
+    boolean hasWindow;
+    boolean hasSubquery;
+
+    Select(int depth) {
+      this.depth = depth;
+    }
+  }
+
+  private WindowRules() {}
+
+  public static void check(StatementShape shape) throws StatementException {
+    if (shape.tokens().size() > ROWS_MAX
+        && mostRows(shape) > ROWS_MAX
+        && hasSubqueryBesideWindow(shape)) {
+      throw Refusal.of(
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "VALUES may have at most "
+              + ROWS_MAX
+              + " rows if a SELECT computes both a window function and a subquery; move the"
+              + " subquery into FROM");
+    }
+  }
+
+  private static int mostRows(StatementShape shape) {
+    int[] closing = shape.endsOfParentheses();
+    int most = 0;
+    for (int i = 0; i < closing.length; i++) {
+      if (shape.word(i).equals("VALUES")) {
+        most = Math.max(most, shape.rowsOfValues(i, closing));
+      }
+    }
+    return most;
+  }
+
+  private static boolean hasSubqueryBesideWindow(StatementShape shape) {
+    Deque<Select> open = new ArrayDeque<>();
+    int depth = 0;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      String word = shape.word(i);
+      boolean begins = word.equals("SELECT") || word.equals("VALUES");
+      depth += shape.isSymbol(i, '(') ? 1 : shape.isSymbol(i, ')') ? -1 : 0;
+      if (!open.isEmpty() && open.peek().depth > (begins ? depth - 1 : depth)) {
+        open.pop();
+      }
+      Select select = open.peek();
+      if (select != null) {
+        boolean inTable = word.equals("IN") && !shape.isSymbol(i + 1, '(');
+        select.hasSubquery |= select.inResultsOrSortKeys && (begins || inTable);
+        select.hasWindow |= word.equals("OVER");
+        if (select.hasSubquery && select.hasWindow) {
+          return true;
+        }
+        if (select.depth == depth) {
+          select.inResultsOrSortKeys &=
+              !word.equals("FROM") || shape.word(i - 1).equals("DISTINCT");
+          select.inResultsOrSortKeys |= word.equals("ORDER");
+        }
+      }
+      if (begins) {
+        open.push(new Select(depth));
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.lockstep.sql.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class WindowRulesTest {
+  private static final int ROWS_THAT_OVERFLOW = 30_000;
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT (SELECT max(a) FROM r), row_number() OVER () FROM t",
+        "SELECT rank() OVER (), b IS DISTINCT FROM 1, b IN r FROM t",
+        "INSERT INTO t SELECT rank() OVER () FROM t ORDER BY (SELECT max(a) FROM r)"
+      })
+  void subqueryBesideAWindowFunctionLimitsTheRows(String sql) throws Exception {
+    assertThat(analyze(WindowRules.ROWS_MAX, sql)).isOne();
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(ROWS_THAT_OVERFLOW, sql))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT m, row_number() OVER () FROM (SELECT max(a) AS m FROM r), t",
+        "SELECT rank() OVER () FROM t WHERE b IN (SELECT a FROM r)",
+        "SELECT rank() OVER w FROM t WINDOW w AS (ORDER BY b IN r)",
+        "SELECT rank() OVER () FROM t UNION ALL SELECT (SELECT max(a) FROM r)"
+      })
+  void subqueryElsewhereMayReadMoreRows(String sql) throws Exception {
+    assertThat(analyze(ROWS_THAT_OVERFLOW, sql)).isOne();
+  }
+
+  /** Analyses the SQL with a table r of so many rows, and returns the number of statements. */
+  private int analyze(int rows, String sql) throws Exception {
+    Path file = directory.resolve("db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE IF NOT EXISTS t (b)");
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        String with = "WITH r(a) AS (VALUES (1)" + ",(1)".repeat(rows - 1) + ") ";
+        return analyzer.analyze(with + sql).statements().size();
+      }
+    }
+  }
+}
