@@ -177,6 +177,16 @@ final class VolatileOperandsTest {
         .containsExactly("b");
   }
 
+  @Test
+  void caseWithAListOfValuesRefusesAVolatileOperand() throws Exception {
+    open(false);
+    String query = "SELECT CASE # WHEN 1, 2 THEN 'a' WHEN 3 THEN 'b' END FROM t WHERE id < 4";
+    assertThat(run(query.replace("#", "id"))).containsExactly("a", "a", "b");
+    assertThatThrownBy(() -> run(query.replace("#", "random() % 4")))
+        .isInstanceOf(StatementException.class)
+        .hasMessageContaining("volatile operand");
+  }
+
   /** Executes SQL and returns the first column of its result. */
   private List<String> run(String sql) throws Exception {
     List<String> values = new ArrayList<>();
