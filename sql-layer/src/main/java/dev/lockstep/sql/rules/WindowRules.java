@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.StatementShape;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 
 /**
  * Refuses statements that would crash SQLite's compiler. In a SELECT with a window function, the
@@ -15,6 +16,9 @@ import java.util.Deque;
 public final class WindowRules {
   /** The most rows that fit safely in a stack of 1 MiB, the JVM's default. */
   static final int ROWS_MAX = 10_000;
+
+  /** SQLite also builds a SELECT for UPDATE … FROM, and for UPDATE or DELETE with ORDER BY. */
+  private static final Set<String> SELECT_KEYWORDS = Set.of("SELECT", "VALUES", "UPDATE", "DELETE");
 
   /** What has been read of one SELECT. */
   private static final class Select {
@@ -32,26 +36,27 @@ public final class WindowRules {
 
   public static void check(StatementShape shape) throws StatementException {
     if (shape.tokens().size() > ROWS_MAX
-        && mostRows(shape) > ROWS_MAX
+        && totalRows(shape) > ROWS_MAX
         && hasSubqueryBesideWindow(shape)) {
       throw Refusal.of(
           SqlState.STATEMENT_TOO_COMPLEX,
           "VALUES may have at most "
               + ROWS_MAX
-              + " rows if a SELECT computes both a window function and a subquery; move the"
+              + " rows in all if a SELECT computes both a window function and a subquery; move the"
               + " subquery into FROM");
     }
   }
 
-  private static int mostRows(StatementShape shape) {
+  /** Counts the rows of all VALUES clauses, because a row of one clause may read another. */
+  private static int totalRows(StatementShape shape) {
     int[] closing = shape.endsOfParentheses();
-    int most = 0;
+    int rows = 0;
     for (int i = 0; i < closing.length; i++) {
       if (shape.word(i).equals("VALUES")) {
-        most = Math.max(most, shape.rowsOfValues(i, closing));
+        rows += shape.rowsOfValues(i, closing);
       }
     }
-    return most;
+    return rows;
   }
 
   private static boolean hasSubqueryBesideWindow(StatementShape shape) {
@@ -59,7 +64,7 @@ public final class WindowRules {
     int depth = 0;
     for (int i = 0; i < shape.tokens().size(); i++) {
       String word = shape.word(i);
-      boolean begins = word.equals("SELECT") || word.equals("VALUES");
+      boolean begins = SELECT_KEYWORDS.contains(word);
       depth += shape.isSymbol(i, '(') ? 1 : shape.isSymbol(i, ')') ? -1 : 0;
       if (!open.isEmpty() && open.peek().depth > (begins ? depth - 1 : depth)) {
         open.pop();

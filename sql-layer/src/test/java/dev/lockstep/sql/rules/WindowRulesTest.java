@@ -7,6 +7,7 @@ import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,8 @@ final class WindowRulesTest {
       strings = {
         "SELECT (SELECT max(a) FROM r), row_number() OVER () FROM t",
         "SELECT rank() OVER (), b IS DISTINCT FROM 1, b IN r FROM t",
+        "UPDATE t SET b = rank() OVER () + (b IN r) FROM (SELECT 1)",
+        "DELETE FROM t ORDER BY rank() OVER (), b IN r LIMIT 1",
         "INSERT INTO t SELECT rank() OVER () FROM t ORDER BY (SELECT max(a) FROM r)"
       })
   void subqueryBesideAWindowFunctionLimitsTheRows(String sql) throws Exception {
@@ -35,11 +38,20 @@ final class WindowRulesTest {
       strings = {
         "SELECT m, row_number() OVER () FROM (SELECT max(a) AS m FROM r), t",
         "SELECT rank() OVER () FROM t WHERE b IN (SELECT a FROM r)",
+        "UPDATE t SET b = n FROM (SELECT rank() OVER () AS n FROM t) WHERE b IN r",
         "SELECT rank() OVER w FROM t WINDOW w AS (ORDER BY b IN r)",
         "SELECT rank() OVER () FROM t UNION ALL SELECT (SELECT max(a) FROM r)"
       })
   void subqueryElsewhereMayReadMoreRows(String sql) throws Exception {
     assertThat(analyze(ROWS_THAT_OVERFLOW, sql)).isOne();
+  }
+
+  @Test
+  void rowsOfNestedValuesAddUp() {
+    String sql = "SELECT rank() OVER (), b IN (VALUES ((SELECT max(a) FROM r)), (1)) FROM t";
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(WindowRules.ROWS_MAX, sql))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
   }
 
   /** Analyses the SQL with a table r of so many rows, and returns the number of statements. */
