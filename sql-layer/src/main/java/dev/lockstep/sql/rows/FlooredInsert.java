@@ -156,8 +156,7 @@ public final class FlooredInsert {
         " WITH %s(%s) AS MATERIALIZED (%s)".formatted(ROWS, String.join(", ", names), source);
     String key = given ? names.get(place) : "NULL";
 
-    StringBuilder before =
-        new StringBuilder(given ? text.head() : text.headWith(insert.table().rowidName));
+    StringBuilder before = new StringBuilder(given ? text.head() : text.headWith(insert.keyName()));
     before.append(rows).append(" SELECT ");
     names.stream().limit(place).forEach(name -> before.append(name).append(", "));
     StringBuilder behind = new StringBuilder();
