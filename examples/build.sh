@@ -20,12 +20,43 @@ esac
 
 [ -x "$(dirname "$java")/javac" ] || fail "A JDK is needed, with a compiler; $java is a run-time environment only."
 
+# Runs a command while no other script builds in this checkout. The lock is a link to the holder's process id, because
+# macOS has no flock.
+with_build_lock() (
+  lock=target/.build-lock announced=""
+  mkdir -p target && [ -w target ] || fail "Cannot build: $PWD/target is not writable."
+  until ln -s $$ "$lock" 2>/dev/null; do
+    if ! holder=$(readlink "$lock"); then
+      # The lock has just been released, or the file system has no links.
+      ln -s $$ "$lock" 2>/dev/null || [ ! -L "$lock" ] || continue
+      break
+    elif [ "$holder" != $$ ] && kill -0 "$holder" 2>/dev/null; then
+      [ -n "$announced" ] || echo "Waiting for the build of process $holder, which holds $lock"
+      announced=yes
+      sleep 0.2
+    else
+      rm -f "$lock"
+    fi
+  done
+  trap 'rm -f "$lock"' EXIT
+  "$@"
+)
+
+is_built() {
+  local stamp=$1/target/.built
+  [ -f "$stamp" ] && [ -z "$(find pom.xml ./*/pom.xml ./*/*/pom.xml ./*/src/main ./*/*/src/main -newer "$stamp" -print -quit)" ]
+}
+
 # Builds the module $1, and other ones if they are named, with what they need, without tests. The build's full output goes
 # to a file; each module and the number of downloaded files are shown.
 build() {
+  is_built "$1" || with_build_lock build_if_outdated "$@"
+}
+
+build_if_outdated() {
   local module=$1 stamp=$1/target/.built log=$1/target/build.log modules
   modules=$(IFS=,; echo "$*")
-  if [ -f "$stamp" ] && [ -z "$(find pom.xml ./*/pom.xml ./*/*/pom.xml ./*/src/main ./*/*/src/main -newer "$stamp" -print -quit)" ]; then
+  if is_built "$module"; then
     return
   fi
   mkdir -p "$module/target"
