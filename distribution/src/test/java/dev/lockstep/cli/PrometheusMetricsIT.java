@@ -64,6 +64,7 @@ final class PrometheusMetricsIT {
   private static void assertCounted(MetricsCollector metrics) {
     assertThat(sample(metrics, "lockstep_up")).isOne();
     assertThat(sample(metrics, "lockstep_leader")).isOne();
+    assertThat(sample(metrics, "lockstep_transactions_waits_total{type=\"row\"}")).isZero();
     assertThat(sample(metrics, "lockstep_request_seconds_count{kind=\"write\"}")).isEqualTo(2);
     assertThat(sample(metrics, "lockstep_request_seconds_count{kind=\"read\"}")).isOne();
     assertThat(sample(metrics, "lockstep_request_seconds_count{kind=\"step\"}")).isOne();

@@ -43,14 +43,9 @@ final class FeedMetrics {
         (prefix, gauge) -> {
           List<MultiGauge.Row<?>> rows = new ArrayList<>();
           for (String feed : status.suffixesOf(prefix)) {
-            rows.add(
-                MultiGauge.Row.of(Tags.of("feed", feed), () -> number(status.get(prefix + feed))));
+            rows.add(MultiGauge.Row.of(Tags.of("feed", feed), () -> status.number(prefix + feed)));
           }
           gauge.register(rows);
         });
-  }
-
-  private static double number(String text) {
-    return text == null ? Double.NaN : Double.parseDouble(text);
   }
 }

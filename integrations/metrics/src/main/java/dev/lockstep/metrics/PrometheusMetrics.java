@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -65,6 +66,9 @@ public final class PrometheusMetrics implements MetricsCollector {
           .map(micros -> Duration.ofNanos(micros * 1_000L))
           .toArray(Duration[]::new);
 
+  /** The prefix of the status keys that count the waits of transactions. */
+  private static final String WAITS = "transactions.waits.";
+
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final StatusValues status = new StatusValues();
@@ -72,6 +76,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final JvmGcMetrics garbage = new JvmGcMetrics();
   private final Map<RequestKind, Timer> requests = new EnumMap<>(RequestKind.class);
   private final Map<String, Counter> failures = new ConcurrentHashMap<>();
+  private final Set<String> waitTypes = ConcurrentHashMap.newKeySet();
   private final Timer consensus =
       timer("lockstep.write.consensus", "Time until a majority had a write", Tags.empty());
   private final Timer apply =
@@ -131,6 +136,13 @@ public final class PrometheusMetrics implements MetricsCollector {
     }
   }
 
+  private void bindWaits(String type) {
+    FunctionCounter.builder("lockstep.transactions.waits", status, all -> all.number(WAITS + type))
+        .tag("type", type)
+        .description("Waits of transactions, by the wait_type of lockstep.transactions")
+        .register(registry);
+  }
+
   @Override
   public void of(Supplier<Map<String, String>> node) {
     status.of(node);
@@ -145,6 +157,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   public String text() {
     status.refresh();
     feeds.refresh(status);
+    status.suffixesOf(WAITS).stream().filter(waitTypes::add).forEach(this::bindWaits);
     return UNKNOWN.matcher(registry.scrape()).replaceAll("");
   }
 

@@ -40,6 +40,12 @@ final class StatusValues {
         .toList();
   }
 
+  /** Returns a numeric status value, or NaN if the snapshot lacks it. */
+  double number(String name) {
+    String text = values.get(name);
+    return text == null ? Double.NaN : Double.parseDouble(text);
+  }
+
   /** Returns a status value, or null if the snapshot lacks it. */
   String get(String name) {
     return values.get(name);

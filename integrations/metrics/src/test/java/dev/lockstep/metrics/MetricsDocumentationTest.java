@@ -39,7 +39,10 @@ final class MetricsDocumentationTest {
     metrics = new PrometheusMetrics();
     // Counted by SQLSTATE, so there only after the first.
     metrics.failed("40001");
-    metrics.of(() -> Map.of("feed.bytes.f", "1", "feed.oldestSeconds.f", "1"));
+    metrics.of(
+        () ->
+            Map.of(
+                "feed.bytes.f", "1", "feed.oldestSeconds.f", "1", "transactions.waits.row", "1"));
     String text = metrics.text();
     shown =
         TYPE.matcher(text)
@@ -88,6 +91,16 @@ final class MetricsDocumentationTest {
       assertThat(own.text()).contains("lockstep_feed_changes{feed=\"b\"} 2");
       own.of(() -> Map.of("feed.changes.a", "3"));
       assertThat(own.text()).contains("{feed=\"a\"} 3").doesNotContain("{feed=\"b\"}");
+    }
+  }
+
+  @Test
+  void waitsAreCountedByTypeWhileTheStatusHasThem() {
+    try (PrometheusMetrics own = new PrometheusMetrics()) {
+      own.of(() -> Map.of("transactions.waits.row", "2", "transactions.waits.log", "3"));
+      assertThat(own.text()).contains("{type=\"row\"} 2", "{type=\"log\"} 3");
+      own.of(() -> Map.of("transactions.waits.row", "5"));
+      assertThat(own.text()).contains("{type=\"row\"} 5").doesNotContain("{type=\"log\"}");
     }
   }
 
