@@ -158,7 +158,7 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape typed = StatementShape.of(sql);
-    WindowRules.check(typed);
+    WindowRules.check(typed, connection);
     WaitParser waiting = WaitParser.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));

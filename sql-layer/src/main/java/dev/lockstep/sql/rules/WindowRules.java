@@ -4,6 +4,8 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
@@ -34,17 +36,33 @@ public final class WindowRules {
 
   private WindowRules() {}
 
-  public static void check(StatementShape shape) throws StatementException {
-    if (shape.tokens().size() > ROWS_MAX
-        && totalRows(shape) > ROWS_MAX
-        && hasSubqueryBesideWindow(shape)) {
+  public static void check(StatementShape shape, Connection connection)
+      throws StatementException, SQLException {
+    if (overflows(shape, connection)) {
       throw Refusal.of(
           SqlState.STATEMENT_TOO_COMPLEX,
           "VALUES may have at most "
               + ROWS_MAX
-              + " rows in all if a SELECT computes both a window function and a subquery; move the"
-              + " subquery into FROM");
+              + " rows in all, views included, if a SELECT computes both a window function and a"
+              + " subquery; move the subquery into FROM");
     }
+  }
+
+  /** Whether the statement overflows the stack, or makes a stored view or trigger do so. */
+  private static boolean overflows(StatementShape shape, Connection connection)
+      throws SQLException {
+    boolean createsView = shape.word(0).equals("CREATE") && shape.word(1).equals("VIEW");
+    boolean hasWindow = hasSubqueryBesideWindow(shape);
+    if (!createsView && !hasWindow) {
+      return false;
+    }
+    StoredQueries stored = new StoredQueries(connection);
+    if (stored.withViews(shape).stream().mapToInt(WindowRules::totalRows).sum() <= ROWS_MAX) {
+      return false;
+    }
+    return hasWindow
+        || stored.readersOf(TextRules.definedName(shape)).stream()
+            .anyMatch(WindowRules::hasSubqueryBesideWindow);
   }
 
   /** Counts the rows of all VALUES clauses, because a row of one clause may read another. */
@@ -60,6 +78,9 @@ public final class WindowRules {
   }
 
   private static boolean hasSubqueryBesideWindow(StatementShape shape) {
+    if (shape.tokens().stream().noneMatch(token -> token.isWord(shape.sql(), "OVER"))) {
+      return false;
+    }
     Deque<Select> open = new ArrayDeque<>();
     int depth = 0;
     for (int i = 0; i < shape.tokens().size(); i++) {

@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class WindowRulesTest {
   private static final int ROWS_THAT_OVERFLOW = 30_000;
+  private static final String LONG_VIEW =
+      "CREATE VIEW R(a) AS VALUES (1)" + ",(1)".repeat(ROWS_THAT_OVERFLOW);
+  private static final String OUTER_VIEW = "CREATE VIEW o AS SELECT a FROM main.'r'";
+  private static final String WINDOW = "SELECT (SELECT max(a) FROM O), rank() OVER () FROM t";
 
   @TempDir Path directory;
 
@@ -54,14 +58,43 @@ final class WindowRulesTest {
         .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "CREATE VIEW w AS "})
+  void rowsOfViewsCountToo(String prefix) throws Exception {
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(prefix + WINDOW, LONG_VIEW, OUTER_VIEW))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CREATE VIEW w AS %s", "CREATE TRIGGER w INSERT ON t BEGIN %s; END"})
+  void longViewIsRefusedIfAStoredWindowWouldReadIt(String reader) {
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(LONG_VIEW, OUTER_VIEW, reader.formatted(WINDOW)))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @Test
+  void longViewDoesNotLimitWindowsOverOtherViews() throws Exception {
+    assertThat(analyze(LONG_VIEW, "CREATE VIEW o(a) AS VALUES (1)", "CREATE VIEW w AS " + WINDOW))
+        .isOne();
+    assertThat(analyze(WINDOW, LONG_VIEW)).isOne();
+  }
+
   /** Analyses the SQL with a table r of so many rows, and returns the number of statements. */
   private int analyze(int rows, String sql) throws Exception {
+    return analyze("WITH r(a) AS (VALUES (1)" + ",(1)".repeat(rows - 1) + ") " + sql);
+  }
+
+  private int analyze(String sql, String... definitions) throws Exception {
     Path file = directory.resolve("db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       writer.execute("CREATE TABLE IF NOT EXISTS t (b)");
+      for (String definition : definitions) {
+        writer.execute(definition);
+      }
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
-        String with = "WITH r(a) AS (VALUES (1)" + ",(1)".repeat(rows - 1) + ") ";
-        return analyzer.analyze(with + sql).statements().size();
+        return analyzer.analyze(sql).statements().size();
       }
     }
   }
