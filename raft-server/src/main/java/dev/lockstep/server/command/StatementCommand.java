@@ -8,6 +8,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.rows.KeyDigests;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,8 @@ import java.util.List;
  * @param numbers the reserved values that {@code nextval()} returns during a transaction step; set
  *     only on the step's first statement
  * @param schemaDigest the {@linkplain SqlMode#schemaDigest digest of the schema} for which the
- *     statements were rewritten, or 0; set only on the first statement of a command or step
+ *     statements were rewritten, or 0; set only on the first statement of a command or step.
+ *     Without it, an INSERT with a drawn key has the {@linkplain KeyDigests digest of that key}
  */
 public record StatementCommand(
     StatementCall call,
@@ -157,6 +159,14 @@ public record StatementCommand(
 
   public StatementCommand withSchemaDigest(int digest) {
     return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest);
+  }
+
+  /**
+   * Returns this INSERT, to be refused if its table's key has changed. Returns it unchanged if it
+   * already depends on the whole schema, or if the cluster's format has no such check.
+   */
+  public StatementCommand withKeyDigest(int digest, int agreedFormat) {
+    return schemaDigest == 0 && agreedFormat >= SqlMode.FORMAT ? withSchemaDigest(digest) : this;
   }
 
   /** Returns the oldest log format in which replicas can run this statement. */

@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Rejects statements that were analyzed under a schema that an earlier log entry has since changed.
- * In the standard SQL mode, the rewritten SQL depends on column types. The driver resends rejected
- * statements.
+ * In the standard SQL mode, the rewritten SQL depends on column types. In any mode, an INSERT with
+ * a drawn key depends on which column is the key. The driver resends rejected statements.
  */
 final class SchemaGuard {
   private SchemaGuard() {}
@@ -18,18 +18,28 @@ final class SchemaGuard {
   static void check(StateConnection connection, List<StatementCommand> statements)
       throws SQLException, StatementRefused {
     int digest = statements.get(0).schemaDigest();
-    // In the standard SQL mode, a CREATE or ALTER carries a hash of the schema. One without a hash
-    // (digest 0) was analyzed before the database switched to that mode. Reject it, because it
-    // lacks the mode's type checks.
-    boolean outdated =
-        digest == 0
-            ? createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection())
-            : digest != connection.schemaDigest();
-    if (outdated) {
+    if (digest != 0 && digest == connection.schemaDigest()) {
+      return;
+    }
+    // In the standard SQL mode, a CREATE or ALTER carries a digest of the schema. One without it
+    // was analyzed before the database switched to that mode, and lacks the mode's type checks.
+    if (!haveOnlyCurrentKeyDigests(connection, statements)
+        || (createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection()))) {
       throw new StatementRefused(
           SqlModes.SCHEMA_CHANGED,
           "the schema changed while the statement was on its way; try again");
     }
+  }
+
+  private static boolean haveOnlyCurrentKeyDigests(
+      StateConnection connection, List<StatementCommand> statements) throws SQLException {
+    for (StatementCommand statement : statements) {
+      int digest = statement.schemaDigest();
+      if (digest != 0 && !connection.keyDigests().contains(digest)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean createsOrAlters(List<StatementCommand> statements) {

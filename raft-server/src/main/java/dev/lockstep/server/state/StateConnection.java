@@ -11,6 +11,7 @@ import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rows.ChangeCapture;
+import dev.lockstep.sql.rows.KeyDigests;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The SQLite write connection to a replica's database file, with methods to begin and end
@@ -73,6 +75,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   /** The cached result of {@link #schemaDigest}, or 0. */
   private int schemaDigest;
+
+  /** The cached result of {@link #keyDigests}, or null. */
+  private Set<Integer> keyDigests;
 
   /** The log format version that the cluster has agreed on, as of the last commit. */
   private int committedFormat;
@@ -259,6 +264,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   public void defining() {
     schemaTouched = true;
     schemaDigest = 0;
+    keyDigests = null;
   }
 
   /** Returns the {@link SqlMode#schemaDigest}, including the open transaction's schema changes. */
@@ -269,6 +275,14 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return schemaDigest;
   }
 
+  /** Returns all {@link KeyDigests}, including the open transaction's schema changes. */
+  public Set<Integer> keyDigests() throws SQLException {
+    if (keyDigests == null) {
+      keyDigests = KeyDigests.ofAllTables(writer.connection());
+    }
+    return keyDigests;
+  }
+
   /**
    * Clears the cached schema information if the open transaction may have changed the schema. Call
    * on every rollback, since a rollback may undo that change.
@@ -276,6 +290,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   public void undoing() {
     if (schemaTouched) {
       schemaDigest = 0;
+      keyDigests = null;
       feeds.forgetSchema();
     }
   }

@@ -267,7 +267,12 @@ public final class Steps {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert =
         only == null ? null : database.analyzer().rowAccess(only.analyzed()).keyedInsert();
-    return insert == null ? null : new KeyedStep(commands.get(0), insert, given);
+    if (insert == null) {
+      return null;
+    }
+    StatementCommand command =
+        commands.get(0).withKeyDigest(insert.keyDigest(), database.replica().format());
+    return new KeyedStep(command, insert, given);
   }
 
   /**

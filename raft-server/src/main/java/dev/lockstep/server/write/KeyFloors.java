@@ -120,7 +120,10 @@ final class KeyFloors {
     for (Insert insert : inserts) {
       long floor = keys.draw(insert.floored().table(), insert.keys());
       if (floor > 0) {
-        StatementCommand statement = statements.get(insert.index());
+        StatementCommand statement =
+            statements
+                .get(insert.index())
+                .withKeyDigest(insert.floored().keyDigest(), database.replica().format());
         FlooredInsert.Call call = insert.floored().call(statement.call().parameterRows(), floor);
         statements.set(
             insert.index(),

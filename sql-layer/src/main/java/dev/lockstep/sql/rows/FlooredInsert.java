@@ -43,6 +43,7 @@ public final class FlooredInsert {
   public record Call(String sql, List<Object[]> parameterRows) {}
 
   private final String table;
+  private final int keyDigest;
 
   /** The rewritten SQL, split where the floor belongs. */
   private final Gap gap;
@@ -61,8 +62,10 @@ public final class FlooredInsert {
 
   private final String keylessRows;
 
-  private FlooredInsert(ParsedInsert insert, Gap gap, int parameters, String keylessRows) {
+  private FlooredInsert(
+      ParsedInsert insert, int keyDigest, Gap gap, int parameters, String keylessRows) {
     this.table = insert.table().name;
+    this.keyDigest = keyDigest;
     this.gap = gap;
     this.keylessRows = keylessRows;
     unboundKeys = findKeys(insert);
@@ -117,9 +120,10 @@ public final class FlooredInsert {
       return null;
     }
     int parameters = SqlTokens.parameterCount(sql);
+    int keyDigest = KeyDigests.of(insert.table(), schema);
     FlooredInsert floored;
     if (text.rows.size() == 1) {
-      floored = new FlooredInsert(insert, ofOneRow(insert), parameters, null);
+      floored = new FlooredInsert(insert, keyDigest, ofOneRow(insert), parameters, null);
     } else {
       String source = text.sourceWithoutAffinity(insert.given().size());
       if (source == null
@@ -130,7 +134,7 @@ public final class FlooredInsert {
           || mayStoreOtherKeys(insert, schema)) {
         return null;
       }
-      floored = ofRows(insert, source, parameters);
+      floored = ofRows(insert, keyDigest, source, parameters);
     }
     schema.connection().prepareStatement(floored.withLiteral(0)).close();
     return floored;
@@ -146,7 +150,8 @@ public final class FlooredInsert {
         insert, new Gap(key.before() + "ifnull(" + given + ", ", ")" + key.behind()));
   }
 
-  private static FlooredInsert ofRows(ParsedInsert insert, String source, int parameters) {
+  private static FlooredInsert ofRows(
+      ParsedInsert insert, int keyDigest, String source, int parameters) {
     InsertText text = insert.text();
     int width = insert.given().size();
     boolean given = insert.keyPlace() >= 0;
@@ -156,7 +161,8 @@ public final class FlooredInsert {
         " WITH %s(%s) AS MATERIALIZED (%s)".formatted(ROWS, String.join(", ", names), source);
     String key = given ? names.get(place) : "NULL";
 
-    StringBuilder before = new StringBuilder(given ? text.head() : text.headWith(insert.keyName()));
+    StringBuilder before =
+        new StringBuilder(given ? text.head() : text.headWith(insert.table().rowidName));
     before.append(rows).append(" SELECT ");
     names.stream().limit(place).forEach(name -> before.append(name).append(", "));
     StringBuilder behind = new StringBuilder();
@@ -184,6 +190,7 @@ public final class FlooredInsert {
             .formatted(text.with(), rows, last, ROWS, key);
     return new FlooredInsert(
         insert,
+        keyDigest,
         FloorSubquery.asOperand(insert, new Gap(before.toString(), behind.toString())),
         parameters,
         text.hasQuery() ? keylessRows : null);
@@ -223,6 +230,11 @@ public final class FlooredInsert {
   /** Returns the table name in lower case. */
   public String table() {
     return table;
+  }
+
+  /** See {@link KeyDigests}. */
+  public int keyDigest() {
+    return keyDigest;
   }
 
   /** Returns how many keys the INSERT may generate, counting a SELECT as one row. */

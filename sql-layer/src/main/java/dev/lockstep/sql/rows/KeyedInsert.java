@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.text.SqlTokens;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,8 +15,10 @@ import java.util.List;
  * @param sql the rewritten INSERT, which stores the row under exactly the given key or else fails
  * @param parameter the 0-based index of the key's parameter
  * @param greatestKey a query for the table's greatest key so far
+ * @param keyDigest see {@link KeyDigests}
  */
-public record KeyedInsert(String table, String sql, int parameter, String greatestKey) {
+public record KeyedInsert(
+    String table, String sql, int parameter, String greatestKey, int keyDigest) {
   /** The largest batch to add a parameter to. Copying a larger one would take too much memory. */
   public static final int ROWS_MAX = 1_000;
 
@@ -24,7 +27,7 @@ public record KeyedInsert(String table, String sql, int parameter, String greate
    * null for an upsert or REPLACE: if another writer had taken the key, such a statement would
    * overwrite that writer's row instead of failing.
    */
-  static KeyedInsert of(ParsedInsert insert) {
+  static KeyedInsert of(ParsedInsert insert, Schema schema) throws SQLException {
     InsertText text = insert.text();
     if (!insert.hasRowidKey()
         || text.resolvesConflicts
@@ -37,7 +40,8 @@ public record KeyedInsert(String table, String sql, int parameter, String greate
         insert.table().name,
         key.before() + "?" + key.behind(),
         SqlTokens.parameterCount(key.before()),
-        "SELECT " + insert.greatestKey());
+        "SELECT " + insert.greatestKey(),
+        KeyDigests.of(insert.table(), schema));
   }
 
   /** Returns the parameter rows with consecutive keys inserted, starting at {@code first}. */

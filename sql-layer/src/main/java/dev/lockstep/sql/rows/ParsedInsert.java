@@ -50,14 +50,6 @@ record ParsedInsert(
     return table.rowidIsDeclared && keyPlace() == given.lastIndexOf(table.rowidName);
   }
 
-  /**
-   * Returns the name for the key in rewritten SQL. DDL may run before that SQL does, and rename the
-   * key or give its name to an ordinary column. SQLite's built-in name still means the key then.
-   */
-  String keyName() {
-    return table.columns.contains("_rowid_") ? table.rowidName : "_rowid_";
-  }
-
   /** Returns the key's position among the given columns, or -1 if the INSERT omits the key. */
   int keyPlace() {
     return given.indexOf(table.rowidName);
@@ -69,7 +61,7 @@ record ParsedInsert(
   String greatestKey() {
     String stored =
         "(SELECT ifnull(max(%s), 0) FROM main.%s)"
-            .formatted(Table.quoted(keyName()), Table.quoted(table.name));
+            .formatted(Table.quoted(table.rowidName), Table.quoted(table.name));
     if (!autoincrement) {
       return stored;
     }
@@ -83,7 +75,7 @@ record ParsedInsert(
 
   /** Splits a single-row INSERT where its key belongs, without the key that it may have. */
   InsertText.Gap keyGap() {
-    return keyPlace() < 0 ? text.gapFor(keyName()) : text.gapAt(keyOfFirstRow());
+    return keyPlace() < 0 ? text.gapFor(table.rowidName) : text.gapAt(keyOfFirstRow());
   }
 
   /** Whether the first row of VALUES omits the key, or has the literal NULL for it. */

@@ -26,7 +26,7 @@ public final class RowAccesses {
     ParsedInsert insert = text != null && text.isSimple() ? ParsedInsert.of(text, schema) : null;
     return insert == null
         ? RowAccess.UNKNOWN
-        : new RowAccess(KeyedInsert.of(insert), numbers(insert));
+        : new RowAccess(KeyedInsert.of(insert, schema), numbers(insert));
   }
 
   private static Map<String, Long> numbers(ParsedInsert insert) {

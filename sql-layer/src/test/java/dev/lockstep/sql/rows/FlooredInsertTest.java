@@ -190,21 +190,6 @@ class FlooredInsertTest {
     assertThat(insert(sql)).isNull();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"VALUES (1)", "VALUES (1), (2)", "SELECT n FROM s"})
-  void floorStaysOutOfAColumnThatTakesOverTheNameOfTheKey(String source) throws Exception {
-    Call write = floored(Call.of("INSERT INTO t (v) " + source), 50);
-    database.mark();
-    try {
-      database.writer.execute("ALTER TABLE t RENAME id TO old_id");
-      database.writer.execute("ALTER TABLE t ADD id DEFAULT 7");
-
-      assertThat(after(write, "SELECT min(old_id), max(id) FROM t WHERE v")).isEqualTo("50, 7");
-    } finally {
-      database.undo();
-    }
-  }
-
   private static Call withParameters(String sql) {
     return Call.of(sql, LongStream.rangeClosed(1, SqlTokens.parameterCount(sql)).boxed().toArray());
   }
