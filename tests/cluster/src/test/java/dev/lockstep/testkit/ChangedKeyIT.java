@@ -2,7 +2,9 @@ package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.ExecuteCommand;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -10,10 +12,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** DDL that commits between the drawing of a key and the commit of its INSERT. */
 final class ChangedKeyIT {
+  private static final String NODE = "n1";
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
   private static LocalCluster cluster;
 
   private Connection transaction;
@@ -29,7 +40,7 @@ final class ChangedKeyIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    cluster.awaitLeader(Duration.ofMinutes(5));
+    cluster.awaitLeader(TIMEOUT);
   }
 
   @AfterAll
@@ -86,6 +97,80 @@ final class ChangedKeyIT {
     transaction.commit();
 
     assertThat(value("SELECT id || ' ' || v FROM t")).isEqualTo("1 70");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INSERT INTO t (v) VALUES (70)               | id DEFAULT 5, v           | 5 70
+          INSERT INTO t (v) VALUES (70)               | id, v INTEGER PRIMARY KEY | NULL 70
+          INSERT INTO t VALUES (NULL, 70)             | v, id INTEGER PRIMARY KEY | 70 NULL
+          INSERT INTO t VALUES (NULL, 70), (NULL, 80) | id, v                     | NULL 70,NULL 80
+          """)
+  void flooredInsertIsResentIfTheKeyHasChanged(String insert, String columns, String rows)
+      throws Exception {
+    execute(transaction, "INSERT INTO t (v) VALUES (60) RETURNING 1");
+    insertBehindReplacement(insert, columns);
+
+    assertThat(value("SELECT group_concat(quote(id) || ' ' || quote(v)) FROM t")).isEqualTo(rows);
+  }
+
+  @Test
+  void flooredInsertKeepsItsFloorIfTheKeyIsTheSame() throws Exception {
+    execute(transaction, "INSERT INTO t (v) VALUES (60) RETURNING 1");
+    insertBehindReplacement("INSERT INTO t (v) VALUES (70)", "id INTEGER PRIMARY KEY, v, note");
+    transaction.commit();
+
+    assertThat(value("SELECT group_concat(v ORDER BY id) FROM t")).isEqualTo("60,70");
+  }
+
+  /** Proposes an autocommit INSERT while the table's replacement is in the log, but not applied. */
+  private void insertBehindReplacement(String insert, String columns) throws Exception {
+    CompletableFuture<Void> logged = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (Connection writer = DriverManager.getConnection(cluster.jdbcUrl())) {
+      // Open the writer's session while the log is still applied.
+      execute(writer, "DELETE FROM t WHERE id = -1");
+      cluster.tamper(
+          NODE,
+          command -> {
+            if (command instanceof ExecuteCommand) {
+              logged.complete(null);
+              released.join();
+            }
+            return command;
+          });
+      ExecutorService clients = Executors.newCachedThreadPool();
+      try {
+        Future<?> replaced =
+            clients.submit(
+                () -> {
+                  replaceTable(columns);
+                  return null;
+                });
+        await().atMost(TIMEOUT).until(logged::isDone);
+        Future<?> inserted =
+            clients.submit(
+                () -> {
+                  execute(writer, insert);
+                  return null;
+                });
+        await().atMost(TIMEOUT).until(() -> writesInFlight() >= 2);
+        released.complete(null);
+        replaced.get();
+        inserted.get();
+      } finally {
+        released.complete(null);
+        cluster.tamper(NODE, UnaryOperator.identity());
+        clients.shutdown();
+      }
+    }
+  }
+
+  private static int writesInFlight() {
+    return Integer.parseInt(cluster.status(NODE).values().get("writes.inFlight"));
   }
 
   private void replaceTable(String columns) throws SQLException {
