@@ -23,19 +23,24 @@ esac
 # Runs a command while no other script builds in this checkout. The lock is a link to the holder's process id, because
 # macOS has no flock.
 with_build_lock() (
-  lock=target/.build-lock announced=""
+  lock=target/.build-lock announced="" self=$(exec sh -c 'echo $PPID')
   mkdir -p target && [ -w target ] || fail "Cannot build: $PWD/target is not writable."
-  until ln -s $$ "$lock" 2>/dev/null; do
+  until ln -s "$self" "$lock" 2>/dev/null; do
     if ! holder=$(readlink "$lock"); then
       # The lock has just been released, or the file system has no links.
-      ln -s $$ "$lock" 2>/dev/null || [ ! -L "$lock" ] || continue
+      ln -s "$self" "$lock" 2>/dev/null || [ ! -L "$lock" ] || continue
       break
-    elif [ "$holder" != $$ ] && kill -0 "$holder" 2>/dev/null; then
+    elif [ "$holder" != "$self" ] && kill -0 "$holder" 2>/dev/null; then
       [ -n "$announced" ] || echo "Waiting for the build of process $holder, which holds $lock"
       announced=yes
       sleep 0.2
+    elif mkdir "$lock.$holder" 2>/dev/null; then
+      # Only one waiter at a time removes a dead holder's lock, or it could remove the next holder's.
+      [ "$(readlink "$lock")" != "$holder" ] || rm -f "$lock"
+      rmdir "$lock.$holder"
     else
-      rm -f "$lock"
+      echo "Waiting for $lock.$holder to be removed"
+      sleep 1
     fi
   done
   trap 'rm -f "$lock"' EXIT
