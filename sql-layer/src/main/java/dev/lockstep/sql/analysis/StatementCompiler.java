@@ -17,6 +17,7 @@ import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCosts;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.rules.CompoundRules;
 import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
@@ -159,6 +160,7 @@ public final class StatementCompiler {
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape typed = StatementShape.of(sql);
     WindowRules.check(typed, connection);
+    CompoundRules.check(typed, connection);
     WaitParser waiting = WaitParser.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));

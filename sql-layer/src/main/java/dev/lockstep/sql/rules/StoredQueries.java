@@ -40,6 +40,11 @@ final class StoredQueries {
     }
   }
 
+  /** Returns the SQL of the view with this lower-case name, or null. */
+  String view(String name) {
+    return views.get(name);
+  }
+
   /** Returns the statement and the views that it reads, directly or through other views. */
   List<StatementShape> withViews(StatementShape statement) {
     List<StatementShape> found = new ArrayList<>(List.of(statement));

@@ -1,0 +1,69 @@
+package dev.lockstep.sql.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In these statements, # stands for many terms of a compound query. */
+final class CompoundRulesTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT count(*) FROM (SELECT max(a) FROM (SELECT 1 a #) #)",
+        "WITH c(a) AS (SELECT 1 #), d AS MATERIALIZED (SELECT max(a) FROM C #) SELECT * FROM d",
+        "SELECT 1 IN (SELECT 1 #) #",
+        "INSERT INTO t SELECT max(a) FROM V #",
+        "CREATE VIEW w AS SELECT max(a) FROM \"v\" #"
+      })
+  void nestedCompoundsAddUp(String sql) throws Exception {
+    assertThat(analyze(sql, 325)).isOne();
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(sql, 499))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM (SELECT 1 #) UNION ALL SELECT * FROM (SELECT 1 #) UNION ALL SELECT * FROM v",
+        "SELECT 1 # UNION ALL SELECT max(a) FROM v",
+        "WITH c AS (SELECT 1 #), d AS (SELECT 1 #) SELECT * FROM c, d",
+        "CREATE VIEW IF NOT EXISTS v AS SELECT 1 #",
+        "CREATE TRIGGER g INSERT ON t BEGIN SELECT 1 #; SELECT 1 #; END"
+      })
+  void compoundsSideBySideDoNot(String sql) throws Exception {
+    assertThat(analyze(sql, 498)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" EXCEPT SELECT 1", " INTERSECT SELECT 1"})
+  void otherOperatorsTakeMoreStack(String term) throws Exception {
+    String sql = "SELECT 1 IN (SELECT 1 #) #";
+
+    assertThat(analyze(sql.replace("#", term.repeat(267)), 1)).isOne();
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(sql.replace("#", term.repeat(325)), 2))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  private int analyze(String sql, int count) throws Exception {
+    String terms = " UNION ALL SELECT 1".repeat(count);
+    Path file = directory.resolve("db" + count);
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE t (b)");
+      writer.execute("CREATE VIEW v AS SELECT 1 a" + terms);
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        return analyzer.analyze(sql.replace("#", terms)).statements().size();
+      }
+    }
+  }
+}
