@@ -25,7 +25,9 @@ record ParsedInsert(
    */
   static ParsedInsert of(InsertText text, Schema schema) throws SQLException {
     List<Row> found = schema.query(DEFINITION_WITHOUT_TRIGGERS, text.table);
-    if (found.isEmpty() || text.table.startsWith("sqlite_") || hasWord(found.get(0), "CONFLICT")) {
+    if (found.isEmpty()
+        || text.table.startsWith("sqlite_")
+        || hasWord(found.get(0).text(0), "CONFLICT")) {
       return null;
     }
     Table table = schema.table(text.table);
@@ -37,11 +39,11 @@ record ParsedInsert(
             : text.columns.stream()
                 .map(name -> table.columns.contains(name) ? name : table.rowidName)
                 .toList();
-    return new ParsedInsert(text, table, hasWord(found.get(0), "AUTOINCREMENT"), defaults, given);
+    return new ParsedInsert(
+        text, table, hasWord(found.get(0).text(0), "AUTOINCREMENT"), defaults, given);
   }
 
-  private static boolean hasWord(Row definition, String word) {
-    String sql = definition.text(0);
+  static boolean hasWord(String sql, String word) {
     return SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, word));
   }
 

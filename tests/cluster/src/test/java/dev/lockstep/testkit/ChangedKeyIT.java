@@ -88,7 +88,7 @@ final class ChangedKeyIT {
       strings = {
         "CREATE TABLE unrelated (id INTEGER PRIMARY KEY)",
         "CREATE INDEX by_value ON t (v)",
-        "ALTER TABLE t ADD note TEXT",
+        "ALTER TABLE t ADD conflicts TEXT",
         "DROP TABLE t; CREATE TABLE T (\"ID\" INTEGER, v INTEGER NOT NULL, PRIMARY KEY (id))"
       })
   void definitionsThatKeepTheKeyAbortNothing(String definition) throws SQLException {
@@ -171,6 +171,18 @@ final class ChangedKeyIT {
 
   private static int writesInFlight() {
     return Integer.parseInt(cluster.status(NODE).values().get("writes.inFlight"));
+  }
+
+  @Test
+  void drawnKeyReplacesNoRowUnderANewConflictClause() throws SQLException {
+    execute(transaction, "INSERT INTO t (v) VALUES (70) RETURNING 1");
+    replaceTable("id INTEGER PRIMARY KEY ON CONFLICT REPLACE, v INTEGER");
+    execute(other, "INSERT INTO t VALUES (1, 99)");
+
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(transaction::commit)
+        .satisfies(failure -> assertThat(failure.getSQLState()).isEqualTo("40001"));
+    assertThat(value("SELECT group_concat(v) FROM t")).isEqualTo("99");
   }
 
   private void replaceTable(String columns) throws SQLException {
