@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  * CONFLICT clause has none, because a drawn key could replace a row there.
  */
 public final class KeyDigests {
-  /** Every other kind of primary key has an index. */
+  /** Finds INTEGER PRIMARY KEYs, which are the only primary keys without an index. */
   private static final String KEYS =
       """
       SELECT lower(quote(t.name) || c.cid || quote(c.name)), t.sql

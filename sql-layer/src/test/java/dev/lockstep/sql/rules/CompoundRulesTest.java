@@ -55,6 +55,22 @@ final class CompoundRulesTest {
         .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 1 #, '",
+        "SELECT 1 #, \"",
+        "SELECT 1 #, [",
+        "SELECT 1) # UNION",
+        "CREATE VIEW",
+        "CREATE VIEW '"
+      })
+  void incompleteStatementIsASyntaxError(String sql) {
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(sql, 1))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("42601"));
+  }
+
   private int analyze(String sql, int count) throws Exception {
     String terms = " UNION ALL SELECT 1".repeat(count);
     Path file = directory.resolve("db" + count);
