@@ -1,5 +1,6 @@
 package dev.lockstep.server.lock;
 
+import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,9 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
  *   <li><b>Update locks.</b> A query takes an update lock if recent transactions changed the rows
  *       that it read. Two read-modify-write transactions then run in turn instead of conflicting.
  *   <li><b>No locks.</b> Queries take no locks if no recent transaction of the profile has written.
- *   <li><b>Admission control.</b> If a deadlock aborts a transaction, fewer transactions of the
- *       profiles involved may be open at once. The limit rises again while there are no such
- *       aborts. A {@link DeadlockForecast} can also set a limit before the first deadlock.
+ *   <li><b>Admission control.</b> If deadlocks abort more than one transaction in a thousand, fewer
+ *       transactions of the profiles involved may be open at once. The limit rises again while
+ *       there are no such aborts. A {@link DeadlockForecast} can also set a limit before the first
+ *       deadlock.
  * </ul>
  *
  * Thread-safe.
@@ -50,6 +52,9 @@ public final class ContentionPolicy {
    */
   static final int CLEAN_COMMITS = 1_000;
 
+  /** The maximum number of deadlock aborts in a row that are tolerated without a limit. */
+  static final int TOLERATED_LOSSES_MAX = 3;
+
   private static final int PROFILES_MAX = 1_024;
   private static final int SITES_MAX = 512;
 
@@ -75,11 +80,17 @@ public final class ContentionPolicy {
     private volatile boolean recurring;
     private volatile boolean needsFullReplay;
     private final DeadlockForecast forecast = new DeadlockForecast();
-    private final Gate gate;
+    private final AdmissionGate gate;
     private int open;
     private Group group;
 
-    private Profile(Gate gate) {
+    /**
+     * A token bucket for deadlock aborts. Each transaction that writes while the profile is in no
+     * group adds a token, and tolerating an abort takes {@code CLEAN_COMMITS} tokens.
+     */
+    private int tokens;
+
+    private Profile(AdmissionGate gate) {
       this.gate = gate;
     }
 
@@ -127,33 +138,16 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Limits how many transactions run at once. For a limit of n, the gate hands out n exclusive
-   * locks in rotation, and each new transaction must acquire the lock that it is given.
-   */
-  private static final class Gate {
-    private final long id;
-    private long admitted;
-
-    Gate(long id) {
-      this.id = id;
-    }
-
-    Lock next(int slots) {
-      return new Lock(LockMode.ADMISSION, KeyRange.wholeTable(id + "/" + admitted++ % slots));
-    }
-  }
-
-  /**
    * Profiles that share a concurrency limit, because their transactions were aborted in deadlocks
    * with each other.
    */
   private static final class Group {
     final Set<Profile> members = new HashSet<>();
-    final Gate gate;
+    final AdmissionGate gate;
     int limit = Integer.MAX_VALUE;
     int cleanCommits;
 
-    Group(Gate gate) {
+    Group(AdmissionGate gate) {
       this.gate = gate;
     }
 
@@ -204,7 +198,7 @@ public final class ContentionPolicy {
     int shape = shapeOf(sql);
     Profile profile = profiles.get(shape);
     if (profile == null) {
-      profile = new Profile(new Gate(++gates));
+      profile = new Profile(new AdmissionGate(++gates));
       profiles.put(shape, profile);
     } else {
       profile.recurring = true;
@@ -214,17 +208,17 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Returns the lock that a new transaction must take before its first statement. Such locks limit
-   * how many transactions of this profile (those that begin with the same SQL) run at once. Returns
+   * Returns the slot that a new transaction must lock before its first statement. Slots limit how
+   * many transactions of this profile (those that begin with the same SQL) run at once. Returns
    * null if there is no limit.
    */
-  public synchronized Lock admission(Profile profile) {
+  public synchronized Slot admission(Profile profile) {
     int forecast = profile.forecast.limit();
     Group group = profile.group;
     if (group != null) {
-      return group.gate.next(Math.min(group.limit, forecast));
+      return group.gate.enter(Math.min(group.limit, forecast));
     }
-    return forecast == DeadlockForecast.NO_LIMIT ? null : profile.gate.next(forecast);
+    return forecast == DeadlockForecast.NO_LIMIT ? null : profile.gate.enter(forecast);
   }
 
   /**
@@ -237,6 +231,9 @@ public final class ContentionPolicy {
   public synchronized void learn(Profile profile, boolean wrote, Map<Site, Boolean> sites) {
     if (wrote) {
       profile.wrote = true;
+    }
+    if (wrote && profile.group == null) {
+      profile.tokens = Math.min(profile.tokens + 1, TOLERATED_LOSSES_MAX * CLEAN_COMMITS);
     }
     profile.locksLeft = wrote ? MEMORY : Math.max(0, profile.locksLeft - 1);
     if (profile.updateLocksLeft.size() > SITES_MAX) {
@@ -263,9 +260,14 @@ public final class ContentionPolicy {
    * Records that a transaction has ended. If deadlocks have led to a limit on how many such
    * transactions run at once, relaxes that limit after {@code CLEAN_COMMITS} transactions without a
    * deadlock abort.
+   *
+   * @param slot the transaction's result of {@link #admission}
    */
-  public synchronized void ended(Profile profile) {
+  public synchronized void ended(Profile profile, Slot slot) {
     profile.open--;
+    if (slot != null) {
+      slot.leave();
+    }
     Group group = profile.group;
     if (group != null && ++group.cleanCommits >= CLEAN_COMMITS) {
       group.cleanCommits = 0;
@@ -277,15 +279,19 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Records that a deadlock aborted a transaction, and reduces concurrency to avoid further
-   * deadlocks. The transactions of both profiles now share one limit on how many may run at once.
-   * Each call halves that limit.
+   * Records that a deadlock aborted a transaction. Unless such aborts are rare, the transactions of
+   * both profiles now share one limit on how many may run at once, and each further abort halves
+   * that limit.
    *
    * @param loser the profile of the aborted transaction
    * @param winner the profile of the transaction that it deadlocked with
    */
   public synchronized void lostDeadlock(Profile loser, Profile winner) {
-    Group group = loser.group != null ? loser.group : new Group(new Gate(++gates));
+    if (loser.group == null && loser.tokens >= CLEAN_COMMITS) {
+      loser.tokens -= CLEAN_COMMITS;
+      return;
+    }
+    Group group = loser.group != null ? loser.group : new Group(new AdmissionGate(++gates));
     for (Profile member :
         winner.group == null ? Set.of(winner) : Set.copyOf(winner.group.members)) {
       member.group = group;

@@ -19,7 +19,9 @@ import java.util.Set;
  * on finished transactions, so it can set a limit before any deadlock occurs.
  *
  * <p>A table counts only if a transaction changes several of its rows, because applications visit
- * different tables in a fixed order. Not thread-safe.
+ * different tables in a fixed order. Transactions that take these rows in key order are limited
+ * too: their other reads can still deadlock, and their waits for several rows can add up until
+ * locks are revoked. Not thread-safe.
  */
 final class DeadlockForecast {
   /** The result of {@link #limit} if deadlocks are too rare to limit anything. */

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
 import dev.lockstep.server.lock.Lock;
@@ -55,7 +56,8 @@ final class TransactionLocks {
   private volatile Profile profile;
   private volatile boolean wrote;
   private boolean left;
-  private Lock admission;
+  private Slot slot;
+  private boolean admitted;
   private boolean resuming;
 
   /**
@@ -106,15 +108,15 @@ final class TransactionLocks {
       if (profile == null) {
         profile = context.policy.began(sql);
         owner.setTag(profile);
-        admission = context.policy.admission(profile);
+        slot = context.policy.admission(profile);
         if (left) {
-          context.policy.ended(profile);
+          context.policy.ended(profile, slot);
         }
       }
     }
-    if (admission != null) {
-      acquire(List.of(admission));
-      admission = null;
+    if (slot != null && !admitted) {
+      acquire(List.of(slot.lock()));
+      admitted = true;
     }
   }
 
@@ -416,7 +418,7 @@ final class TransactionLocks {
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
         context.policy.learnRewritten(profile, List.copyOf(rewritten));
-        context.policy.ended(profile);
+        context.policy.ended(profile, slot);
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.lockstep.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
 import java.util.List;
@@ -24,12 +25,15 @@ final class ContentionPolicyTest {
 
   /** How many transactions of a profile may be open at once. */
   private long slotsOf(Profile of) {
-    return Stream.generate(() -> policy.admission(of)).limit(100).distinct().count();
+    List<Slot> slots = Stream.generate(() -> policy.admission(of)).limit(100).toList();
+    slots.forEach(Slot::leave);
+    return slots.stream().map(Slot::lock).distinct().count();
   }
 
   private void runCleanly(int transactions) {
     for (int i = 0; i < transactions; i++) {
-      policy.ended(policy.began(FIRST));
+      learn(1, true);
+      policy.ended(policy.began(FIRST), policy.admission(profile));
     }
   }
 
@@ -79,6 +83,58 @@ final class ContentionPolicyTest {
     for (int slots : List.of(4, 2, 1, 1)) {
       policy.lostDeadlock(profile, profile);
       assertThat(slotsOf(profile)).isEqualTo(slots);
+    }
+  }
+
+  @Test
+  void oneLossInAThousandSetsNoLimit() {
+    for (int i = 0; i < 5; i++) {
+      runCleanly(ContentionPolicy.CLEAN_COMMITS);
+      policy.lostDeadlock(profile, profile);
+      assertThat(policy.admission(profile)).isNull();
+    }
+
+    runCleanly(ContentionPolicy.CLEAN_COMMITS - 1);
+    policy.lostDeadlock(profile, profile);
+    assertThat(policy.admission(profile)).isNotNull();
+  }
+
+  @Test
+  void transactionsThatOnlyReadExcuseNoLoss() {
+    for (int i = 0; i < ContentionPolicy.CLEAN_COMMITS; i++) {
+      learn(1, false);
+      policy.ended(policy.began(FIRST), null);
+    }
+
+    policy.lostDeadlock(profile, profile);
+
+    assertThat(policy.admission(profile)).isNotNull();
+  }
+
+  @Test
+  void burstOfLossesSetsALimitEvenAfterManyCleanCommits() {
+    runCleanly(100 * ContentionPolicy.CLEAN_COMMITS);
+    for (int i = 0; i < ContentionPolicy.TOLERATED_LOSSES_MAX; i++) {
+      policy.lostDeadlock(profile, profile);
+    }
+    assertThat(policy.admission(profile)).isNull();
+
+    policy.lostDeadlock(profile, profile);
+    assertThat(policy.admission(profile)).isNotNull();
+  }
+
+  @Test
+  void newTransactionGetsAFreeSlotBesideASlowOne() {
+    for (int i = 1; i < 4; i++) {
+      policy.began(FIRST);
+    }
+    policy.lostDeadlock(profile, profile);
+    Slot slow = policy.admission(profile);
+
+    for (int i = 0; i < 10; i++) {
+      Slot quick = policy.admission(policy.began(FIRST));
+      assertThat(quick.lock()).isNotEqualTo(slow.lock());
+      policy.ended(profile, quick);
     }
   }
 

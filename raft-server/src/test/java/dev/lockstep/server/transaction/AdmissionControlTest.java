@@ -1,0 +1,69 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.apply.TestTransaction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which transactions must wait for admission although they share no row. */
+final class AdmissionControlTest extends TransactionFixture {
+  /** More transactions than the deadlock forecast remembers. */
+  private static final int ROUNDS = 400;
+
+  @BeforeEach
+  void createAccounts() {
+    given(
+        "CREATE TABLE account(id INTEGER PRIMARY KEY, balance)",
+        "WITH n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 99)"
+            + " INSERT INTO account SELECT i, 0 FROM n");
+  }
+
+  private static String read(int id) {
+    return "SELECT balance FROM account WHERE id = " + id;
+  }
+
+  private static String write(int id) {
+    return "UPDATE account SET balance = balance + 1 WHERE id = " + id;
+  }
+
+  @Test
+  void oneDeadlockAfterAThousandTransactionsHoldsNobodyBack() throws Exception {
+    for (int i = 0; i < 1_000; i++) {
+      begin(alice, read(0), write(0)).rollback();
+    }
+    TestTransaction winner = begin(alice, read(1));
+    TestTransaction loser = begin(bob, read(2)).send(read(1));
+    winner.step(read(2));
+    winner.step(write(2));
+    commit(winner);
+    loser.answer();
+    assertLost("40001", () -> loser.step(write(1)));
+    assertThat(cluster.counter("lostInDeadlocks")).isOne();
+
+    begin(alice, read(3));
+
+    assertThat(begin(bob).send(read(4)).waits()).isFalse();
+  }
+
+  @Test
+  void slowTransactionOccupiesOnlyItsOwnSlot() throws Exception {
+    // Transactions on 40 pairs of accounts get a limit of two.
+    for (int i = 0; i < ROUNDS; i++) {
+      rewritePair(i % 40);
+    }
+    begin(bob, read(99));
+
+    for (int pair = 0; pair < 10; pair++) {
+      rewritePair(pair);
+    }
+
+    begin(alice, read(98));
+    assertThat(begin(carol).send(read(97)).waits()).isTrue();
+  }
+
+  private void rewritePair(int pair) throws Exception {
+    int first = 2 * pair + pair % 2;
+    begin(alice, read(first), read(first ^ 1), write(first), write(first ^ 1)).rollback();
+  }
+}
