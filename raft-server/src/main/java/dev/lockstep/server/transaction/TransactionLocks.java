@@ -399,8 +399,8 @@ final class TransactionLocks {
   }
 
   /**
-   * Checks whether this aborted transaction lost its locks in a deadlock. If so, lowers the number
-   * of similar transactions that may run at once. Thread-safe.
+   * Checks whether this aborted transaction lost its locks in a deadlock. If so, tells admission
+   * control, which may then let fewer similar transactions run at once. Thread-safe.
    */
   void learnIfDeadlockVictim() {
     LockOwner winner = owner.yieldedTo();
