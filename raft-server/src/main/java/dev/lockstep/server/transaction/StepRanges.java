@@ -30,7 +30,10 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     List<StatementRanges> ranges = new ArrayList<>(statements.size());
     for (StatementCommand statement : statements) {
       boolean hasRanges = statement.kind() == Kind.CHANGE || isPlainQuery(statement);
-      ranges.add(hasRanges ? source.of(statement.call().sql()) : StatementRanges.OPAQUE);
+      ranges.add(
+          hasRanges
+              ? source.of(statement.call().sql()).narrowedFor(statement.call().parameterRows())
+              : StatementRanges.OPAQUE);
     }
     return new StepRanges(statements, ranges);
   }

@@ -184,7 +184,8 @@ final class Binding {
     Object value = term.value(parameters, cell);
     if (term instanceof Term.PrefixBound bound) {
       hasPrefix = true;
-      value = prefixAsBlob ? bound.text().getBytes(StandardCharsets.UTF_8) : bound.text();
+      String text = (String) bound.text().value(parameters, cell);
+      value = prefixAsBlob ? text.getBytes(StandardCharsets.UTF_8) : text;
     }
     // If the key's value is unknown, the range covers more rows than the statement really reads.
     // Mark it as "open", which may exempt it from locking. Do not mark it if the key comes from a

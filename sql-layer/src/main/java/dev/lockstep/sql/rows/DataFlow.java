@@ -6,6 +6,7 @@ import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,9 +43,14 @@ final class DataFlow {
    */
   private final Map<List<Integer>, List<Instruction>> opensByCursor;
 
+  /** The terms that the bounds of sample patterns stand for. See {@link PatternParameter}. */
+  private final Map<String, Term> sampleBounds = new HashMap<>();
+
   private int nesting;
 
-  DataFlow(List<Instruction> code, ControlFlow control, Schema schema) {
+  DataFlow(
+      List<Instruction> code, ControlFlow control, Schema schema, List<PatternParameter> sampled) {
+    sampled.forEach(pattern -> sampleBounds.putAll(pattern.boundsOfSample()));
     this.code = code;
     this.control = control;
     this.schema = schema;
@@ -323,7 +329,7 @@ final class DataFlow {
             || origin instanceof Term.Sum);
   }
 
-  private static Term literal(Instruction op) {
+  private Term literal(Instruction op) {
     long bits = ((long) op.p3() << Integer.SIZE) | Integer.toUnsignedLong(op.p1());
     return switch (op.opcode()) {
       case "Integer" -> new Term.Literal((long) op.p1());
@@ -334,12 +340,14 @@ final class DataFlow {
     };
   }
 
-  private static Term text(Instruction op) {
+  private Term text(Instruction op) {
     if (op.p3() == 0) {
       return new Term.Literal(op.p4());
     }
     // Operand P3 marks the bound of a prefix. An upper bound may be invalid UTF-8, which Java reads
     // with a replacement character.
-    return op.p4().contains("\uFFFD") ? Term.UNKNOWN : new Term.PrefixBound(op.p4());
+    return op.p4().contains("\uFFFD")
+        ? Term.UNKNOWN
+        : new Term.PrefixBound(sampleBounds.getOrDefault(op.p4(), new Term.Literal(op.p4())));
   }
 }

@@ -71,9 +71,23 @@ record Instruction(
   }
 
   static List<Instruction> explain(Connection connection, String sql) throws SQLException {
+    return explain(connection, sql, List.of());
+  }
+
+  /** Returns the bytecode that SQLite compiles when the patterns are bound to their samples. */
+  static List<Instruction> explain(
+      Connection connection, String sql, List<PatternParameter> sampled) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql)) {
+      for (PatternParameter pattern : sampled) {
+        statement.setString(pattern.number() + 1, pattern.sample());
+      }
+      return read(statement);
+    }
+  }
+
+  private static List<Instruction> read(PreparedStatement explain) throws SQLException {
     List<Instruction> code = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql);
-        ResultSet row = statement.executeQuery()) {
+    try (ResultSet row = explain.executeQuery()) {
       while (row.next()) {
         String opcode = row.getString(2);
         code.add(

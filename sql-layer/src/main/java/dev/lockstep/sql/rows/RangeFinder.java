@@ -52,12 +52,17 @@ final class RangeFinder {
    */
   private Instruction removal;
 
-  RangeFinder(List<Instruction> code, Schema schema, boolean ordered) {
+  RangeFinder(
+      List<Instruction> code, Schema schema, boolean ordered, List<PatternParameter> sampled) {
     this.code = code;
     this.schema = schema;
     control = new ControlFlow(code);
-    data = new DataFlow(code, control, schema);
+    data = new DataFlow(code, control, schema, sampled);
     scans = new ScanFinder(code, control, data, ordered);
+  }
+
+  List<PatternParameter> patterns() throws SQLException {
+    return PatternParameter.allIn(code, data);
   }
 
   StatementRanges find() throws SQLException {
@@ -304,16 +309,9 @@ final class RangeFinder {
    * @return a map from the position of each such search instruction in the bytecode to the scans
    *     that describe its rows
    */
-  private Map<Integer, List<Scan>> sources() {
+  private Map<Integer, List<Scan>> sources() throws SQLException {
     for (Scan scan : scans.scans.values()) {
-      boolean inserted =
-          writes.stream()
-              .anyMatch(write -> write.kind() == Kind.INSERT && write.table() == scan.table);
-      scan.canBeLookedUp &=
-          !inserted && (scan.constrained() & updated.getOrDefault(scan.table, 0L)) == 0;
-      if (!writes.isEmpty() || !scan.canBeLookedUp || scan.open || !scan.hasConstantKey()) {
-        scan.limit = null;
-      }
+      restrictLookups(scan);
     }
     Map<Integer, List<Scan>> sources = new HashMap<>();
     for (Instruction op : code) {
@@ -323,5 +321,40 @@ final class RangeFinder {
       }
     }
     return sources;
+  }
+
+  /** Forbids the lookups for a scan that the statement's own writes would make wrong. */
+  private void restrictLookups(Scan scan) throws SQLException {
+    List<Kind> kinds =
+        writes.stream().filter(write -> write.table() == scan.table).map(RowWrite::kind).toList();
+    if (scan.limit != null
+        && scan.canBeLookedUp
+        && !scan.open
+        && scan.hasConstantKey()
+        && (kinds.isEmpty() || precedesAllWrites(code.get(scan.limit.loopEnd())))) {
+      scan.precedesOwnWrites = !kinds.isEmpty();
+      return;
+    }
+    scan.limit = null;
+    scan.canBeLookedUp &=
+        !kinds.contains(Kind.INSERT)
+            && (scan.constrained() & updated.getOrDefault(scan.table, 0L)) == 0;
+  }
+
+  /** Whether no row has been changed and no trigger has run whenever the instruction runs. */
+  private boolean precedesAllWrites(Instruction target) throws SQLException {
+    Set<Instruction> writing = new HashSet<>();
+    for (Instruction op : code) {
+      boolean changesRows =
+          switch (op.opcode()) {
+            case "Insert", "IdxInsert", "Delete", "IdxDelete" -> treeOf(op) != null;
+            case "Clear", "Program" -> true;
+            default -> false;
+          };
+      if (changesRows) {
+        writing.add(op);
+      }
+    }
+    return target.start() == 0 && control.reaching(target, writing::contains).isEmpty();
   }
 }

@@ -42,8 +42,10 @@ final class Scan {
   /**
    * Says that a scan reads only its first {@code count} rows, ordered by the indexed column that
    * {@code axis} identifies.
+   *
+   * @param loopEnd the position of the instruction that moves to the next row
    */
-  record Limit(int axis, boolean ascending, Term count) {}
+  record Limit(int axis, boolean ascending, Term count, int loopEnd) {}
 
   final Table table;
   final List<Condition> conditions = new ArrayList<>();
@@ -73,6 +75,12 @@ final class Scan {
    */
   boolean canBeLookedUp = true;
 
+  /**
+   * Whether the scan has a limit, and ends before the statement writes to the same table. In a
+   * batch, it then sees the earlier executions' writes, so its rows cannot be looked up in advance.
+   */
+  boolean precedesOwnWrites;
+
   Scan(Table table, long columns) {
     this.table = table;
     this.columns = columns;
@@ -94,6 +102,17 @@ final class Scan {
         .filter(Term.Cell.class::isInstance)
         .map(Term.Cell.class::cast)
         .toList();
+  }
+
+  /** Returns the pattern parameters whose prefixes bound this scan. */
+  Stream<PatternParameter> patterns() {
+    return terms()
+        .flatMap(
+            term ->
+                term instanceof Term.PrefixBound prefix
+                        && prefix.text() instanceof Term.PatternBound bound
+                    ? Stream.of(bound.pattern())
+                    : Stream.empty());
   }
 
   boolean hasConstantKey() {

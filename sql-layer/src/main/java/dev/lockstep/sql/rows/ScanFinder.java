@@ -334,18 +334,25 @@ final class ScanFinder {
     }
     Instruction exit = code.get(step.at() - 1);
     if (exit.target() <= step.at()
-        || code.subList(body, exit.at()).stream().anyMatch(op -> op.has('j') || op.has('e'))) {
+        || code.subList(body, exit.at()).stream().anyMatch(ScanFinder::maySkipRow)) {
       return;
     }
     boolean ascending = ascends(seek) != order.descending();
     if (exit.is("Goto")
         && (code.get(exit.at() - 1).calls("min") || code.get(exit.at() - 1).calls("max"))) {
-      scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L));
+      scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L), step.at());
     } else if (exit.is("DecrJumpZero") && ordered) {
       List<Term> count = data.values(exit.p1(), seek, SqliteValues.BLOB);
       scan.limit =
-          DataFlow.isConstant(count) ? new Scan.Limit(order.axis(), ascending, count.get(0)) : null;
+          DataFlow.isConstant(count)
+              ? new Scan.Limit(order.axis(), ascending, count.get(0), step.at())
+              : null;
     }
+  }
+
+  /** Any jump may skip a row, except the Yield by which a subquery hands the row to its caller. */
+  private static boolean maySkipRow(Instruction op) {
+    return op.is("Yield") ? op.p2() != 0 : op.has('j') || op.has('e');
   }
 
   /**

@@ -64,6 +64,12 @@ public final class StatementRanges {
 
   private final Set<String> appendedTables;
 
+  /** The ranges that apply if each of their {@link #patterns} has a prefix, or null. Set once. */
+  private StatementRanges withPrefixes;
+
+  /** The pattern parameters whose prefixes bound the scans. */
+  private final List<PatternParameter> patterns;
+
   StatementRanges(
       List<Scan> scans,
       List<RowWrite> writes,
@@ -73,6 +79,7 @@ public final class StatementRanges {
     this.writes = List.copyOf(writes);
     this.sources = Map.copyOf(sources);
     this.updated = Map.copyOf(updated);
+    patterns = scans.stream().flatMap(Scan::patterns).distinct().toList();
     resolvable =
         scans.stream()
             .filter(
@@ -100,9 +107,12 @@ public final class StatementRanges {
     }
     try {
       boolean ordered = SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, "ORDER"));
-      StatementRanges ranges = new RangeFinder(code, schema, ordered).find();
+      RangeFinder finder = new RangeFinder(code, schema, ordered, List.of());
+      StatementRanges ranges = finder.find();
       if (exact != null) {
         ranges.allowGreaterRowid();
+      } else {
+        ranges.withPrefixes = withPrefixes(sql, schema, ordered, finder);
       }
       return ranges;
     } catch (NotUnderstoodException e) {
@@ -113,6 +123,37 @@ public final class StatementRanges {
       LOG.warn("Cannot find the key ranges of a statement, which counts as using whole tables", e);
       return wholeTables(code, schema);
     }
+  }
+
+  /** Analyses a statement again with sample patterns. Returns null if they narrow no scan. */
+  private static StatementRanges withPrefixes(
+      String sql, Schema schema, boolean ordered, RangeFinder unbound) throws SQLException {
+    try {
+      List<PatternParameter> sampled = unbound.patterns();
+      if (sampled.isEmpty()) {
+        return null;
+      }
+      List<Instruction> code = Instruction.explain(schema.connection(), sql, sampled);
+      StatementRanges ranges = new RangeFinder(code, schema, ordered, sampled).find();
+      return ranges.patterns.isEmpty() ? null : ranges;
+    } catch (NotUnderstoodException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns the narrowest analysis for these parameters, which depends on whether their LIKE and
+   * GLOB patterns have prefixes. The result must not be used with other patterns.
+   */
+  public StatementRanges narrowedFor(List<Object[]> parameterRows) {
+    return withPrefixes != null
+            && orNone(parameterRows).stream().allMatch(withPrefixes::hasAllPrefixes)
+        ? withPrefixes
+        : this;
+  }
+
+  private boolean hasAllPrefixes(Object[] parameters) {
+    return patterns.stream().noneMatch(pattern -> pattern.prefix(parameters).isEmpty());
   }
 
   /**
@@ -253,7 +294,11 @@ public final class StatementRanges {
    */
   List<List<KeyRange>> readsByScan(List<Object[]> parameterRows, ScriptConnection on)
       throws SQLException {
-    boolean resolves = needsLookups() && parameterRows.size() <= Binding.ROWS_MAX;
+    boolean resolves =
+        needsLookups()
+            && parameterRows.size() <= Binding.ROWS_MAX
+            && (parameterRows.size() == 1
+                || scans.stream().noneMatch(scan -> scan.precedesOwnWrites));
     List<Lookups> lookups =
         resolves
             ? parameterRows.stream().map(row -> new Lookups(this, row, on)).toList()
@@ -345,8 +390,9 @@ public final class StatementRanges {
    */
   public int size() {
     return Stream.concat(scans.stream(), writes.stream().map(RowWrite::rows))
-        .mapToInt(scan -> 1 + (int) scan.terms().count())
-        .sum();
+            .mapToInt(scan -> 1 + (int) scan.terms().count())
+            .sum()
+        + (withPrefixes == null ? 0 : withPrefixes.size());
   }
 
   /**

@@ -41,10 +41,18 @@ sealed interface Term {
    * A bound of the index range for a LIKE or GLOB prefix. SQLite scans that range twice, with the
    * bound as text and as a blob, so the term has no single value.
    */
-  record PrefixBound(String text) implements Term {
+  record PrefixBound(Term text) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
       return SqliteValues.UNKNOWN;
+    }
+  }
+
+  /** The lower or upper bound of the texts that a pattern in a parameter can match. */
+  record PatternBound(PatternParameter pattern, boolean upper) implements Term {
+    @Override
+    public Object value(Object[] parameters, Object cell) {
+      return pattern.bound(parameters, upper);
     }
   }
 

@@ -48,7 +48,7 @@ final class Database implements AutoCloseable {
   }
 
   StatementRanges ranges(Call call) throws SQLException {
-    return analyzer.ranges(call.sql());
+    return analyzer.ranges(call.sql()).narrowedFor(call.rows());
   }
 
   void mark() throws SQLException {

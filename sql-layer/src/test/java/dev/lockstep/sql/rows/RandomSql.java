@@ -27,6 +27,8 @@ final class RandomSql {
     "a",
     "A",
     "a ",
+    "a%",
+    "2*",
     "b",
     "B",
     "",
@@ -54,6 +56,8 @@ final class RandomSql {
     "SELECT <aggregate> FROM <T>",
     "SELECT <list> FROM <T> WHERE <test> ORDER BY <c> <direction> LIMIT <count>",
     "SELECT v FROM <T> WHERE k = (SELECT a FROM <T> WHERE k > <x> ORDER BY k LIMIT <count>)",
+    "SELECT <aggregate> FROM (<first>)",
+    "SELECT y.v FROM (<first>) x <join> <T> y ON y.<c> = x.<c>",
     "SELECT DISTINCT <c> FROM <T> WHERE <where>",
     "SELECT <c>, count(*) FROM <T> WHERE <where> GROUP BY 1",
     "SELECT x.<c>, y.<c> FROM <T> x <join> <T> y ON y.<c> <op> x.<c> WHERE x.<test> <limit>",
@@ -95,6 +99,10 @@ final class RandomSql {
     "DELETE FROM <T> WHERE <where> <returning>",
     "DELETE FROM <T> WHERE k = <x>",
     "DELETE FROM <T> WHERE k IN (SELECT <c> FROM <T> WHERE <where> ORDER BY <c> LIMIT 1)",
+    "UPDATE <or> t1 SET <set> WHERE <c> IN (SELECT <c> FROM t1 <ordered>) <returning>",
+    "DELETE FROM t0 WHERE <c> = (SELECT <c> FROM t0 <ordered>) <returning>",
+    "UPDATE <T> SET <c> = (SELECT <c> FROM <T> <ordered>) WHERE <where> <returning>",
+    "INSERT <or> INTO <T> (k, a, b) SELECT <c>, <c>, <x> FROM (<first>)",
     "DELETE FROM <T> <all>",
   };
 
@@ -212,6 +220,8 @@ final class RandomSql {
               "<c> IS <not> NULL",
               "a LIKE 'a%'",
               "b GLOB '2*'",
+              "<c> LIKE ?",
+              "<c> GLOB ?",
               "lower(a) = <x>",
               "v > 2 AND <test>");
       case "list" -> pick("*", "<c>", "<c>", "1");
@@ -222,6 +232,8 @@ final class RandomSql {
       case "or" -> pick("", "", "OR REPLACE", "OR IGNORE");
       case "returning" -> pick("", "RETURNING <c>");
       case "limit" -> pick("", "LIMIT 1", "LIMIT 2", "LIMIT 1 OFFSET 1");
+      case "first" -> "SELECT * FROM <T> <ordered>";
+      case "ordered" -> pick("", "WHERE <test>") + " ORDER BY <c> <direction> LIMIT <count>";
       case "count" -> pick("1", "2", "?");
       case "all" -> pick("", "WHERE <where>", "WHERE <where>");
       case "not" -> pick("", "NOT");

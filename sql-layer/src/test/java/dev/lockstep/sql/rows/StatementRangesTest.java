@@ -118,6 +118,10 @@ class StatementRangesTest {
           SELECT * FROM job WHERE state = ? ORDER BY id LIMIT 1       | job(id=[..4] state=1)
           SELECT * FROM job WHERE state = ? LIMIT 1                   | job(state=1)
           SELECT * FROM job WHERE id > ? AND id < 9 ORDER BY id LIMIT 1 | job(id=(1..4])
+          SELECT count(worker) FROM (SELECT * FROM job ORDER BY id LIMIT ?) | job(id=[..4])
+          UPDATE job SET state = 2 WHERE id = (SELECT id FROM job WHERE state = ? ORDER BY id LIMIT 1) | job(id=[..4] state=1)
+          DELETE FROM job WHERE id IN (SELECT id FROM job ORDER BY id LIMIT ?) | job(id=[..4])
+          UPDATE store SET tax = (SELECT max(id) FROM job) WHERE id = ? | job(id=[5..]) store(id=1)
           SELECT max(id) FROM job                                     | job(id=[5..])
           """)
   void lookupsResolveOpenRanges(String sql, String reads) throws SQLException {
@@ -220,6 +224,15 @@ class StatementRangesTest {
             .isEqualTo(text.equals("cat"));
       }
     }
+  }
+
+  @Test
+  void batchReadsBeyondTheLimitOfItsFirstExecution() throws SQLException {
+    String sql = "DELETE FROM job WHERE id IN (SELECT id FROM job ORDER BY id LIMIT ?)";
+    Call batch = new Call(sql, List.of(new Object[] {1L}, new Object[] {1L}));
+
+    assertThat(shown(database.ranges(batch).reads(batch.rows(), database.writer)))
+        .isEqualTo("job()");
   }
 
   @Test
