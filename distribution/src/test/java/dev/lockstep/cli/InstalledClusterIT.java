@@ -55,6 +55,7 @@ final class InstalledClusterIT {
       assertThat(sql.out()).isEqualToIgnoringNewLines("[{\"a\":7}]");
 
       storesTextAsItIsWithoutALocale(installation, addresses + "/shop");
+      appliesADeeplyNestedWrite(installation, addresses + "/shop");
 
       Process last = nodes.get(2);
       last.destroy();
@@ -67,6 +68,21 @@ final class InstalledClusterIT {
         node.destroyForcibly().waitFor();
       }
     }
+  }
+
+  /** SQLite merges these queries into one expression, which is too deep for a stack of 1 MiB. */
+  private static void appliesADeeplyNestedWrite(Installation installation, String url)
+      throws Exception {
+    String query = "SELECT a FROM t WHERE a = 7";
+    for (int level = 0; level < 25; level++) {
+      query = "SELECT a" + "+1".repeat(400) + " AS a FROM (" + query + ")";
+    }
+
+    Run run =
+        installation.lockstep(
+            "sql", url, "--format", "csv", "-c", "INSERT INTO t " + query + " RETURNING a");
+
+    assertThat(run.out().lines()).as(run.err()).containsExactly("a", "10007");
   }
 
   /** As under cron: from the standard input, and in another encoding not at all. */
