@@ -193,6 +193,8 @@ final class Lookups {
     if (interval.low() != null) {
       sql.append(" AND ").append(column).append(interval.lowExcluded() ? " > +?" : " >= +?");
       arguments.add(interval.low());
+    } else if (interval.lowExcluded()) {
+      sql.append(" AND ").append(column).append(" IS NOT NULL");
     }
     if (interval.high() != SqliteValues.UNKNOWN) {
       boolean withNull = interval.low() == null && !interval.lowExcluded();

@@ -233,7 +233,9 @@ final class RandomSql {
       case "returning" -> pick("", "RETURNING <c>");
       case "limit" -> pick("", "LIMIT 1", "LIMIT 2", "LIMIT 1 OFFSET 1");
       case "first" -> "SELECT * FROM <T> <ordered>";
-      case "ordered" -> pick("", "WHERE <test>") + " ORDER BY <c> <direction> LIMIT <count>";
+      case "ordered" ->
+          pick("", "WHERE <test>", "WHERE <c> IS NOT NULL")
+              + " ORDER BY <c> <direction> LIMIT <count>";
       case "count" -> pick("1", "2", "?");
       case "all" -> pick("", "WHERE <where>", "WHERE <where>");
       case "not" -> pick("", "NOT");

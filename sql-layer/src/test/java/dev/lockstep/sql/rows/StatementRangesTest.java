@@ -227,6 +227,17 @@ class StatementRangesTest {
   }
 
   @Test
+  void skippedNullsDoNotCountTowardsALimit() throws SQLException {
+    Call call = call("SELECT id FROM job WHERE state IS NOT NULL ORDER BY state LIMIT 1");
+    database.mark();
+    database.run(call("INSERT INTO job (state) VALUES (NULL)"));
+    List<KeyRange> reads = database.ranges(call).reads(call.rows(), database.writer);
+    database.undo();
+
+    assertThat(shown(reads)).isEqualTo("job(state=(..1])");
+  }
+
+  @Test
   void batchReadsBeyondTheLimitOfItsFirstExecution() throws SQLException {
     String sql = "DELETE FROM job WHERE id IN (SELECT id FROM job ORDER BY id LIMIT ?)";
     Call batch = new Call(sql, List.of(new Object[] {1L}, new Object[] {1L}));
