@@ -54,7 +54,7 @@ start_cluster() {
   node=0
   for port in $client_ports; do
     node=$((node + 1))
-    start "$1/n$node.log" "$java" -Xmx256m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
+    start "$1/n$node.log" "$java" -Xmx256m -Xss16m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
       --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop
   done
   await_ports

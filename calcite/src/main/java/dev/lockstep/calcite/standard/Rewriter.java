@@ -1,5 +1,7 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
@@ -30,8 +32,12 @@ import org.apache.calcite.sql.fun.SqlCase;
  * <p>An instance serves one statement and modifies its nodes in place.
  */
 final class Rewriter {
+  /** Bounds the time of a translation. SQLite itself allows expressions half as deep. */
+  private static final int DEPTH_MAX = 2_000;
+
   private final SqliteDialect dialect;
   private final SchemaReader schema;
+  private int depth;
 
   Rewriter(SqliteDialect dialect, SchemaReader schema) {
     this.dialect = dialect;
@@ -77,6 +83,20 @@ final class Rewriter {
   }
 
   private SqlNode rewriteCall(SqlCall call) throws UntranslatableException, SQLException {
+    if (depth == DEPTH_MAX) {
+      throw new InvalidStatementException(
+          SqlState.STATEMENT_TOO_COMPLEX.code(), "the statement is nested too deeply");
+    }
+    depth++;
+    try {
+      return rewriteOperandsAndCall(call);
+    } finally {
+      depth--;
+    }
+  }
+
+  private SqlNode rewriteOperandsAndCall(SqlCall call)
+      throws UntranslatableException, SQLException {
     if (call.getKind() == SqlKind.LATERAL) {
       throw new UntranslatableException("LATERAL");
     }

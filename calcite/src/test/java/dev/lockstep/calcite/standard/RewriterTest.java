@@ -1,0 +1,38 @@
+package dev.lockstep.calcite.standard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RewriterTest {
+  /** The stack that the start script gives each thread. */
+  private static final long STACK_BYTES = 16 << 20;
+
+  @Test
+  void deepExpressionIsRefusedAlthoughItFitsTheStack(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("data.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE t (a)");
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        var analysis =
+            new FutureTask<>(
+                () -> analyzer.analyze("SELECT a" + "::int".repeat(2_100) + " FROM t"));
+        Thread thread = new Thread(null, analysis, "analysis", STACK_BYTES);
+        thread.start();
+        thread.join();
+
+        assertThatThrownBy(analysis::get)
+            .cause()
+            .isInstanceOfSatisfying(
+                StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("54001"));
+      }
+    }
+  }
+}
