@@ -147,6 +147,7 @@ public final class LockManager {
    * @param patient whether the longer idle timeout applies
    */
   public void setIdle(LockOwner owner, BooleanSupplier patient) {
+    owner.unused.clear();
     owner.setIdle(nanoTime.getAsLong(), patient);
     if (waiting > 0) {
       synchronized (this) {
@@ -171,6 +172,7 @@ public final class LockManager {
    */
   public synchronized void close(LockOwner owner) {
     owner.closed = true;
+    owner.unused.clear();
     leaveQueue(owner, Outcome.WITHDRAWN);
     release(owner, mode -> true);
   }
@@ -234,6 +236,7 @@ public final class LockManager {
       request.conflict = findConflict(request, queue.lastIndexOf(request));
       if (request.conflict == null) {
         request.locks.forEach(lock -> table.add(request.owner, lock));
+        request.owner.unused.addAll(request.locks);
         leaveQueue(request.owner, Outcome.GRANTED);
       } else if (isRevocable(request, request.conflict)) {
         revocations++;
@@ -335,7 +338,10 @@ public final class LockManager {
       leaveQueue(cycle.get(0).owner, Outcome.DEADLOCK);
       return false;
     }
-    if (winner.conflict.held()) {
+    if (winner.conflict.isUnused()) {
+      table.remove(victim, winner.conflict.other()::equals);
+      changed.add(victim);
+    } else if (winner.conflict.held()) {
       deadlocks++;
       victim.yieldedTo = winner.owner;
       revoke(winner);
@@ -348,7 +354,7 @@ public final class LockManager {
 
   private static int harmOfPassing(LockRequest request) {
     Conflict conflict = request.conflict;
-    if (!conflict.held()) {
+    if (!conflict.held() || conflict.isUnused()) {
       return 0;
     }
     return conflict.isPinned() ? 3 : conflict.other().mode().guardsResult() ? 2 : 1;

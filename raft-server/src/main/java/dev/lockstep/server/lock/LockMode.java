@@ -73,6 +73,11 @@ public enum LockMode {
     return this == ROW || this == CHANGED_ROW;
   }
 
+  /** Whether a statement takes this mode on a range that it reads or changes. */
+  boolean isOfStatement() {
+    return this == SHARED || this == STABLE || this == UPDATE || this == CHANGE;
+  }
+
   /**
    * Whether this mode protects rows that a client has seen. Revoking such a lock will probably
    * cause a serialization failure.

@@ -2,6 +2,7 @@ package dev.lockstep.server.lock;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /** A holder of locks. Its state is guarded by the {@link LockManager}, except where noted. */
@@ -9,6 +10,13 @@ public final class LockOwner {
   private final long id;
 
   final Set<Lock> locks = new HashSet<>();
+
+  /**
+   * The locks that the owner's current statement got after waiting. The statement then runs again,
+   * and may wait for other locks. Until it ends, no result relies on these. Cleared by the owner's
+   * thread.
+   */
+  final Set<Lock> unused = ConcurrentHashMap.newKeySet();
 
   /** The owner's queued request, or null. */
   LockRequest request;

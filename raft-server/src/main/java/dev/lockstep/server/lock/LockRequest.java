@@ -34,6 +34,11 @@ public final class LockRequest {
     boolean isPinned() {
       return held && other.mode().isPinned();
     }
+
+    /** Whether the blocker holds the lock only for a statement that it must run again anyway. */
+    boolean isUnused() {
+      return held && other.mode().isOfStatement() && blocker.unused.contains(other);
+    }
   }
 
   final LockOwner owner;

@@ -297,6 +297,26 @@ final class LockManagerTest {
     return waits(carol, LockMode.ROW, "a");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void deadlockCostsNothingWhileALockIsUnused(boolean used, int deadlocks) {
+    holds(carol, LockMode.CHANGE, "a");
+    waits(alice, LockMode.STABLE, "a");
+    manager.close(carol);
+    if (used) {
+      manager.setIdle(alice, () -> true);
+      alice.setBusy();
+    }
+    holds(bob, LockMode.CHANGE, "b");
+    CompletableFuture<Outcome> retry = waits(alice, LockMode.STABLE, "b");
+
+    manager.acquire(bob, List.of(lock(LockMode.COMMIT, "a")));
+
+    assertThat(bob.wasRevoked()).isEqualTo(used);
+    assertThat(retry.isDone()).isEqualTo(used);
+    assertThat(manager.deadlocks()).isEqualTo(deadlocks);
+  }
+
   @Test
   void whoAsksAgainKeepsItsPlace() {
     CompletableFuture<Outcome> later = waiterBehindOneWhoIsAway();
