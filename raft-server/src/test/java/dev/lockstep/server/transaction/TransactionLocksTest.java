@@ -427,4 +427,13 @@ final class TransactionLocksTest extends TransactionFixture {
       default -> "UPDATE few SET v = v + 1 WHERE id = " + id;
     };
   }
+
+  @Test
+  void searchWaitsOnlyForAnUpdateLockOnAnOverlappingPrefix() throws Exception {
+    given("CREATE TABLE tag(name TEXT COLLATE NOCASE UNIQUE)");
+    begin(alice, "SELECT * FROM tag WHERE name LIKE 'ab%'");
+
+    assertThat(begin(bob).send("SELECT * FROM tag WHERE name LIKE 'cd%'").waits()).isFalse();
+    assertThat(begin(carol).send("SELECT * FROM tag WHERE name LIKE 'A%'").waits()).isTrue();
+  }
 }

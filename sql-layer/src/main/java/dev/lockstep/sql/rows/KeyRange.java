@@ -2,6 +2,7 @@ package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.text.SqlNames;
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -174,14 +175,34 @@ public final class KeyRange {
   /**
    * Returns false if the two ranges select their rows by entirely different indexed columns, as
    * {@code id = 1} and {@code mail = 'a'} do. Their keys then say nothing about whether they share
-   * a row. Returns true in all other cases.
+   * a row. The same goes for the blobs of a LIKE prefix. Returns true in all other cases.
    */
   public boolean isComparableWith(KeyRange other) {
     if (!hasAxesOf(other)) {
       return true;
     }
+    if (spansBlobsInAnyCase() && other.spansBlobsInAnyCase()) {
+      return false;
+    }
     for (int axis = 0; axis < intervals.length; axis++) {
       if (intervals[axis] != null && other.intervals[axis] != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether this range holds the blobs that a LIKE prefix may match. It reaches from the prefix in
+   * upper case to that in lower case, and so overlaps the same range of almost any other prefix.
+   */
+  private boolean spansBlobsInAnyCase() {
+    for (int axis = 0; axis < intervals.length; axis++) {
+      Interval own = intervals[axis];
+      if (own != null
+          && own.low() instanceof ByteBuffer
+          && !own.isPoint()
+          && layout.axes.get(axis).collation().equals("nocase")) {
         return true;
       }
     }
