@@ -99,7 +99,7 @@ public final class LockRequest {
       // sooner its locks are free. Every other lock waits behind any earlier request that it
       // conflicts with, even a commit's.
       for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
-        if (wanted.waitsFor(earlier.locks.get(i))) {
+        if (wanted.queuesBehind(earlier.locks.get(i))) {
           return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);
         }
       }

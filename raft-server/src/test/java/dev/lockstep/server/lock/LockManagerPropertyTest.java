@@ -2,7 +2,6 @@ package dev.lockstep.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,11 +84,11 @@ final class LockManagerPropertyTest {
     long blockerId = manager.waitOf(owner).blockerId();
     LockOwner blocker =
         requests.keySet().stream().filter(each -> each.id() == blockerId).findAny().orElseThrow();
-    List<Lock> others = new ArrayList<>(blocker.locks);
-    if (blocker.request != null) {
-      others.addAll(blocker.request.locks);
-    }
+    List<Lock> asked = blocker.request == null ? List.of() : blocker.request.locks;
     assertThat(requests.get(owner).locks)
-        .anyMatch(lock -> others.stream().anyMatch(lock::waitsFor));
+        .anyMatch(
+            lock ->
+                blocker.locks.stream().anyMatch(lock::waitsFor)
+                    || asked.stream().anyMatch(lock::queuesBehind));
   }
 }

@@ -90,6 +90,18 @@ final class LockManagerTest {
   }
 
   @Test
+  void changeDoesNotPassAWriteThatWaitsToReadItsRange() {
+    holds(alice, LockMode.CHANGE, "a");
+    CompletableFuture<Outcome> first = waits(bob, LockMode.STABLE, "a");
+    CompletableFuture<Outcome> second = waits(carol, LockMode.CHANGE, "a");
+
+    manager.close(alice);
+
+    assertThat(first).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(second).isCompletedWithValue(Outcome.GRANTED);
+  }
+
+  @Test
   void requestGetsAllItsLocksOrNoneAndIsNotPassed() {
     holds(alice, LockMode.UPDATE, "a");
     manager.acquire(bob, List.of(lock(LockMode.UPDATE, "b"), lock(LockMode.UPDATE, "a")));
