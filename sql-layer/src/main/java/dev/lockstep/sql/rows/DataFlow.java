@@ -125,7 +125,7 @@ final class DataFlow {
    */
   List<Term> field(Instruction record, int field) throws SQLException {
     return record == null || field >= record.p2()
-        ? List.of(Term.UNKNOWN)
+        ? List.of(Term.Computed.UNKNOWN)
         : values(record.p1() + field, record, affinity(record.p4(), field));
   }
 
@@ -136,7 +136,7 @@ final class DataFlow {
    */
   List<Term> values(int register, Instruction op, char affinity) throws SQLException {
     if (nesting == NESTING_MAX) {
-      return List.of(Term.UNKNOWN);
+      return List.of(Term.Computed.UNKNOWN);
     }
     nesting++;
     Search search = new Search(op);
@@ -148,7 +148,7 @@ final class DataFlow {
       }
     }
     nesting--;
-    return search.terms.isEmpty() ? List.of(Term.UNKNOWN) : List.copyOf(search.terms);
+    return search.terms.isEmpty() ? List.of(Term.Computed.UNKNOWN) : List.copyOf(search.terms);
   }
 
   private static char affinity(String affinities, int field) {
@@ -178,7 +178,7 @@ final class DataFlow {
     void follow(int register, Instruction op, String affinities) {
       Use use = new Use(register, op, affinities);
       if (affinities.length() > CONVERSIONS_MAX) {
-        terms.add(Term.UNKNOWN);
+        terms.add(Term.Computed.UNKNOWN);
       } else if (seen.add(use)) {
         pending.add(use);
       }
@@ -186,7 +186,7 @@ final class DataFlow {
 
     void add(Term term, String affinities) {
       Term converted = term;
-      for (int i = 0; i < affinities.length() && !term.equals(Term.NULL); i++) {
+      for (int i = 0; i < affinities.length() && !term.equals(Term.Literal.NULL); i++) {
         converted = new Term.Converted(converted, affinities.charAt(i));
       }
       terms.add(converted);
@@ -196,7 +196,7 @@ final class DataFlow {
       switch (op.opcode()) {
         case "Variable" -> add(new Term.Parameter(op.p1() - 1), later);
         case "Integer", "Int64", "Real", "String8" -> add(literal(op), later);
-        case "Null", "SoftNull" -> add(Term.NULL, later);
+        case "Null", "SoftNull" -> add(Term.Literal.NULL, later);
         case "Copy", "SCopy", "IntCopy", "Move" -> follow(op.p1() + register - op.p2(), op, later);
         case "MustBeInt" -> follow(register, op, prepend(SqliteValues.NUMERIC, later));
         case "Cast" -> follow(register, op, prepend(Character.toLowerCase((char) op.p2()), later));
@@ -206,7 +206,7 @@ final class DataFlow {
         case "RowSetRead" ->
             control.all("RowSetAdd", op.p1(), op).forEach(add -> follow(add.p2(), add, later));
         case "IfNullRow" -> {
-          add(Term.NULL, later);
+          add(Term.Literal.NULL, later);
           follow(register, op, later);
         }
         case "AggStep", "AggFinal" -> aggregate(op, register, later);
@@ -219,7 +219,7 @@ final class DataFlow {
 
     private void convert(Instruction op, int register, String later) throws SQLException {
       if (op.is("MakeRecord") && register == op.p3()) {
-        add(Term.UNKNOWN, "");
+        add(Term.Computed.UNKNOWN, "");
         return;
       }
       String affinities =
@@ -235,7 +235,7 @@ final class DataFlow {
      */
     private void aggregate(Instruction op, int register, String later) {
       if (!op.calls("min") && !op.calls("max")) {
-        add(Term.UNKNOWN, "");
+        add(Term.Computed.UNKNOWN, "");
         return;
       }
       follow(register, op, later);
@@ -248,7 +248,7 @@ final class DataFlow {
       Instruction test = code.get(op.at() - 1);
       boolean ifNull = test.is("NotNull") && test.p1() == register;
       for (Term given :
-          ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.NULL)) {
+          ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.Literal.NULL)) {
         // A newly generated rowid normally needs no type conversion. But when a trigger reads it,
         // as NEW.rowid, it is converted like any other value.
         boolean own = op.start() == user.start() && later.indexOf(SqliteValues.TEXT) < 0;
@@ -266,13 +266,13 @@ final class DataFlow {
         Instruction call = calls.get(subprograms.indexOf(op.start()));
         follow(call.p1() + op.p1(), call, later);
       } else {
-        add(Term.UNKNOWN, "");
+        add(Term.Computed.UNKNOWN, "");
       }
     }
 
     private void column(Instruction op, int field, String later) throws SQLException {
       if (!control.all("NullRow", op.p1(), op).isEmpty()) {
-        add(Term.NULL, later);
+        add(Term.Literal.NULL, later);
       }
       Tree tree = tree(op.p1(), op);
       if (tree == null) {
@@ -281,7 +281,9 @@ final class DataFlow {
       }
       int column = field == Table.ROWID ? field : tree.fields().get(field).column();
       for (Instruction seek : seeks(op.p1(), op)) {
-        add(column == Table.EXPRESSION ? Term.UNKNOWN : new Term.Cell(seek.at(), column), later);
+        add(
+            column == Table.EXPRESSION ? Term.Computed.UNKNOWN : new Term.Cell(seek.at(), column),
+            later);
       }
     }
 
@@ -292,7 +294,7 @@ final class DataFlow {
       if (inserts.isEmpty()
           || code.stream()
               .anyMatch(dup -> dup.is("OpenDup") && (dup.p1() == cursor || dup.p2() == cursor))) {
-        add(Term.UNKNOWN, "");
+        add(Term.Computed.UNKNOWN, "");
       }
       for (Instruction insert : inserts) {
         Instruction record = record(insert.p2(), insert);
@@ -301,7 +303,7 @@ final class DataFlow {
         } else if (record != null && field >= 0 && field < record.p2()) {
           follow(record.p1() + field, record, prepend(affinity(record.p4(), field), later));
         } else {
-          add(Term.UNKNOWN, "");
+          add(Term.Computed.UNKNOWN, "");
         }
       }
     }
@@ -312,7 +314,7 @@ final class DataFlow {
     List<Term> right = values(op.p1(), op, SqliteValues.BLOB);
     return isConstant(left) && isConstant(right)
         ? new Term.Sum(left.get(0), op.is("Add") ? 1 : -1, right.get(0))
-        : Term.UNKNOWN;
+        : Term.Computed.UNKNOWN;
   }
 
   /**
@@ -335,8 +337,8 @@ final class DataFlow {
       case "Integer" -> new Term.Literal((long) op.p1());
       case "Int64" -> new Term.Literal(op.p4() == null ? bits : Long.parseLong(op.p4()));
       case "Real" ->
-          op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.UNKNOWN;
-      default -> op.p4() == null ? Term.UNKNOWN : text(op);
+          op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.Computed.UNKNOWN;
+      default -> op.p4() == null ? Term.Computed.UNKNOWN : text(op);
     };
   }
 
@@ -347,7 +349,7 @@ final class DataFlow {
     // Operand P3 marks the bound of a prefix. An upper bound may be invalid UTF-8, which Java reads
     // with a replacement character.
     return op.p4().contains("\uFFFD")
-        ? Term.UNKNOWN
+        ? Term.Computed.UNKNOWN
         : new Term.PrefixBound(sampleBounds.getOrDefault(op.p4(), new Term.Literal(op.p4())));
   }
 }

@@ -42,7 +42,7 @@ record PatternParameter(int number, String special) {
 
   private static Term argument(Instruction call, int index, DataFlow data) throws SQLException {
     List<Term> values = data.values(call.p2() + index, call, SqliteValues.BLOB);
-    return values.size() == 1 ? values.get(0) : Term.UNKNOWN;
+    return values.size() == 1 ? values.get(0) : Term.Computed.UNKNOWN;
   }
 
   private static String specialOf(Instruction call, DataFlow data) throws SQLException {

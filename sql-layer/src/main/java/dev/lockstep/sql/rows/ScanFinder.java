@@ -206,7 +206,7 @@ final class ScanFinder {
     for (int i = 0; i < length; i++) {
       key.add(record == null ? keyField(seek, i) : data.field(record, i));
     }
-    return key.isEmpty() ? List.of(List.of(Term.UNKNOWN)) : key;
+    return key.isEmpty() ? List.of(List.of(Term.Computed.UNKNOWN)) : key;
   }
 
   /**
@@ -226,7 +226,7 @@ final class ScanFinder {
             && cell.column() == column
             && tableOf(cell) == tree.table()) {
           seeks.add(cell.seek());
-        } else if (!term.equals(Term.NULL)) {
+        } else if (!term.equals(Term.Literal.NULL)) {
           return false;
         }
       }

@@ -231,7 +231,7 @@ public final class StatementRanges {
                   Kind.INSERT,
                   all,
                   false,
-                  appends ? List.of(new Term.NewRowid(Term.NULL)) : List.of()));
+                  appends ? List.of(new Term.NewRowid(Term.Literal.NULL)) : List.of()));
         }
       }
     }

@@ -5,9 +5,6 @@ package dev.lockstep.sql.rows;
  * parameter, literal or column.
  */
 sealed interface Term {
-  Term NULL = new Literal(null);
-  Term UNKNOWN = new Computed(true);
-
   /**
    * Evaluates this term with the given statement parameters. Returns {@link SqliteValues#UNKNOWN}
    * if the value cannot be determined.
@@ -31,6 +28,8 @@ sealed interface Term {
   }
 
   record Literal(Object constant) implements Term {
+    static final Term NULL = new Literal(null);
+
     @Override
     public Object value(Object[] parameters, Object cell) {
       return constant;
@@ -58,6 +57,8 @@ sealed interface Term {
 
   /** The result of a function or an operator. */
   record Computed(boolean nullable) implements Term {
+    static final Term UNKNOWN = new Computed(true);
+
     @Override
     public Object value(Object[] parameters, Object cell) {
       return SqliteValues.UNKNOWN;
