@@ -26,15 +26,6 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
   }
 
-  /**
-   * Whether a request for this lock must stay behind a waiting request for {@code earlier}. A
-   * change also stays behind a request that it would block, which a stream of changes could
-   * otherwise starve.
-   */
-  boolean queuesBehind(Lock earlier) {
-    return waitsFor(earlier) || (mode == LockMode.CHANGE && earlier.waitsFor(this));
-  }
-
   /** Returns a human-readable name of the locked resource. */
   String describe() {
     return switch (mode) {

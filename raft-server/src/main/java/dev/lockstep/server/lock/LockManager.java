@@ -216,6 +216,7 @@ public final class LockManager {
     for (LockOwner owner = changed.poll(); owner != null; owner = changed.poll()) {
       for (LockRequest request : queue.isEmpty() ? queue : List.copyOf(queue)) {
         if (request.conflict != null && request.conflict.blocker() == owner) {
+          request.missedTurn |= request.conflict.held();
           examine(request);
         }
       }

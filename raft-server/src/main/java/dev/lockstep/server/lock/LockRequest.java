@@ -60,6 +60,9 @@ public final class LockRequest {
    */
   Conflict conflict;
 
+  /** Whether a blocker has released locks, and this request still waits. */
+  boolean missedTurn;
+
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
   LockRequest(LockOwner owner, List<Lock> locks, long sinceNanos) {
@@ -70,6 +73,15 @@ public final class LockRequest {
       String table = lock.range().table();
       tables |= table == null ? -1L : 1L << table.hashCode();
     }
+  }
+
+  /**
+   * Whether a later change must wait because it would block one of this request's locks. A stream
+   * of changes could otherwise starve the request. They may pass during its first wait, so that one
+   * slow blocker does not stall them all.
+   */
+  boolean holdsBack(Lock later, Lock own) {
+    return missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later);
   }
 
   /** Whether this request overtakes an earlier one, because waiting behind it would deadlock. */
@@ -99,7 +111,8 @@ public final class LockRequest {
       // sooner its locks are free. Every other lock waits behind any earlier request that it
       // conflicts with, even a commit's.
       for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
-        if (wanted.queuesBehind(earlier.locks.get(i))) {
+        if (wanted.waitsFor(earlier.locks.get(i))
+            || earlier.holdsBack(wanted, earlier.locks.get(i))) {
           return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);
         }
       }

@@ -89,6 +89,9 @@ final class LockManagerPropertyTest {
         .anyMatch(
             lock ->
                 blocker.locks.stream().anyMatch(lock::waitsFor)
-                    || asked.stream().anyMatch(lock::queuesBehind));
+                    || asked.stream()
+                        .anyMatch(
+                            other ->
+                                lock.waitsFor(other) || blocker.request.holdsBack(lock, other)));
   }
 }

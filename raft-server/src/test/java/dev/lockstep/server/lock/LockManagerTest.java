@@ -90,12 +90,14 @@ final class LockManagerTest {
   }
 
   @Test
-  void changeDoesNotPassAWriteThatWaitsToReadItsRange() {
+  void changesPassAWaitingWriteUntilItHasMissedATurn() {
     holds(alice, LockMode.CHANGE, "a");
     CompletableFuture<Outcome> first = waits(bob, LockMode.STABLE, "a");
-    CompletableFuture<Outcome> second = waits(carol, LockMode.CHANGE, "a");
-
+    holds(carol, LockMode.CHANGE, "a");
     manager.close(alice);
+    CompletableFuture<Outcome> second = waits(new LockOwner(4), LockMode.CHANGE, "a");
+
+    manager.close(carol);
 
     assertThat(first).isCompletedWithValue(Outcome.GRANTED);
     assertThat(second).isCompletedWithValue(Outcome.GRANTED);
