@@ -2,7 +2,6 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,9 +20,6 @@ final class ComparedColumns {
   /** For each parameter, the column that it is compared with, or null. */
   private final List<String> columns = new ArrayList<>();
 
-  /** The one-based indexes of the parameters in increments such as {@code a = a + ?}. */
-  private final BitSet increments = new BitSet();
-
   private ComparedColumns(List<DriverSqlToken> tokens) {
     this.tokens = tokens;
   }
@@ -39,11 +35,6 @@ final class ComparedColumns {
     return parameter <= columns.size()
         && SqlText.folded(column).equals(columns.get(parameter - 1))
         && names.contains(SqlText.folded(table));
-  }
-
-  /** Returns whether the parameter is all that is added to a column or subtracted from it. */
-  boolean isIncrement(int parameter) {
-    return parameter <= columns.size() && increments.get(parameter);
   }
 
   /**
@@ -72,22 +63,12 @@ final class ComparedColumns {
       }
       if (token.is("?")) {
         columns.add(assignments == depth ? null : column(i));
-        increments.set(columns.size(), assignments == depth && endsIncrement(i));
       }
       numbered |= isNumberedOrNamed(i);
     }
     if (numbered) {
       columns.clear();
     }
-  }
-
-  private boolean endsIncrement(int i) {
-    String column = nameAt(i - 2);
-    return column != null
-        && column.equals(nameAt(i - 4))
-        && is(i - 3, "=")
-        && (is(i - 1, "+") || is(i - 1, "-"))
-        && (i + 1 == tokens.size() || is(i + 1, ",") || is(i + 1, "WHERE"));
   }
 
   private boolean isNumberedOrNamed(int i) {

@@ -208,10 +208,6 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
     @Override
     public ValueInfo info() throws SQLException {
-      if (comparedColumns().isIncrement(number)) {
-        // SQLite converts an addend to a number whatever the column's type, so save the round trip.
-        return ValueInfo.UNKNOWN;
-      }
       List<ValueInfo> known = description().parameters();
       return number <= known.size() ? known.get(number - 1) : ValueInfo.UNKNOWN;
     }

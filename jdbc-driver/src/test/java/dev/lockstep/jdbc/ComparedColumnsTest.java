@@ -39,22 +39,4 @@ final class ComparedColumnsTest {
             .collect(Collectors.joining(" "));
     assertThat(found).isEqualTo(expected.strip());
   }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      value = {
-        "a = a + ?; true",
-        "a = A - ? WHERE id = 1; true",
-        "a = a + ?, b = 1; true",
-        "a = ?; false",
-        "a = + ?; false",
-        "a = a || ?; false",
-        "a = a + ? || 0; false",
-        "b = :b, a = a + ?; false"
-      })
-  void recognizesIncrements(String assignments, boolean isIncrement) {
-    assertThat(ComparedColumns.of("UPDATE t SET " + assignments).isIncrement(1))
-        .isEqualTo(isIncrement);
-  }
 }
