@@ -77,8 +77,8 @@ public final class LockRequest {
 
   /**
    * Whether a later change must wait because it would block one of this request's locks. A stream
-   * of changes could otherwise starve the request. They may pass during its first wait, so that one
-   * slow blocker does not stall them all.
+   * of changes could otherwise starve the request. Changes may pass during its first wait, so that
+   * one slow blocker does not stall them all.
    */
   boolean holdsBack(Lock later, Lock own) {
     return missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later);
