@@ -87,6 +87,22 @@ class EmbeddedNodeIT {
     assertThat(sum(url() + "?ApplicationName=again")).isEqualTo(3);
   }
 
+  /** SQLite merges these queries into one expression, too deep for the JVM's default stack. */
+  @Test
+  void deeplyNestedSqlNeedsNoJvmOption() throws Exception {
+    String query = "SELECT a FROM t WHERE a = 7";
+    for (int level = 0; level < 25; level++) {
+      query = "SELECT a" + "+1".repeat(400) + " AS a FROM (" + query + ")";
+    }
+    String insert = "INSERT INTO t " + query;
+
+    execute(url(), "CREATE TABLE t (a INTEGER PRIMARY KEY)", "INSERT INTO t VALUES (7)");
+    execute(url(), query, query, insert, "DELETE FROM t WHERE a > 7");
+    execute(url(), "BEGIN", query, insert, "COMMIT");
+
+    assertThat(sum(url())).isEqualTo(7 + 10_007);
+  }
+
   /** The procedure of docs/EMBEDDED.md. */
   @Test
   void embeddedNodeBecomesOneOfThree() throws Exception {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.net;
 
+import dev.lockstep.server.thread.StackSizes;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -66,6 +67,7 @@ final class EventLoops {
   private static ThreadFactory named(String name, boolean numbered) {
     AtomicInteger number = new AtomicInteger();
     return task ->
-        new FastThreadLocalThread(task, numbered ? name + number.incrementAndGet() : name);
+        new FastThreadLocalThread(
+            null, task, numbered ? name + number.incrementAndGet() : name, StackSizes.SQL_BYTES);
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.thread.StackSizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -98,7 +99,7 @@ public final class Workers {
     private boolean wasSlow;
 
     Worker(Runnable task, int number) {
-      super(task, "lockstep-worker-" + number);
+      super(null, task, "lockstep-worker-" + number, StackSizes.SQL_BYTES);
       setDaemon(true);
     }
 

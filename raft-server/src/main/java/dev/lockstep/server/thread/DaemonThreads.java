@@ -6,9 +6,14 @@ import java.util.concurrent.ThreadFactory;
 public final class DaemonThreads {
   private DaemonThreads() {}
 
-  /** Returns a daemon thread that has not been started. */
+  /** Returns a daemon thread that has not been started. Its stack is large enough to run SQL. */
   public static Thread create(String name, Runnable task) {
-    Thread thread = new Thread(task, name);
+    return create(name, task, StackSizes.SQL_BYTES);
+  }
+
+  /** Like {@link #create(String, Runnable)}, with the given stack size. */
+  public static Thread create(String name, Runnable task, long stackBytes) {
+    Thread thread = new Thread(null, task, name, stackBytes);
     thread.setDaemon(true);
     return thread;
   }

@@ -18,6 +18,7 @@ import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.jraft.internals.ApplyThread;
 import dev.lockstep.server.log.jraft.internals.EngineFields;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import dev.lockstep.server.log.jraft.internals.EngineVersion;
@@ -155,6 +156,7 @@ public final class JRaftLog implements ReplicatedLog {
     this.node =
         new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
+    storage.beforeFirstApply(() -> ApplyThread.replace(node, "lockstep-apply-" + options.group()));
     this.configuration = new ConfigurationChanges(options, node, tasks);
     this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
     MemberOptions engine = engineOptions();

@@ -14,7 +14,8 @@ public final class EngineFields {
    */
   public static void findAll() {
     try {
-      for (Class<?> user : List.of(AppliedEntries.class, RaftNode.class, TaskQueue.class)) {
+      for (Class<?> user :
+          List.of(AppliedEntries.class, ApplyThread.class, RaftNode.class, TaskQueue.class)) {
         MethodHandles.lookup().ensureInitialized(user);
       }
     } catch (IllegalAccessException e) {

@@ -49,12 +49,21 @@ public final class EngineStorage implements JRaftServiceFactory {
   private volatile VoteFile vote;
   private volatile VerifiedSnapshots snapshots;
   private IOException refusal;
+  private Runnable beforeFirstApply = () -> {};
   private volatile boolean diskFull;
 
   public EngineStorage(LogOptions options, StateMachine machine) {
     this.directory = options.directory();
     this.machine = machine;
     this.appliedIndex = machine.appliedIndex();
+  }
+
+  /**
+   * Sets an action that runs while SOFAJRaft starts: after it has created its apply thread, and
+   * before it gives that thread the first task, which is to load the snapshot.
+   */
+  public void beforeFirstApply(Runnable action) {
+    beforeFirstApply = action;
   }
 
   public static Path logIn(Path directory) {
@@ -180,6 +189,7 @@ public final class EngineStorage implements JRaftServiceFactory {
 
   @Override
   public SnapshotStorage createSnapshotStorage(NodeOptions options) {
+    beforeFirstApply.run();
     snapshots = new VerifiedSnapshots(options.getSnapshotUri(), options.getRaftOptions(), machine);
     return snapshots;
   }
