@@ -1,5 +1,8 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
@@ -32,6 +35,9 @@ public final class StandardSyntax {
 
   /** The placeholder function for a cast to INTERVAL, which both SQLite and Calcite can parse. */
   private static final String INTERVAL_MARKER = "lockstep_interval";
+
+  /** The maximum nesting of constructs, whose cost is quadratic. SQLite's own limit is lower. */
+  private static final int DEPTH_MAX = 2_000;
 
   private static final Pattern RENAMED_FUNCTION =
       Pattern.compile(
@@ -90,12 +96,17 @@ public final class StandardSyntax {
   /**
    * Replaces standard constructs such as {@code ::} and INTERVAL by casts and function calls.
    * Malformed constructs are left for SQLite to report.
+   *
+   * @throws StatementException if the constructs are nested too deeply
    */
-  public static String desugar(String sql) {
+  public static String desugar(String sql) throws StatementException {
     StandardSyntax syntax = new StandardSyntax(sql);
     int next = 0;
     while (next < syntax.tokens.size()) {
       next = syntax.desugarAt(next) + 1;
+      if (syntax.text.depth() > DEPTH_MAX) {
+        throw Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
+      }
     }
     return syntax.text.current();
   }

@@ -2,7 +2,9 @@ package dev.lockstep.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.error.StatementException;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ final class StandardSyntaxTest {
           EXTRACT(DAY FROM a)::int         => CAST(lockstep_extract('DAY', a) AS int)
           INTERVAL '1-2' YEAR TO MONTH     => lockstep_interval('1 YEAR 2 MONTH')
           """)
-  void constructBecomesACastOrCall(String sql, String expected) {
+  void constructBecomesACastOrCall(String sql, String expected) throws StatementException {
     assertThat(StandardSyntax.desugar(sql)).isEqualTo(expected);
   }
 
@@ -40,7 +42,7 @@ final class StandardSyntaxTest {
         "SELECT interval AS day, interval + day, a ilike FROM t",
         "SELECT interval FROM days"
       })
-  void textsAndNamesStay(String sql) {
+  void textsAndNamesStay(String sql) throws StatementException {
     assertThat(StandardSyntax.desugar(sql)).isEqualTo(sql);
   }
 
@@ -55,5 +57,13 @@ final class StandardSyntaxTest {
           random.ints(8, 0, words.length).mapToObj(n -> words[n]).collect(Collectors.joining(" "));
       assertThatCode(() -> StandardSyntax.desugar(sql)).as(sql).doesNotThrowAnyException();
     }
+  }
+
+  @Test
+  void nestingIsLimitedButLengthIsNot() throws StatementException {
+    assertThat(StandardSyntax.desugar("SELECT 1" + ", a::int".repeat(3_000))).doesNotContain("::");
+    assertThatThrownBy(() -> StandardSyntax.desugar("SELECT a" + "::int".repeat(3_000)))
+        .isInstanceOfSatisfying(
+            StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("54001"));
   }
 }
