@@ -169,4 +169,12 @@ final class Nodes {
     SqlWithItem item = new SqlWithItem(POS, name(name), columnList, query);
     return new SqlWith(POS, list(item), body);
   }
+
+  /** Returns the operands of a call or the items of a list. Absent operands are null. */
+  static List<SqlNode> children(SqlNode node) {
+    if (node instanceof SqlCall call) {
+      return call.getOperandList();
+    }
+    return node instanceof SqlNodeList list ? list : List.of();
+  }
 }

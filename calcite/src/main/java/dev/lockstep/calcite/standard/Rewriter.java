@@ -37,6 +37,7 @@ final class Rewriter {
 
   private final SqliteDialect dialect;
   private final SchemaReader schema;
+  private final ExpansionBudget budget = new ExpansionBudget();
   private int depth;
 
   Rewriter(SqliteDialect dialect, SchemaReader schema) {
@@ -127,6 +128,7 @@ final class Rewriter {
     }
     SqlNode translation = translate(call);
     if (translation != call) {
+      budget.charge(translation);
       Volatility.refuseRepetition(call, translation);
     }
     return translation;

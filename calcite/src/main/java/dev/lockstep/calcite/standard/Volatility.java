@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlCase;
 
@@ -92,7 +91,7 @@ final class Volatility {
       }
     }
     Stream.Builder<SqlNode> parts = Stream.builder();
-    for (SqlNode child : children(node)) {
+    for (SqlNode child : Nodes.children(node)) {
       volatileParts(child).forEach(parts);
     }
     return parts.build();
@@ -112,7 +111,7 @@ final class Volatility {
   }
 
   private static boolean calls(SqlNode node, Predicate<String> function) {
-    for (SqlNode child : children(node)) {
+    for (SqlNode child : Nodes.children(node)) {
       if (calls(child, function)) {
         return true;
       }
@@ -131,20 +130,14 @@ final class Volatility {
   private static boolean isRandomDigits(SqlNode node) {
     return switch (name(node)) {
       case "gen_random_uuid" -> true;
-      case "randomblob" -> children(node).stream().noneMatch(Volatility::isVolatile);
-      case "hex", "lower", "upper" -> children(node).stream().allMatch(Volatility::isRandomDigits);
+      case "randomblob" -> Nodes.children(node).stream().noneMatch(Volatility::isVolatile);
+      case "hex", "lower", "upper" ->
+          Nodes.children(node).stream().allMatch(Volatility::isRandomDigits);
       default -> false;
     };
   }
 
   private static String name(SqlNode node) {
     return node instanceof SqlCall call ? SqlNames.lower(call.getOperator().getName()) : "";
-  }
-
-  private static List<SqlNode> children(SqlNode node) {
-    if (node instanceof SqlCall call) {
-      return call.getOperandList();
-    }
-    return node instanceof SqlNodeList list ? list : List.of();
   }
 }

@@ -15,15 +15,30 @@ final class RewriterTest {
   /** The stack that the start script gives each thread. */
   private static final long STACK_BYTES = 16 << 20;
 
+  @TempDir Path directory;
+
   @Test
-  void deepExpressionIsRefusedAlthoughItFitsTheStack(@TempDir Path directory) throws Exception {
+  void deepExpressionIsRefusedAlthoughItFitsTheStack() throws Exception {
+    assertTooComplex("SELECT a" + "::int".repeat(2_100) + " FROM t");
+  }
+
+  @Test
+  void nestedCallsThatRepeatTheirOperandAreRefused() throws Exception {
+    assertTooComplex("SELECT " + "lpad(".repeat(14) + "a" + ", 3)".repeat(14) + " FROM t");
+  }
+
+  @Test
+  void aLongTextThatIsRepeatedOftenIsRefused() throws Exception {
+    assertTooComplex(
+        "SELECT " + "lpad(".repeat(7) + "'" + "x".repeat(100_000) + "'" + ", 3)".repeat(7));
+  }
+
+  private void assertTooComplex(String sql) throws Exception {
     Path file = directory.resolve("data.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       writer.execute("CREATE TABLE t (a)");
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
-        var analysis =
-            new FutureTask<>(
-                () -> analyzer.analyze("SELECT a" + "::int".repeat(2_100) + " FROM t"));
+        var analysis = new FutureTask<>(() -> analyzer.analyze(sql));
         Thread thread = new Thread(null, analysis, "analysis", STACK_BYTES);
         thread.start();
         thread.join();
