@@ -123,11 +123,6 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     return machine.hasRoom();
   }
 
-  /** Notifies the state machine that the log is about to be closed. */
-  void closing() {
-    machine.closing();
-  }
-
   @Override
   public void onApply(Iterator engine) {
     LogStatus status = statusTracker.get();

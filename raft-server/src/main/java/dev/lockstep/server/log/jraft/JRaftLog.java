@@ -22,6 +22,7 @@ import dev.lockstep.server.log.jraft.internals.ApplyThread;
 import dev.lockstep.server.log.jraft.internals.EngineFields;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import dev.lockstep.server.log.jraft.internals.EngineVersion;
+import dev.lockstep.server.log.jraft.internals.FailedStart;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.internals.TaskQueue;
 import dev.lockstep.server.log.jraft.request.EngineFailures;
@@ -75,7 +76,6 @@ public final class JRaftLog implements ReplicatedLog {
   private static final long DRAIN_MILLIS = 1_000;
 
   private static final long THREAD_IDLE_SECONDS = 30;
-  private static final long FAILED_START_WAIT_MILLIS = 500;
 
   /**
    * When the leader's process dies, the followers take turns at starting an election. This many
@@ -161,19 +161,7 @@ public final class JRaftLog implements ReplicatedLog {
     this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
     MemberOptions engine = engineOptions();
     this.watchdog = new ReplicationWatchdog(node, engine);
-    if (!start(engine)) {
-      shutDownFailedStart();
-      Throwable cause = storage.refusal() != null ? storage.refusal() : callbacks.failure();
-      throw new IOException(
-          "member "
-              + options.member()
-              + " of "
-              + options.group()
-              + " cannot start from "
-              + options.directory()
-              + (cause == null ? "" : ": " + cause.getMessage()),
-          cause);
-    }
+    start(engine);
     engine.started();
     this.connections = engine.client();
     this.followers = new FollowerMonitor(options, node, peers, connections, acknowledgements);
@@ -258,34 +246,29 @@ public final class JRaftLog implements ReplicatedLog {
     return engine;
   }
 
-  private boolean start(MemberOptions engine) {
+  /** Starts SOFAJRaft, or releases everything if it does not start. */
+  private void start(MemberOptions engine) throws IOException {
+    Throwable cause;
     try {
-      return node.init(engine);
+      if (node.init(engine)) {
+        return;
+      }
+      cause = storage.refusal() != null ? storage.refusal() : callbacks.failure();
     } catch (RuntimeException e) {
       LOG.error("SOFAJRaft failed to start from {}", options.directory(), e);
-      return false;
+      cause = e;
     }
-  }
-
-  /**
-   * Cleans up after a failed start. Does not join the SOFAJRaft node, because joining a node that
-   * never started would hang.
-   */
-  private void shutDownFailedStart() {
-    callbacks.closing();
-    CountDownLatch done = new CountDownLatch(1);
-    node.shutdown(status -> done.countDown());
-    try {
-      if (!done.await(FAILED_START_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("some threads of SOFAJRaft remain after its failed start");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    storage.close();
-    server.release(options.group());
-    background.shutdownNow();
-    copier.shutdown();
+    machine.closing();
+    FailedStart.prepareShutdown(node);
+    shutDown();
+    throw new IOException(
+        "member %s of %s cannot start from %s: %s"
+            .formatted(
+                options.member(),
+                options.group(),
+                options.directory(),
+                cause == null ? "see the errors that were logged" : cause.getMessage()),
+        cause);
   }
 
   /** Stops the member asynchronously, because the caller may hold locks that other threads need. */
@@ -501,6 +484,8 @@ public final class JRaftLog implements ReplicatedLog {
       refusing = true;
       throttle.end();
       machine.closing();
+      server.removeWhenClosed(whenPeerCloses);
+      storage.snapshots().closing();
       shutDown();
     } finally {
       LogFailure end = new LogFailure(Kind.UNKNOWN, "the log was closed");
@@ -519,9 +504,7 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   private void shutDown() {
-    server.removeWhenClosed(whenPeerCloses);
     background.shutdown();
-    storage.snapshots().closing();
     node.shutdown();
     boolean interrupted = false;
     while (true) {
@@ -535,7 +518,6 @@ public final class JRaftLog implements ReplicatedLog {
       }
     }
     storage.close();
-    storage.snapshots().closed();
     copier.shutdown();
     server.release(options.group());
     if (interrupted) {

@@ -616,8 +616,7 @@ final class JRaftLogIT {
 
   @Test
   void closedMembersLeaveOnlyTheEnginesSharedThreads() throws Exception {
-    // Members whose start was refused, in other tests of this JVM, have left some.
-    Set<Thread> before = engineThreads();
+    EngineThreads threads = new EngineThreads();
     cluster = new LogCluster(root, 3).snapshotEntries(10).startAll();
     cluster.write("a", 50);
     readIndex(cluster.follower()).join();
@@ -625,19 +624,7 @@ final class JRaftLogIT {
       cluster.stop(member);
     }
 
-    // Documented in docs/design/CONSENSUS.md: pools of the JVM that SOFAJRaft never ends.
-    String shared =
-        "(JRaft-(Group|Group-Default|Internal-Closure|Rpc-Closure|Closure)-Executor|Append-Entries-Thread).*";
-    await()
-        .atMost(LogCluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(engineThreads())
-                    .filteredOn(thread -> !before.contains(thread))
-                    .extracting(Thread::getName)
-                    .filteredOn(name -> !name.matches(shared))
-                    .as("threads that are left")
-                    .isEmpty());
+    threads.awaitEnd();
   }
 
   private static void writeUntilStopped(Running member, List<WaitingProposal> open) {
@@ -650,17 +637,6 @@ final class JRaftLogIT {
         LockSupport.parkNanos(100_000);
       }
     }
-  }
-
-  private static Set<Thread> engineThreads() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(
-            thread ->
-                thread
-                    .getName()
-                    .matches(
-                        "(?i)(jraft|lockstep|rpc|raft|append-|readonly|read-index|default|shop).*"))
-        .collect(Collectors.toSet());
   }
 
   private void awaitLeaderInChild() {

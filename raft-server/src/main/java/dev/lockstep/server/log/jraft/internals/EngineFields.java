@@ -15,7 +15,12 @@ public final class EngineFields {
   public static void findAll() {
     try {
       for (Class<?> user :
-          List.of(AppliedEntries.class, ApplyThread.class, RaftNode.class, TaskQueue.class)) {
+          List.of(
+              AppliedEntries.class,
+              ApplyThread.class,
+              FailedStart.class,
+              RaftNode.class,
+              TaskQueue.class)) {
         MethodHandles.lookup().ensureInitialized(user);
       }
     } catch (IllegalAccessException e) {

@@ -18,6 +18,8 @@ public final class SnapshotFiles {
   /** The prefix of SOFAJRaft's snapshot directories, which is followed by the log index. */
   private static final String NAME = "snapshot_";
 
+  private static final String NAME_PATTERN = NAME + "[0-9]{1,18}";
+
   private SnapshotFiles() {}
 
   /** Returns all regular files below the directory. */
@@ -38,15 +40,29 @@ public final class SnapshotFiles {
 
   /** Returns the log index of the latest snapshot in the directory, or 0 if there is none. */
   public static long lastIndexIn(Path snapshots) throws IOException {
-    if (!Files.exists(snapshots)) {
-      return 0;
+    return namesIn(snapshots).stream()
+        .filter(name -> name.matches(NAME_PATTERN))
+        .mapToLong(name -> Long.parseLong(name.substring(NAME.length())))
+        .max()
+        .orElse(0);
+  }
+
+  /** Refuses a name such as {@code snapshot_7.bak}, which SOFAJRaft would take for a snapshot. */
+  public static void checkNames(Path snapshots) throws IOException {
+    for (String name : namesIn(snapshots)) {
+      if (name.startsWith(NAME) && !name.matches(NAME_PATTERN)) {
+        throw new IOException(
+            snapshots.resolve(name) + " was not made by Lockstep; move it to another directory");
+      }
     }
-    try (Stream<Path> list = Files.list(snapshots)) {
-      return list.map(path -> path.getFileName().toString())
-          .filter(name -> name.matches(NAME + "[0-9]{1,18}"))
-          .mapToLong(name -> Long.parseLong(name.substring(NAME.length())))
-          .max()
-          .orElse(0);
+  }
+
+  private static List<String> namesIn(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> list = Files.list(directory)) {
+      return list.map(path -> path.getFileName().toString()).sorted().toList();
     }
   }
 }

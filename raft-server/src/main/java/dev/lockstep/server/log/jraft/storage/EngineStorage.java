@@ -109,6 +109,7 @@ public final class EngineStorage implements JRaftServiceFactory {
 
   private EntryLog openEntries(Path entries) throws IOException {
     check();
+    SnapshotFiles.checkNames(snapshotsIn(directory));
     return EntryLog.open(FileDisk.in(entries), appliedIndex);
   }
 
@@ -168,10 +169,13 @@ public final class EngineStorage implements JRaftServiceFactory {
     return snapshots;
   }
 
-  /** Closes the log store, which SOFAJRaft leaks after a failed start. Idempotent. */
+  /** Closes the stores that exist, after SOFAJRaft has stopped. Idempotent. */
   public void close() {
     if (log != null) {
       log.shutdown();
+    }
+    if (snapshots != null) {
+      snapshots.closed();
     }
   }
 
