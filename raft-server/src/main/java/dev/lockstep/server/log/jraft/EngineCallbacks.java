@@ -6,12 +6,14 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.SnapshotRules;
@@ -226,6 +228,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     SnapshotMeta meta = reader.load();
     Path directory = Path.of(reader.getPath());
     try {
+      checkAddresses(meta, directory);
       if (started) {
         // SOFAJRaft does not fsync a snapshot that it has received.
         SnapshotFiles.force(directory);
@@ -243,6 +246,20 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     } finally {
       if (started) {
         closeReceived(reader);
+      }
+    }
+  }
+
+  /** Refuses a damaged address of a member, for which SOFAJRaft would never finish the load. */
+  private static void checkAddresses(SnapshotMeta meta, Path directory) throws IOException {
+    for (String address :
+        Iterables.concat(
+            meta.getPeersList(),
+            meta.getOldPeersList(),
+            meta.getLearnersList(),
+            meta.getOldLearnersList())) {
+      if (!new PeerId().parse(address)) {
+        throw new IOException(directory + " is damaged: it names the member '" + address + "'");
       }
     }
   }

@@ -254,7 +254,7 @@ public final class JRaftLog implements ReplicatedLog {
         return;
       }
       cause = storage.refusal() != null ? storage.refusal() : callbacks.failure();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOG.error("SOFAJRaft failed to start from {}", options.directory(), e);
       cause = e;
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,33 @@ final class RefusedStartIT {
 
     Files.move(copy, root.resolve("aside"));
     assertStartsAndWrites();
+  }
+
+  @Test
+  void damagedAddressInASnapshotIsRefused() throws IOException {
+    String intact = Files.readString(snapshotMeta(), StandardCharsets.ISO_8859_1);
+    String damaged = intact.replaceFirst("127.0.0.1:[0-9]", "127.0.0.1:q");
+    Files.writeString(snapshotMeta(), damaged, StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> cluster.start("n0")).hasMessageContainingAll("damaged", "127.0.0.1:q");
+
+    threads.awaitEnd();
+  }
+
+  @Test
+  void damagedLengthThatExceedsTheHeapIsRefused() throws IOException {
+    byte[] intact = Files.readAllBytes(snapshotMeta());
+    Files.write(snapshotMeta(), ByteBuffer.wrap(intact.clone()).putInt(Integer.MAX_VALUE).array());
+
+    assertThatThrownBy(() -> cluster.start("n0")).isInstanceOf(IOException.class);
+
+    threads.awaitEnd();
+    Files.write(snapshotMeta(), intact);
+    assertStartsAndWrites();
+  }
+
+  private Path snapshotMeta() {
+    return directory.resolve("snapshots/snapshot_" + snapshotIndex + "/__raft_snapshot_meta");
   }
 
   private void assertStartsAndWrites() throws IOException {
