@@ -52,16 +52,10 @@ final class LocalQuery {
   private static final long BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The maximum number of operators, parentheses and subqueries. SQLite may recurse once for each,
-   * on the application's stack, and an overflow in native code would end the process.
+   * The maximum {@link QueryDepth}. SQLite compiles on the application's stack, and an overflow in
+   * native code would end the process.
    */
-  private static final int OPERATORS_MAX = 500;
-
-  private static final Set<String> OPERATORS =
-      Set.of(
-          ("( + - * / % | & ~ < > = : and or not is isnull notnull in between like ilike glob"
-                  + " regexp match collate case select values")
-              .split(" "));
+  private static final int DEPTH_MAX = 500;
 
   private final AnalyzedStatement statement;
   private final List<Column> columns;
@@ -85,17 +79,15 @@ final class LocalQuery {
   static boolean isCandidate(String sql, Set<String> tables) {
     Words words = Words.of(sql);
     boolean namesTable = false;
-    int operators = 0;
     for (int i = 0; i < words.size(); i++) {
       String name = SqlNames.lower(words.unquoted(i));
       if (REMOTE_NAMES.contains(name) || beginsRemoteClause(words, i)) {
         return false;
       }
       namesTable |= tables.contains(name);
-      operators += OPERATORS.contains(name) ? 1 : 0;
     }
     return namesTable
-        && operators <= OPERATORS_MAX
+        && QueryDepth.of(words) <= DEPTH_MAX
         && words.isOneOf(0, "SELECT", "WITH")
         && WaitClause.indexIn(sql, words.tokens()) < 0;
   }

@@ -63,6 +63,18 @@ final class RoutingIT extends ShopFixture {
   }
 
   @Test
+  void expressionsSideBySideDoNotCountAsDeep() throws SQLException {
+    try (Connection replica = readyReplica()) {
+      String byKeys = "SELECT id FROM product WHERE id = 1" + " OR (id = 0 AND id > 9)".repeat(110);
+      assertThat(localRows(replica, byKeys)).containsExactly("1");
+      // SQLite substitutes the alias, which doubles the depth.
+      String deepest =
+          "SELECT (id%1$s) AS x FROM product WHERE (x%1$s) = 1".formatted("*1".repeat(495));
+      assertThat(rows(replica, deepest)).containsExactly("1");
+    }
+  }
+
+  @Test
   void errorsComeFromANodeAndLeaveTheCopyAlone() throws SQLException {
     try (Connection replica = readyReplica("readOnly", "true")) {
       assertThatThrownBy(() -> rows(replica, "SELECT nam FROM product"))

@@ -1,0 +1,71 @@
+package dev.lockstep.replica;
+
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+
+/**
+ * Estimates how deeply SQLite recurses when it compiles a query. Each operator counts as one level.
+ * Of several expressions in parentheses, only the deepest counts. Subqueries all count, because
+ * SQLite may substitute one into another.
+ */
+final class QueryDepth {
+  private static final Set<String> OPERATORS =
+      Set.of(
+          ("+ - * / % | & ~ < > = : and or not is isnull notnull in between like ilike glob"
+                  + " regexp match collate case")
+              .split(" "));
+
+  /** The levels of a window function, which SQLite turns into a subquery. */
+  private static final int WINDOW_LEVELS = 2;
+
+  private QueryDepth() {}
+
+  /** The text between two parentheses, or the whole query. */
+  private static final class Group {
+    int levels;
+    int deepestExpression;
+    boolean hasQuery;
+
+    int depth() {
+      return levels + deepestExpression;
+    }
+
+    void addQuery(int depth) {
+      levels += depth;
+      hasQuery = true;
+    }
+
+    void add(Group inner) {
+      if (inner.hasQuery) {
+        addQuery(1 + inner.depth());
+      } else {
+        deepestExpression = Math.max(deepestExpression, 1 + inner.depth());
+      }
+    }
+  }
+
+  /** Returns the estimate, or the greatest integer if a parenthesis is not closed. */
+  static int of(Words words) {
+    Deque<Group> outer = new ArrayDeque<>();
+    Group group = new Group();
+    for (int i = 0; i < words.size(); i++) {
+      if (words.isSymbol(i, '(')) {
+        outer.push(group);
+        group = new Group();
+      } else if (words.isSymbol(i, ')') && !outer.isEmpty()) {
+        outer.peek().add(group);
+        group = outer.pop();
+      } else if (words.isOneOf(i, "SELECT", "VALUES")) {
+        group.addQuery(1);
+      } else if (words.are(i, "OVER")) {
+        group.addQuery(WINDOW_LEVELS);
+      } else if (OPERATORS.contains(SqlNames.lower(words.unquoted(i)))) {
+        group.levels++;
+      }
+    }
+    return outer.isEmpty() ? group.depth() : Integer.MAX_VALUE;
+  }
+}
