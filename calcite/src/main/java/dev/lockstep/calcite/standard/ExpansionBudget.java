@@ -24,7 +24,7 @@ final class ExpansionBudget {
     if (nodes > NODES_MAX) {
       throw new InvalidStatementException(
           SqlState.STATEMENT_TOO_COMPLEX.code(),
-          "the translation of the statement is too large; nest fewer calls and casts");
+          "the translation of the statement is too large; nest fewer calls, casts and intervals");
     }
     for (SqlNode child : Nodes.children(translation)) {
       charge(child);
