@@ -1,10 +1,12 @@
 package dev.lockstep.server.node;
 
+import com.google.common.net.InetAddresses;
 import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.transaction.TransactionOptions;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -337,11 +339,29 @@ public record NodeConfig(
       if (host.startsWith("[") && host.endsWith("]")) {
         host = host.substring(1, host.length() - 1);
       }
+      checkNewHost(host);
       return new Member(
           text.substring(0, equals),
           host,
           port(text, text.substring(raftColon + 1, clientColon)),
           port(text, text.substring(clientColon + 1)));
+    }
+
+    /**
+     * Refuses a host that the Raft log could store but not read back, such as {@code
+     * ::ffff:10.0.0.1}. The constructor accepts it, so that a stored list of members always opens.
+     */
+    public static void checkNewHost(String host) {
+      String withoutZone = host.replaceFirst("%.*", "");
+      if (host.contains(":")
+          && !(InetAddresses.isInetAddress(withoutZone)
+              && InetAddresses.forString(withoutZone) instanceof Inet6Address)) {
+        throw new IllegalArgumentException(
+            "host '"
+                + host
+                + "' has a colon, but is not an IPv6 address; write an IPv4 address as in"
+                + " 10.0.0.1");
+      }
     }
 
     private static int port(String member, String text) {

@@ -308,6 +308,7 @@ public final class MemberChanges implements Membership {
   /** Validates the member's id and address. */
   private static void checkAddress(ClusterMember member) throws MemberChangeException {
     try {
+      NodeConfig.Member.checkNewHost(member.host());
       new NodeConfig.Member(member.id(), member.host(), member.raftPort(), member.clientPort());
     } catch (IllegalArgumentException e) {
       throw new MemberChangeException(e.getMessage());
