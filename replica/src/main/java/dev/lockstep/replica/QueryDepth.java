@@ -5,11 +5,13 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Estimates how deeply SQLite recurses when it compiles a query. Each operator counts as one level.
  * Of several expressions in parentheses, only the deepest counts. Subqueries all count, because
- * SQLite may substitute one into another.
+ * SQLite may substitute one into another. With a window function, all parentheses count, because
+ * SQLite may turn windows and rows into nested queries.
  */
 final class QueryDepth {
   private static final Set<String> OPERATORS =
@@ -17,9 +19,6 @@ final class QueryDepth {
           ("+ - * / % | & ~ < > = : and or not is isnull notnull in between like ilike glob"
                   + " regexp match collate case")
               .split(" "));
-
-  /** The levels of a window function, which SQLite turns into a subquery. */
-  private static final int WINDOW_LEVELS = 2;
 
   private QueryDepth() {}
 
@@ -49,19 +48,19 @@ final class QueryDepth {
 
   /** Returns the estimate, or the greatest integer if a parenthesis is not closed. */
   static int of(Words words) {
+    boolean hasWindow = IntStream.range(0, words.size()).anyMatch(i -> words.are(i, "OVER"));
     Deque<Group> outer = new ArrayDeque<>();
     Group group = new Group();
     for (int i = 0; i < words.size(); i++) {
       if (words.isSymbol(i, '(')) {
         outer.push(group);
         group = new Group();
+        group.hasQuery = hasWindow;
       } else if (words.isSymbol(i, ')') && !outer.isEmpty()) {
         outer.peek().add(group);
         group = outer.pop();
       } else if (words.isOneOf(i, "SELECT", "VALUES")) {
         group.addQuery(1);
-      } else if (words.are(i, "OVER")) {
-        group.addQuery(WINDOW_LEVELS);
       } else if (OPERATORS.contains(SqlNames.lower(words.unquoted(i)))) {
         group.levels++;
       }

@@ -54,6 +54,11 @@ final class RoutingIT extends ShopFixture {
         }
         assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, query)).containsExactly("1");
       }
+      String windowInList =
+          "SELECT id FROM product WHERE id IN (VALUES (rank() OVER ())"
+              + ", (-id)".repeat(300)
+              + ")";
+      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, windowInList)).containsExactly("1");
       String longList = "SELECT id FROM product WHERE id IN (1" + ", 0".repeat(2_000) + ")";
       assertThat(localRows(replica, longList)).containsExactly("1");
       String deepest =

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * Refuses nested compound queries that would overflow the native stack, which ends the process.
  * SQLite's compiler recurses from a compound's last term to its first. It limits each compound to
  * 500 terms, but the compounds that a term reads add to the depth, which is estimated here in
- * bytes.
+ * bytes. A list of rows with a window function is compiled as a UNION ALL too, without any limit.
  */
 public final class CompoundRules {
   /** The stack that terms may take: 1 MiB, the JVM's default, less room for everything else. */
@@ -37,6 +37,30 @@ public final class CompoundRules {
     String item = "";
 
     boolean isCommonTable;
+
+    /** Whether this is a VALUES clause or the list after IN. */
+    boolean isRowList;
+
+    boolean isQuery;
+    boolean hasWindow;
+    int uncountedRows;
+
+    void addNested(Level inner) {
+      depth = Math.max(depth, inner.depth);
+      hasWindow |= inner.hasWindow && !inner.isQuery;
+      uncountedRows += isRowList ? 1 : 0;
+      if (isRowList && hasWindow) {
+        depth += uncountedRows * UNION_ALL_BYTES;
+        uncountedRows = 0;
+      }
+    }
+
+    void beginQuery(boolean isValues) {
+      isQuery = true;
+      isRowList = isValues;
+      hasWindow = false;
+      uncountedRows = 0;
+    }
   }
 
   private final StoredQueries stored;
@@ -50,11 +74,13 @@ public final class CompoundRules {
 
   public static void check(StatementShape shape, Connection connection)
       throws StatementException, SQLException {
-    if (IntStream.range(0, shape.tokens().size()).anyMatch(i -> isOperator(shape, i))
+    if (IntStream.range(0, shape.tokens().size())
+            .anyMatch(i -> isOperator(shape, i) || isWindow(shape, i))
         && new CompoundRules(new StoredQueries(connection)).depthOf(shape, 0) > STACK_BYTES_MAX) {
       throw Refusal.of(
           SqlState.STATEMENT_TOO_COMPLEX,
-          "too many terms in compound SELECT, counting those of its subqueries and views");
+          "too many terms in compound SELECT, counting those of its subqueries and views,"
+              + " and the rows of a list with a window function");
     }
   }
 
@@ -67,6 +93,12 @@ public final class CompoundRules {
         || token.isWord(sql, "EXCEPT");
   }
 
+  private static boolean isWindow(StatementShape shape, int index) {
+    return index > 0
+        && shape.tokens().get(index).isWord(shape.sql(), "OVER")
+        && shape.isSymbol(index - 1, ')');
+  }
+
   private int depthOf(StatementShape shape, int enclosingViews) {
     String ownName = SqlNames.lower(TextRules.definedName(shape));
     depths.put(ownName, 0);
@@ -75,17 +107,22 @@ public final class CompoundRules {
     int deepest = 0;
     for (int i = 1; i < shape.tokens().size(); i++) {
       String before = shape.word(i - 1);
+      if (before.equals("SELECT") || before.equals("VALUES")) {
+        level.beginQuery(before.equals("VALUES"));
+      }
+      level.hasWindow |= isWindow(shape, i);
       if (shape.isSymbol(i, '(')) {
         outer.push(level);
         level = new Level();
         level.isCommonTable = before.equals("AS") || before.equals("MATERIALIZED");
+        level.isRowList = before.equals("IN");
       } else if (shape.isSymbol(i, ')') && !outer.isEmpty()) {
         Level inner = level;
         level = outer.pop();
         if (inner.isCommonTable) {
           depths.merge(level.item, inner.depth, Math::max);
         } else {
-          level.depth = Math.max(level.depth, inner.depth);
+          level.addNested(inner);
         }
       } else if (shape.isSymbol(i, ';')) {
         level = new Level();

@@ -71,6 +71,30 @@ final class CompoundRulesTest {
         .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("42601"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DELETE FROM t WHERE (b, b) IN (VALUES (1, sum(1) OVER ()) %s)",
+        "SELECT b FROM t WHERE (b, b) IN (VALUES (b, 1) %s, (1, abs(rank() OVER ())))",
+        "SELECT b FROM t WHERE (b, b) IN ((1, sum(1) OVER ()) %s)"
+      })
+  void rowsOfAListWithAWindowFunctionAreTerms(String sql) throws Exception {
+    assertThat(analyze(sql.formatted(", (b, 1)".repeat(480)), 1)).isOne();
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyze(sql.formatted(", (b, 1)".repeat(20_000)), 2))
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT rank() OVER () FROM t WHERE (b, b) IN ((b, 1) %s)",
+        "SELECT b FROM t WHERE (b, b) IN (VALUES (1, (SELECT rank() OVER ())) %s)"
+      })
+  void windowFunctionOfAnotherQueryDoesNotLimitAList(String sql) throws Exception {
+    assertThat(analyze(sql.formatted(", (b, 1)".repeat(4_000)), 1)).isOne();
+  }
+
   private int analyze(String sql, int count) throws Exception {
     String terms = " UNION ALL SELECT 1".repeat(count);
     Path file = directory.resolve("db" + count);
