@@ -25,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code lockstep doctor} says of certificates and ports. */
 final class DoctorIT {
+  /** Longer than a busy machine delays a TLS handshake, so that the first leader stays. */
+  private static final int ELECTION_TIMEOUT_MILLIS = 5_000;
+
   private final TestAuthority authority = new TestAuthority("nodes");
   @TempDir private Path directory;
 
@@ -123,8 +126,9 @@ final class DoctorIT {
 
   private NodeConfig secured(NodeConfig config) {
     try {
-      return config.withSecurity(
-          NodeSecurity.of(NodeTls.open(authority.node(directory, config.node()))));
+      return config
+          .withElectionTimeoutMillis(ELECTION_TIMEOUT_MILLIS)
+          .withSecurity(NodeSecurity.of(NodeTls.open(authority.node(directory, config.node()))));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -153,6 +157,7 @@ final class DoctorIT {
           .contains("0 bad, 3 warnings");
 
       cluster.stop("n3");
+      cluster.awaitLeader(Duration.ofSeconds(60));
       assertThat(doctor(asking))
           .contains("n3 does not answer")
           .contains("n1, n2 reach each other")
