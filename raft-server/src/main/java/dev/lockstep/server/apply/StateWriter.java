@@ -368,14 +368,20 @@ final class StateWriter {
     listeners.tell(listener -> listener.membersChanged(toldMembers));
   }
 
+  /**
+   * Closes all connections, the writer last. SQLite moves the WAL into the database file when the
+   * last connection closes, but only if that connection can write.
+   */
   void close() {
     try {
-      closeConnection();
-    } catch (ReplicaFault e) {
-      LOG.warn("the state of {} stays open: {}", options.database(), e.getMessage());
-    } finally {
       checkpoints.close();
       contents.close();
+    } finally {
+      try {
+        closeConnection();
+      } catch (ReplicaFault e) {
+        LOG.warn("the state of {} stays open: {}", options.database(), e.getMessage());
+      }
     }
   }
 }

@@ -86,6 +86,10 @@ public final class ContentSnapshots implements AutoCloseable {
     }
     Waiting dropped = null;
     synchronized (this) {
+      if (closed) {
+        close(reader);
+        return;
+      }
       if (waiting.size() == WAITING_MAX) {
         dropped = waiting.poll();
       }
@@ -108,6 +112,10 @@ public final class ContentSnapshots implements AutoCloseable {
     }
     Kept dropped = null;
     synchronized (this) {
+      if (closed) {
+        close(reader);
+        return;
+      }
       if (kept.size() == KEPT_MAX) {
         dropped = giveUp(kept.get(0));
       }

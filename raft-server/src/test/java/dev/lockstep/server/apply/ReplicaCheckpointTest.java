@@ -14,6 +14,7 @@ import dev.lockstep.server.compare.ContentPart;
 import dev.lockstep.server.compare.ContentPosition;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -152,6 +153,18 @@ final class ReplicaCheckpointTest {
     assertThat(part.rows()).isEqualTo(1);
     assertThat(one.query("SELECT count(*) FROM t")).containsExactly("2");
     assertThat(one.replica.contents().read(index + 1, place, 0, true)).isNull();
+  }
+
+  @Test
+  void closingDuringAComparisonLeavesAllRowsInTheDatabaseFile() throws Exception {
+    one.apply(insert(2), new FixContent(DATABASE), insert(3));
+    List<String> content = one.dump();
+    Path file = one.replica.currentFile();
+
+    one.close();
+
+    Path withoutWal = Files.copy(file, directory.resolve("copy.db"));
+    assertThat(TestReplica.dump(withoutWal)).isEqualTo(content);
   }
 
   @Test

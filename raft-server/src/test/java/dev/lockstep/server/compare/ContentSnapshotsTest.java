@@ -34,4 +34,21 @@ final class ContentSnapshotsTest {
 
     assertThat(directory.resolve("content.db-wal")).doesNotExist();
   }
+
+  @Test
+  void snapshotsTakenAfterClosingAreReleased() throws SQLException {
+    Path file = directory.resolve("content.db");
+    try (Connection writer = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = writer.createStatement()) {
+      statement.execute("PRAGMA journal_mode = WAL");
+      statement.execute("CREATE TABLE t (i)");
+      ContentSnapshots contents = new ContentSnapshots("shop", damage -> {});
+      contents.close();
+
+      contents.checkpoint(file, AppliedState.NONE, new Checkpoint("shop", new byte[0], 1, 1));
+      contents.keep(file, AppliedState.NONE);
+    }
+
+    assertThat(directory.resolve("content.db-wal")).doesNotExist();
+  }
 }
