@@ -63,6 +63,7 @@ final class DivergenceIT {
         "INSERT INTO mark (word) VALUES ('" + MARKED + "')");
     writers = SteadyWriters.start(cluster.jdbcUrl(), 2);
     await().atMost(PATIENCE).until(() -> writers.written() >= 100);
+    CatchUp.await(cluster, PATIENCE);
   }
 
   @AfterEach
@@ -101,6 +102,7 @@ final class DivergenceIT {
     String follower = follower();
     Path file = cluster.stateFile(follower);
     cluster.stop(follower);
+    assertThat(file.resolveSibling(file.getFileName() + "-wal")).doesNotExist();
     byte[] bytes = Files.readAllBytes(file);
     int position = find(bytes, MARKED);
     bytes[position + 2] ^= 1;

@@ -71,6 +71,7 @@ final class KilledRebuildIT {
     }
     writers = SteadyWriters.start(cluster.jdbcUrl(), 2);
     awaitMoreWritten();
+    CatchUp.await(cluster, PATIENCE);
   }
 
   @AfterEach

@@ -39,6 +39,7 @@ final class VerifyIT {
             + " WHERE i < 3000) SELECT 'a' || (i % 7), i, i FROM k");
     writers = SteadyWriters.start(cluster.jdbcUrl(), 2);
     await().atMost(PATIENCE).until(() -> writers.written() >= 50);
+    CatchUp.await(cluster, PATIENCE);
   }
 
   @AfterEach
