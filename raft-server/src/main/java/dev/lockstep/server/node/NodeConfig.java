@@ -1,13 +1,14 @@
 package dev.lockstep.server.node;
 
-import com.google.common.net.InetAddresses;
 import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -352,15 +353,23 @@ public record NodeConfig(
      * ::ffff:10.0.0.1}. The constructor accepts it, so that a stored list of members always opens.
      */
     public static void checkNewHost(String host) {
-      String withoutZone = host.replaceFirst("%.*", "");
-      if (host.contains(":")
-          && !(InetAddresses.isInetAddress(withoutZone)
-              && InetAddresses.forString(withoutZone) instanceof Inet6Address)) {
+      if (host.contains(":") && !isIpv6Address(host)) {
         throw new IllegalArgumentException(
             "host '"
                 + host
-                + "' has a colon, but is not an IPv6 address; write an IPv4 address as in"
-                + " 10.0.0.1");
+                + "' has a colon, but is not an IPv6 address that this machine can use; "
+                + (host.contains("%")
+                    ? "check the interface after %"
+                    : "write an IPv4 address as in 10.0.0.1"));
+      }
+    }
+
+    private static boolean isIpv6Address(String host) {
+      try {
+        // The brackets rule out a DNS lookup.
+        return InetAddress.getByName("[" + host + "]") instanceof Inet6Address;
+      } catch (UnknownHostException e) {
+        return false;
       }
     }
 
