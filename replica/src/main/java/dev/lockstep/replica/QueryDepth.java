@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Estimates how deeply SQLite recurses when it compiles a query. Each operator counts as one level.
- * Of several expressions in parentheses, only the deepest counts. Subqueries all count, because
- * SQLite may substitute one into another. With a window function, all parentheses count, because
- * SQLite may turn windows and rows into nested queries.
+ * Estimates how deeply SQLite recurses when it compiles a query. Each operator and each row of
+ * VALUES counts as one level. Of several expressions in parentheses, only the deepest counts.
+ * Subqueries all count, because SQLite may substitute one into another. With a window function, all
+ * parentheses count, because SQLite may turn windows and rows into nested queries.
  */
 final class QueryDepth {
   private static final Set<String> OPERATORS =
@@ -27,6 +27,7 @@ final class QueryDepth {
     int levels;
     int deepestExpression;
     boolean hasQuery;
+    boolean isValues;
 
     int depth() {
       return levels + deepestExpression;
@@ -61,6 +62,9 @@ final class QueryDepth {
         group = outer.pop();
       } else if (words.isOneOf(i, "SELECT", "VALUES")) {
         group.addQuery(1);
+        group.isValues = words.are(i, "VALUES");
+      } else if (group.isValues && words.isSymbol(i, ',')) {
+        group.levels++;
       } else if (OPERATORS.contains(SqlNames.lower(words.unquoted(i)))) {
         group.levels++;
       }

@@ -59,6 +59,9 @@ final class RoutingIT extends ShopFixture {
               + ", (-id)".repeat(300)
               + ")";
       assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, windowInList)).containsExactly("1");
+      String mixedRows =
+          "SELECT id FROM product WHERE id IN (VALUES (1), (0)" + ", (-id)".repeat(1_000) + ")";
+      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, mixedRows)).containsExactly("1");
       String longList = "SELECT id FROM product WHERE id IN (1" + ", 0".repeat(2_000) + ")";
       assertThat(localRows(replica, longList)).containsExactly("1");
       String deepest =

@@ -22,6 +22,7 @@ import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.rules.ValuesRules;
 import dev.lockstep.sql.rules.WindowRules;
 import dev.lockstep.sql.standard.StandardSql;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -161,6 +162,7 @@ public final class StatementCompiler {
     StatementShape typed = StatementShape.of(sql);
     WindowRules.check(typed, connection);
     CompoundRules.check(typed, connection);
+    ValuesRules.check(typed, connection);
     WaitParser waiting = WaitParser.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));

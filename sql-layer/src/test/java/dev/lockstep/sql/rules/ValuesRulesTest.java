@@ -1,0 +1,72 @@
+package dev.lockstep.sql.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In these statements, # stands for many repetitions of the given rows. */
+final class ValuesRulesTest {
+  private static final long NODE_STACK_BYTES = 16 << 20;
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          INSERT INTO t VALUES (1), (2) #;                                (CURRENT_TIMESTAMP)
+          INSERT INTO t VALUES (abs(1)), (? COLLATE NOCASE) #;            (random())
+          INSERT INTO t VALUES (1) #, (1), (2);                           ((SELECT 1))
+          INSERT INTO t VALUES (CAST(1 AS INT)) #, (NULL), (NULL);        ((CAST(1 AS INT)))
+          INSERT INTO t VALUES (CAST(1 AS INT) + 1), (CAST(1 AS INT)) #;  (random())
+          WITH v AS (VALUES (1) # UNION ALL VALUES (2)) SELECT * FROM v;  (1)
+          SELECT b FROM t WHERE b IN (VALUES (b) # UNION ALL VALUES (1)); (b)
+          CREATE VIEW v AS VALUES (1) # UNION ALL VALUES (2);             (1)
+          """)
+  void rowsThatSqliteCompilesRecursivelyAreLimited(String sql, String rows) throws Exception {
+    assertThat(analyze(sql, rows, ValuesRules.TERMS_MAX - 2)).isOne();
+    assertThatThrownBy(() -> analyze(sql, rows, 2 * ValuesRules.TERMS_MAX))
+        .cause()
+        .isInstanceOfSatisfying(
+            StatementException.class,
+            refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          INSERT INTO t VALUES (random()) #;                    (x'00'), (replace('a', 'b', char(10)))
+          INSERT INTO t VALUES (1) #;                           (CURRENT_TIMESTAMP)
+          INSERT INTO t VALUES (NULL) #;                        (CAST(1 AS DOUBLE PRECISION))
+          INSERT INTO t VALUES (CAST(1 AS INT)) #;              (CAST(1 AS INT))
+          WITH v AS (VALUES (1), (2) #) SELECT * FROM v;        (random())
+          INSERT INTO t VALUES (1) # UNION ALL VALUES (2);      (1)
+          """)
+  void otherRowsAreNot(String sql, String rows) throws Exception {
+    assertThat(analyze(sql, rows, 2 * ValuesRules.TERMS_MAX)).isOne();
+  }
+
+  private int analyze(String sql, String rows, int count) throws Exception {
+    String text = sql.replace("#", (", " + rows).repeat(count));
+    Path file = directory.resolve("db" + count);
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE t (b)");
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        var analysis = new FutureTask<>(() -> analyzer.analyze(text).statements().size());
+        new Thread(null, analysis, "analysis", NODE_STACK_BYTES).start();
+        return analysis.get();
+      }
+    }
+  }
+}
