@@ -162,7 +162,6 @@ public final class StatementCompiler {
     StatementShape typed = StatementShape.of(sql);
     WindowRules.check(typed, connection);
     CompoundRules.check(typed, connection);
-    ValuesRules.check(typed, connection);
     WaitParser waiting = WaitParser.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));
@@ -294,6 +293,7 @@ public final class StatementCompiler {
       if (shape.kind() == StatementKind.EXPLAIN) {
         return compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
       }
+      ValuesRules.check(shape, connection);
       Program program = Program.explain(connection, shape.sql());
       SystemStatements.check(shape.kind(), program);
       AnalyzedStatement analyzed = compile(shape);
@@ -414,6 +414,7 @@ public final class StatementCompiler {
   }
 
   private AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
+    ValuesRules.check(shape, connection);
     return switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
       case QUERY, DML, DDL -> program(shape);

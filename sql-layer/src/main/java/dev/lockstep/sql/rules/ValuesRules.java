@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Refuses VALUES clauses that would overflow the native stack, which ends the process.
@@ -50,6 +51,9 @@ public final class ValuesRules {
     }
   }
 
+  /**
+   * Checks the exact text that SQLite is about to compile: a rewrite can change which rows merge.
+   */
   public static void check(StatementShape shape, Connection connection)
       throws StatementException, SQLException {
     if (shape.tokens().size() > TERMS_MAX
@@ -65,27 +69,37 @@ public final class ValuesRules {
 
   /** Adds up all VALUES clauses, because a row of one clause may read another. */
   private int depth() {
-    // SQLite merges no rows in stored SQL, or after a WITH.
-    boolean merges = !(shape.word(1).equals("VIEW") || shape.word(1).equals("TRIGGER"));
-    int depth = 0;
-    for (int i = 0; i < closing.length; i++) {
-      String word = shape.word(i);
-      merges &= !word.equals("WITH");
-      if (word.equals("VALUES")) {
-        depth += depthOfClause(i, merges);
-      }
-    }
-    return depth;
+    int endOfMerging = endOfMerging();
+    return IntStream.range(0, closing.length)
+        .filter(i -> shape.word(i).equals("VALUES"))
+        .map(i -> depthOfClause(i, endOfMerging))
+        .sum();
   }
 
-  private int depthOfClause(int keyword, boolean merges) {
+  /** SQLite merges no rows in stored SQL, or after the start of a common table expression. */
+  private int endOfMerging() {
+    if (shape.word(1).equals("VIEW") || shape.word(1).equals("TRIGGER")) {
+      return 0;
+    }
+    return IntStream.range(0, closing.length)
+        .filter(i -> shape.word(i).equals("WITH") && !isWithTimeZone(i))
+        .findFirst()
+        .orElse(closing.length);
+  }
+
+  private boolean isWithTimeZone(int with) {
+    int time = shape.word(with + 1).equals("LOCAL") ? with + 2 : with + 1;
+    return shape.word(time).equals("TIME") && shape.word(time + 1).equals("ZONE");
+  }
+
+  private int depthOfClause(int keyword, int endOfMerging) {
     int terms = 0;
     boolean hasMerged = false;
     boolean termTakesRows = false;
     int next = keyword;
     for (int rows = shape.rowsOfValues(keyword, closing); rows > 0; rows--) {
       int row = next + 1;
-      boolean canMerge = merges && isConstant(row);
+      boolean canMerge = row < endOfMerging && isConstant(row);
       if (canMerge && termTakesRows) {
         hasMerged = true;
       } else {
@@ -117,19 +131,37 @@ public final class ValuesRules {
     return WORDS_OF_CONSTANTS.contains(shape.word(index))
         || shape.word(index).equals("COLLATE")
         || shape.word(index - 1).equals("COLLATE")
-        || (shape.isSymbol(index + 1, '(')
-            && deterministicFunctions.contains(SqlNames.lower(shape.text(index))));
+        || isNationalPrefix(index)
+        || (shape.isSymbol(index + 1, '(') && isDeterministicCall(index));
+  }
+
+  /** SQLite cannot parse {@code N'text'}. It is checked again after its translation. */
+  private boolean isNationalPrefix(int index) {
+    return shape.word(index).equals("N")
+        && shape.tokens().get(index + 1).type() == SqlToken.Type.STRING;
+  }
+
+  private boolean isDeterministicCall(int index) {
+    String name = SqlNames.lower(shape.text(index));
+    boolean isAggregate =
+        (name.equals("min") || name.equals("max")) && !shape.isSymbol(endOfValue(index + 2), ',');
+    return deterministicFunctions.contains(name) && !isAggregate;
+  }
+
+  /** Returns the index of the comma or parenthesis that ends a value in a list. */
+  private int endOfValue(int first) {
+    int i = first;
+    while (i < closing.length && !shape.isSymbol(i, ',') && !shape.isSymbol(i, ')')) {
+      i = shape.isSymbol(i, '(') ? closing[i] + 1 : i + 1;
+    }
+    return i;
   }
 
   /** Whether one of a constant row's values is a CAST, apart from parentheses and a collation. */
   private boolean hasAffinity(int row) {
-    int first = row + 1;
-    for (int i = first; i <= closing[row]; i = Math.max(i, closing[i]) + 1) {
-      if (i == closing[row] || shape.isSymbol(i, ',')) {
-        if (isCast(first, i - 1)) {
-          return true;
-        }
-        first = i + 1;
+    for (int first = row + 1; first < closing[row]; first = endOfValue(first) + 1) {
+      if (isCast(first, endOfValue(first) - 1)) {
+        return true;
       }
     }
     return false;

@@ -53,7 +53,8 @@ public final class StandardSql {
     try {
       SchemaReader schema = new SchemaReader(connection, typing);
       Words words = Words.of(withoutNationalPrefixes(Words.of(sql)));
-      if (!words.sql().equals(sql) && schema.compiles(words.sql())) {
+      // A long text could overflow SQLite's stack, so the caller checks and compiles it.
+      if (!words.sql().equals(sql) && (words.size() > TOKENS_MAX || schema.compiles(words.sql()))) {
         return List.of(words.sql());
       }
       if (words.size() > TOKENS_MAX || isNoToken(error)) {

@@ -30,6 +30,11 @@ final class ValuesRulesTest {
           INSERT INTO t VALUES (CAST(1 AS INT) + 1), (CAST(1 AS INT)) #;  (random())
           WITH v AS (VALUES (1) # UNION ALL VALUES (2)) SELECT * FROM v;  (1)
           SELECT b FROM t WHERE b IN (VALUES (b) # UNION ALL VALUES (1)); (b)
+          INSERT INTO t VALUES (N'a'), (N'b') #;                          (CURRENT_DATE)
+          INSERT INTO t VALUES (1), (2), ((WITH c AS (SELECT 1) SELECT 1)) #; (1)
+          SELECT CAST(1 AS TIME WITH TIME ZONE) FROM (VALUES (1), (2) #); (random())
+          VALUES (1), (2) #;                                              (max(1))
+          VALUES (1), (2) #;                                              (1 REGEXP 1)
           CREATE VIEW v AS VALUES (1) # UNION ALL VALUES (2);             (1)
           """)
   void rowsThatSqliteCompilesRecursivelyAreLimited(String sql, String rows) throws Exception {
@@ -48,6 +53,8 @@ final class ValuesRulesTest {
           """
           INSERT INTO t VALUES (random()) #;                    (x'00'), (replace('a', 'b', char(10)))
           INSERT INTO t VALUES (1) #;                           (CURRENT_TIMESTAMP)
+          INSERT INTO t VALUES (NULL), (NULL) #;                (N'a'), (max(1, 2))
+          INSERT INTO t VALUES (1), (2) #;                      (1 LIKE 1 OR 1 GLOB 1 OR 1 IN (1, 2))
           INSERT INTO t VALUES (NULL) #;                        (CAST(1 AS DOUBLE PRECISION))
           INSERT INTO t VALUES (CAST(1 AS INT)) #;              (CAST(1 AS INT))
           WITH v AS (VALUES (1), (2) #) SELECT * FROM v;        (random())

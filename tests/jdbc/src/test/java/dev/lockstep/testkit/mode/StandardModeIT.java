@@ -59,6 +59,19 @@ final class StandardModeIT {
   }
 
   @Test
+  void longValuesAreLimitedAfterTheirRewriting() throws SQLException {
+    String insert = "INSERT INTO account (due) VALUES (%1$s), (%1$s)";
+    for (String constant : List.of("DATE '2026-03-15'", "CAST('2026-03-15' AS DATE)")) {
+      String mixed = insert.formatted(constant) + ", (CURRENT_DATE)".repeat(13_000);
+      TypedSession.assertFails("54001", () -> sql.run(mixed));
+    }
+
+    sql.run(insert.formatted("NULL") + ", (DATE '2026-03-15')".repeat(13_000));
+
+    assertThat(sql.run("SELECT count(*) FROM account")).containsExactly("13004");
+  }
+
+  @Test
   void parametersAreRoundedAlsoWhenKeysAreReturned() throws SQLException {
     try (PreparedStatement insert =
         sql.connection()
