@@ -78,7 +78,7 @@ public final class ValuesRules {
 
   /** SQLite merges no rows in stored SQL, or after the start of a common table expression. */
   private int endOfMerging() {
-    if (shape.word(1).equals("VIEW") || shape.word(1).equals("TRIGGER")) {
+    if (shape.word(0).equals("CREATE") && Set.of("VIEW", "TRIGGER").contains(shape.word(1))) {
       return 0;
     }
     return IntStream.range(0, closing.length)

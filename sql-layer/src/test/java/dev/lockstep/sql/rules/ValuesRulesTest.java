@@ -35,6 +35,7 @@ final class ValuesRulesTest {
           SELECT CAST(1 AS TIME WITH TIME ZONE) FROM (VALUES (1), (2) #); (random())
           VALUES (1), (2) #;                                              (max(1))
           VALUES (1), (2) #;                                              (1 REGEXP 1)
+          SELECT view FROM (SELECT 1 AS view FROM (VALUES (1), (2) #));   (random())
           CREATE VIEW v AS VALUES (1) # UNION ALL VALUES (2);             (1)
           """)
   void rowsThatSqliteCompilesRecursivelyAreLimited(String sql, String rows) throws Exception {
