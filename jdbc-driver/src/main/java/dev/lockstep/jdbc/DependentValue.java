@@ -20,7 +20,7 @@ interface DependentValue {
     boolean mayStore();
 
     /**
-     * Returns the parameter's type, which the node infers from the SQL. If the statement stores the
+     * Returns the parameter's type, which may take a request to a node. If the statement stores the
      * parameter in a column, the result also says whether NULL is allowed.
      */
     ValueInfo info() throws SQLException;

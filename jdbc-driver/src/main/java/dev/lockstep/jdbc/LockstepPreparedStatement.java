@@ -12,6 +12,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -55,10 +56,9 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private Described description;
 
   /**
-   * The columns that the parameters are compared with. Parsed from the SQL when a {@link
-   * DependentValue} first needs them.
+   * The uses of the parameters. Parsed from the SQL when a {@link DependentValue} first needs them.
    */
-  private ComparedColumns comparedColumns;
+  private ParameterUses parameterUses;
 
   /**
    * Whether any parameter was ever set to a {@link DependentValue}, a value whose conversion
@@ -208,26 +208,30 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
     @Override
     public ValueInfo info() throws SQLException {
+      if (parameterUses().isArithmeticOperand(number)) {
+        // Such a parameter is a number under any schema, so the round trip to a node is not needed.
+        return new ValueInfo("NUMERIC", WireNullability.UNKNOWN);
+      }
       List<ValueInfo> known = description().parameters();
       return number <= known.size() ? known.get(number - 1) : ValueInfo.UNKNOWN;
     }
 
     @Override
     public boolean mayStore() {
-      return comparedColumns().mayStore();
+      return parameterUses().mayStore();
     }
 
     @Override
     public boolean isComparedWith(String table, String column) {
-      return comparedColumns().isCompared(number, table, column);
+      return parameterUses().isCompared(number, table, column);
     }
   }
 
-  private ComparedColumns comparedColumns() {
-    if (comparedColumns == null) {
-      comparedColumns = ComparedColumns.of(sql);
+  private ParameterUses parameterUses() {
+    if (parameterUses == null) {
+      parameterUses = ParameterUses.of(sql);
     }
-    return comparedColumns;
+    return parameterUses;
   }
 
   private Object[] given() throws SQLException {

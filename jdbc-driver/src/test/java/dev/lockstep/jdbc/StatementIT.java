@@ -15,6 +15,7 @@ import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Ping;
 import dev.lockstep.protocol.FailureKind;
+import java.math.BigDecimal;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -609,6 +610,21 @@ final class StatementIT {
         assertThat(cluster.received(Describe.class)).hasSize(1);
       }
     }
+  }
+
+  @Test
+  void addingALongDecimalTakesOneRequest() throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement("UPDATE t SET a = a + ?")) {
+      statement.setBigDecimal(1, new BigDecimal("0.30000000000000004"));
+      // The first write also opens the session.
+      statement.executeUpdate();
+      int before = cluster.received(Execute.class).size();
+
+      statement.executeUpdate();
+
+      assertThat(cluster.received(Execute.class)).hasSize(before + 1);
+    }
+    assertThat(cluster.received(Describe.class)).isEmpty();
   }
 
   @Test

@@ -124,6 +124,16 @@ final class ValuesIT {
   }
 
   @Test
+  void aLongDecimalIsAddedAsANumberAndStoredAsText() throws SQLException {
+    BigDecimal value = new BigDecimal("654139.54658732");
+    execute("INSERT INTO v(amount) VALUES (0)");
+
+    update(connection, "UPDATE v SET amount = amount + ?, digits = ?", value, value);
+
+    assertThat(text("SELECT digits FROM v WHERE amount = " + value)).isEqualTo(value.toString());
+  }
+
+  @Test
   void aBatchWithSuchADecimalIsNotSent() throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT INTO v(amount) VALUES (?)")) {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class ComparedColumnsTest {
+final class ParameterUsesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '§',
@@ -31,12 +31,37 @@ final class ComparedColumnsTest {
         "DELETE FROM t WHERE at = :at                     § ~~",
       })
   void aParameterIsComparedWithTheColumnBesideIt(String sql, String expected) {
-    ComparedColumns compared = ComparedColumns.of(sql);
+    ParameterUses uses = ParameterUses.of(sql);
     String found =
         IntStream.rangeClosed(1, 3)
-            .filter(parameter -> compared.isCompared(parameter, "t", "at"))
+            .filter(parameter -> uses.isCompared(parameter, "t", "at"))
             .mapToObj(String::valueOf)
             .collect(Collectors.joining(" "));
+    assertThat(found).isEqualTo(expected.strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '§',
+      quoteCharacter = '~',
+      value = {
+        "UPDATE t SET a = a + ?, b = ? WHERE c = ?     § 1",
+        "SELECT ? * a, a / ?, a % ? FROM t             § 1 2 3",
+        "SELECT a FROM t WHERE a > ?-? AND b = -?      § 1 2 3",
+        "SELECT a + ? || b, a || ? + 1 FROM t          § ~~",
+        "SELECT ? -> a, a -> ? + 1, a ->> ? + 1 FROM t § ~~",
+        "SELECT a + ? COLLATE nocase, 1 + f(?) FROM t  § ~~",
+        "UPDATE t SET a = /* + */ ? -- a               § ~~",
+        "SELECT ? '+'                                  § ~~",
+        "UPDATE t SET b = ?1, a = a + ?1               § ~~",
+      })
+  void anOperandOfArithmeticIsRecognized(String sql, String expected) {
+    String found =
+        IntStream.rangeClosed(1, 3)
+            .filter(ParameterUses.of(sql)::isArithmeticOperand)
+            .mapToObj(String::valueOf)
+            .collect(Collectors.joining(" "));
+
     assertThat(found).isEqualTo(expected.strip());
   }
 }

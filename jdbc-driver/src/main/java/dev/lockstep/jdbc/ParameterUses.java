@@ -2,16 +2,17 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Scans a statement's SQL to find the column that each parameter is compared with. Recognizes
- * {@code a > ?}, {@code ? < t.a}, {@code a BETWEEN ? AND ?}, {@code a IN (?, ?)} and {@code (a, b)
- * > (?, ?)}. Numbered and named parameters are not supported.
+ * Scans a statement's SQL to find how it uses each parameter. Recognizes arithmetic, and the
+ * comparisons {@code a > ?}, {@code ? < t.a}, {@code a BETWEEN ? AND ?}, {@code a IN (?, ?)} and
+ * {@code (a, b) > (?, ?)}. Numbered and named parameters are not supported.
  */
-final class ComparedColumns {
+final class ParameterUses {
   private final List<DriverSqlToken> tokens;
 
   /** All identifiers in the statement, case-folded by {@link SqlText#folded}. */
@@ -20,14 +21,17 @@ final class ComparedColumns {
   /** For each parameter, the column that it is compared with, or null. */
   private final List<String> columns = new ArrayList<>();
 
-  private ComparedColumns(List<DriverSqlToken> tokens) {
+  /** The one-based indexes of the parameters that are operands of arithmetic. */
+  private final BitSet arithmeticOperands = new BitSet();
+
+  private ParameterUses(List<DriverSqlToken> tokens) {
     this.tokens = tokens;
   }
 
-  static ComparedColumns of(String sql) {
-    ComparedColumns compared = new ComparedColumns(DriverSqlToken.of(sql));
-    compared.read();
-    return compared;
+  static ParameterUses of(String sql) {
+    ParameterUses uses = new ParameterUses(DriverSqlToken.of(sql));
+    uses.read();
+    return uses;
   }
 
   /** Returns whether the parameter at a one-based index is compared with this column. */
@@ -35,6 +39,11 @@ final class ComparedColumns {
     return parameter <= columns.size()
         && SqlText.folded(column).equals(columns.get(parameter - 1))
         && names.contains(SqlText.folded(table));
+  }
+
+  /** Returns whether the parameter at a one-based index is an operand of {@code + - * / %}. */
+  boolean isArithmeticOperand(int parameter) {
+    return arithmeticOperands.get(parameter);
   }
 
   /**
@@ -63,11 +72,13 @@ final class ComparedColumns {
       }
       if (token.is("?")) {
         columns.add(assignments == depth ? null : column(i));
+        arithmeticOperands.set(columns.size(), isBoundByArithmetic(i));
       }
       numbered |= isNumberedOrNamed(i);
     }
     if (numbered) {
       columns.clear();
+      arithmeticOperands.clear();
     }
   }
 
@@ -77,6 +88,23 @@ final class ComparedColumns {
     boolean joined = mark && i + 1 < tokens.size() && tokens.get(i + 1).start() == token.end();
     return token.keyword().startsWith("$")
         || joined && tokens.get(i + 1).kind() != DriverSqlToken.Kind.SYMBOL;
+  }
+
+  /** Whether a token is next to an arithmetic operator, and to none of higher precedence. */
+  private boolean isBoundByArithmetic(int index) {
+    boolean tighterBefore =
+        is(index - 1, "|") || (is(index - 1, ">") && (isArrow(index - 2) || isArrow(index - 3)));
+    boolean tighterAfter = is(index + 1, "|") || isArrow(index + 1) || is(index + 1, "COLLATE");
+    return (isArithmetic(index - 1) || isArithmetic(index + 1)) && !tighterBefore && !tighterAfter;
+  }
+
+  private boolean isArithmetic(int index) {
+    return is(index, "+") || is(index, "-") || is(index, "*") || is(index, "/") || is(index, "%");
+  }
+
+  /** Whether the JSON operator {@code ->} or {@code ->>} begins at this token. */
+  private boolean isArrow(int index) {
+    return is(index, "-") && is(index + 1, ">");
   }
 
   private String column(int parameter) {
