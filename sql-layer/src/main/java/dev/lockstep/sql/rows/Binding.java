@@ -48,23 +48,26 @@ final class Binding {
   }
 
   /**
-   * Appends to {@code ranges} the key ranges that a scan covers for each set of parameter values in
-   * a batch. Does not read the database.
+   * Returns, for each scan, the key ranges that it covers in a batch. Does not read the database.
+   * Passes over the batch only once, because each access to a row of parameters decodes it.
    */
-  static void bind(Scan scan, List<Object[]> parameterRows, boolean read, List<KeyRange> ranges) {
-    int first = ranges.size();
+  static List<List<KeyRange>> bind(List<Scan> scans, List<Object[]> parameterRows, boolean read) {
+    List<List<KeyRange>> byScan = new ArrayList<>(scans.size());
+    scans.forEach(scan -> byScan.add(new ArrayList<>(1)));
     for (Object[] parameters : parameterRows) {
-      new Binding(scan, parameters, Map.of()).addTo(ranges, read);
-      while (parameterRows.size() > ROWS_MAX && ranges.size() > first + 1) {
-        ranges.set(first, ranges.get(first).hull(ranges.remove(ranges.size() - 1), scan.table));
+      for (int i = 0; i < scans.size(); i++) {
+        Scan scan = scans.get(i);
+        List<KeyRange> ranges = byScan.get(i);
+        new Binding(scan, parameters, Map.of()).addTo(ranges, read);
+        while (parameterRows.size() > ROWS_MAX && ranges.size() > 1) {
+          ranges.set(0, ranges.get(0).hull(ranges.remove(ranges.size() - 1), scan.table));
+        }
       }
     }
-    if (parameterRows.size() > 1 && ranges.size() > first + 1) {
-      List<KeyRange> added = ranges.subList(first, ranges.size());
-      Set<KeyRange> distinct = new LinkedHashSet<>(added);
-      added.clear();
-      ranges.addAll(distinct);
+    if (parameterRows.size() > 1) {
+      byScan.replaceAll(ranges -> new ArrayList<>(new LinkedHashSet<>(ranges)));
     }
+    return byScan;
   }
 
   /**

@@ -66,10 +66,10 @@ final class ChangedTable {
     updated = statement.updatedColumns(table);
     for (RowWrite write : statement.writes) {
       if (write.table() == table) {
-        List<KeyRange> ranges = new ArrayList<>(1);
-        Binding.bind(write.rows(), parameterRows, false, ranges);
-        writes.add(new Coarse(write, ranges, write.mayChooseRowid(parameterRows)));
-        choosesRowid |= write.mayChooseRowid(parameterRows);
+        List<KeyRange> ranges = Binding.bind(List.of(write.rows()), parameterRows, false).get(0);
+        boolean chooses = write.mayChooseRowid(parameterRows);
+        writes.add(new Coarse(write, ranges, chooses));
+        choosesRowid |= chooses;
       }
     }
     List<KeyRange> first = writes.get(0).ranges();

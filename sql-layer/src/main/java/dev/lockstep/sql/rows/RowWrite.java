@@ -25,8 +25,12 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
   }
 
   boolean mayChooseRowid(List<Object[]> parameterRows) {
-    for (Term.NewRowid rowid : newRowids) {
-      for (Object[] parameters : parameterRows) {
+    if (newRowids.isEmpty()) {
+      return false;
+    }
+    // The rows are the outer loop, because each access to one decodes it.
+    for (Object[] parameters : parameterRows) {
+      for (Term.NewRowid rowid : newRowids) {
         if (rowid.mayBeChosen(parameters)) {
           return true;
         }

@@ -257,9 +257,7 @@ public final class StatementRanges {
       return List.of(KeyRange.EVERYTHING);
     }
     List<KeyRange> reads = new ArrayList<>(scans.size());
-    for (Scan scan : scans) {
-      Binding.bind(scan, orNone(parameterRows), true, reads);
-    }
+    Binding.bind(scans, orNone(parameterRows), true).forEach(reads::addAll);
     return reads;
   }
 
@@ -303,17 +301,15 @@ public final class StatementRanges {
         resolves
             ? parameterRows.stream().map(row -> new Lookups(this, row, on)).toList()
             : List.of();
-    List<List<KeyRange>> reads = new ArrayList<>(scans.size());
-    for (Scan scan : scans) {
-      List<KeyRange> ranges = new ArrayList<>(1);
-      if (resolves && resolvable.contains(scan)) {
+    List<List<KeyRange>> reads = Binding.bind(scans, parameterRows, true);
+    for (int i = 0; resolves && i < scans.size(); i++) {
+      if (resolvable.contains(scans.get(i))) {
+        List<KeyRange> narrowed = new ArrayList<>(1);
         for (Lookups row : lookups) {
-          ranges.addAll(row.ranges(scan));
+          narrowed.addAll(row.ranges(scans.get(i)));
         }
-      } else {
-        Binding.bind(scan, parameterRows, true, ranges);
+        reads.set(i, narrowed);
       }
-      reads.add(ranges);
     }
     return reads;
   }
@@ -327,9 +323,8 @@ public final class StatementRanges {
       return List.of(KeyRange.EVERYTHING);
     }
     List<KeyRange> changes = new ArrayList<>(writes.size());
-    for (RowWrite write : writes) {
-      Binding.bind(write.rows(), orNone(parameterRows), false, changes);
-    }
+    List<Scan> written = writes.stream().map(RowWrite::rows).toList();
+    Binding.bind(written, orNone(parameterRows), false).forEach(changes::addAll);
     return changes;
   }
 

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -268,6 +270,38 @@ class StatementRangesTest {
       assertThat(shown(database.effects(atLeast, true).changes())).contains("(id=20 ");
       assertThat(database.ranges(exact).appendedTables(exact.rows())).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(?, ?)", "(?, (SELECT tax FROM store WHERE id = ?))"})
+  void aLongerInsertDoesNotDecodeItsParametersMoreOften(String row) throws SQLException {
+    assertThat(decodings(row, 100)).isEqualTo(decodings(row, 10));
+  }
+
+  private static int decodings(String row, int count) throws SQLException {
+    AtomicInteger decodings = new AtomicInteger();
+    List<Object[]> encoded =
+        new AbstractList<>() {
+          @Override
+          public Object[] get(int index) {
+            decodings.incrementAndGet();
+            return LongStream.range(100, 100 + 2L * count).boxed().toArray();
+          }
+
+          @Override
+          public int size() {
+            return 1;
+          }
+        };
+    Call insert =
+        new Call(
+            "INSERT INTO job (id, state) VALUES " + row + (", " + row).repeat(count - 1), encoded);
+    StatementRanges ranges = database.ranges(insert);
+
+    assertThat(ranges.reads(encoded)).isNotEmpty();
+    assertThat(ranges.appendedTables(encoded)).isEmpty();
+    assertThat(database.effects(insert, true).rowCount()).isEqualTo(count);
+    return decodings.get();
   }
 
   @Test
