@@ -120,11 +120,29 @@ public final class ValuesRules {
       SqlToken.Type type = shape.tokens().get(i).type();
       boolean isName = type == SqlToken.Type.WORD || type == SqlToken.Type.QUOTED;
       inTypeName = isName && (inTypeName || shape.word(i).equals("AS"));
-      if (isName && !inTypeName && !isNameInConstant(i)) {
+      if ((isName && !inTypeName && !isNameInConstant(i)) || isRowValueInList(i)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** Whether {@code (a, b) IN (…)} begins here. SQLite turns its list into a subquery. */
+  private boolean isRowValueInList(int open) {
+    if (!shape.isSymbol(open, '(')
+        || shape.word(open - 1).equals("IN")
+        || isDeterministicCall(open - 1)) {
+      return false;
+    }
+    int in = closing[open] + (shape.word(closing[open] + 1).equals("NOT") ? 2 : 1);
+    if (!shape.word(in).equals("IN") || shape.isSymbol(in + 2, ')')) {
+      return false;
+    }
+    int first = open + 1;
+    while (shape.isSymbol(first, '(') && shape.isSymbol(closing[first] + 1, ')')) {
+      first++;
+    }
+    return shape.isSymbol(endOfValue(first), ',');
   }
 
   private boolean isNameInConstant(int index) {

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -211,7 +212,14 @@ public final class StandardSql {
    * no advice.
    */
   public static SqlError withAdvice(String sql, SqlError error) {
-    String advice = Alternatives.advice(Words.of(sql), error.message());
+    Words words = Words.of(sql);
+    String advice = Alternatives.advice(words, error.message());
+    boolean unknownToSqlite =
+        error.sqlState().equals(SqlState.SYNTAX_ERROR.code())
+            || error.sqlState().equals(SqlState.UNDEFINED_FUNCTION.code());
+    if (advice == null && unknownToSqlite && words.size() > TOKENS_MAX) {
+      advice = "standard SQL is translated only in statements of up to " + TOKENS_MAX + " tokens";
+    }
     return advice == null
         ? error
         : new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice);

@@ -8,6 +8,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,8 @@ final class ValuesRulesTest {
           SELECT CAST(1 AS TIME WITH TIME ZONE) FROM (VALUES (1), (2) #); (random())
           VALUES (1), (2) #;                                              (max(1))
           VALUES (1), (2) #;                                              (1 REGEXP 1)
+          VALUES (1), (2) #;                                              ((1, 2) IN ((1, 2)))
+          VALUES (1), (2) #;                                              (((1, 2)) NOT IN ((1, 2)))
           SELECT view FROM (SELECT 1 AS view FROM (VALUES (1), (2) #));   (random())
           CREATE VIEW v AS VALUES (1) # UNION ALL VALUES (2);             (1)
           """)
@@ -56,6 +59,7 @@ final class ValuesRulesTest {
           INSERT INTO t VALUES (1) #;                           (CURRENT_TIMESTAMP)
           INSERT INTO t VALUES (NULL), (NULL) #;                (N'a'), (max(1, 2))
           INSERT INTO t VALUES (1), (2) #;                      (1 LIKE 1 OR 1 GLOB 1 OR 1 IN (1, 2))
+          INSERT INTO t VALUES (1), (2) #;                      (max(1, 2) IN (1) OR (1, 2) IN ())
           INSERT INTO t VALUES (NULL) #;                        (CAST(1 AS DOUBLE PRECISION))
           INSERT INTO t VALUES (CAST(1 AS INT)) #;              (CAST(1 AS INT))
           WITH v AS (VALUES (1), (2) #) SELECT * FROM v;        (random())
@@ -63,6 +67,13 @@ final class ValuesRulesTest {
           """)
   void otherRowsAreNot(String sql, String rows) throws Exception {
     assertThat(analyze(sql, rows, 2 * ValuesRules.TERMS_MAX)).isOne();
+  }
+
+  @Test
+  void aListThatIsTooLongToTranslateSaysSo() {
+    assertThatThrownBy(() -> analyze("INSERT INTO t VALUES (1) #", "(DEFAULT)", 9_000))
+        .cause()
+        .hasMessageContaining("translated only in statements of up to 32768 tokens");
   }
 
   private int analyze(String sql, String rows, int count) throws Exception {
