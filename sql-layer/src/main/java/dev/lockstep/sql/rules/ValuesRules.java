@@ -100,7 +100,12 @@ public final class ValuesRules {
     for (int rows = shape.rowsOfValues(keyword, closing); rows > 0; rows--) {
       int row = next + 1;
       boolean canMerge = row < endOfMerging && isConstant(row);
-      if (canMerge && termTakesRows) {
+      if (canMerge && IntStream.range(row + 1, closing[row]).anyMatch(this::isRowValueInList)) {
+        // Precedence decides whether this row is constant, so assume the worst of both cases.
+        terms++;
+        hasMerged = true;
+        termTakesRows = false;
+      } else if (canMerge && termTakesRows) {
         hasMerged = true;
       } else {
         terms++;
@@ -120,7 +125,8 @@ public final class ValuesRules {
       SqlToken.Type type = shape.tokens().get(i).type();
       boolean isName = type == SqlToken.Type.WORD || type == SqlToken.Type.QUOTED;
       inTypeName = isName && (inTypeName || shape.word(i).equals("AS"));
-      if ((isName && !inTypeName && !isNameInConstant(i)) || isRowValueInList(i)) {
+      boolean inTable = shape.word(i).equals("IN") && !shape.isSymbol(i + 1, '(');
+      if (inTable || (isName && !inTypeName && !isNameInConstant(i))) {
         return false;
       }
     }

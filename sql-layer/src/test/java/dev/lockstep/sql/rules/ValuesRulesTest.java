@@ -36,6 +36,8 @@ final class ValuesRulesTest {
           SELECT CAST(1 AS TIME WITH TIME ZONE) FROM (VALUES (1), (2) #); (random())
           VALUES (1), (2) #;                                              (max(1))
           VALUES (1), (2) #;                                              (1 REGEXP 1)
+          VALUES (1), ((1, 2) = (1, 2) IN (1)) #;                         (random())
+          VALUES (1), (2) #;                                              (1 IN 't')
           VALUES (1), (2) #;                                              ((1, 2) IN ((1, 2)))
           VALUES (1), (2) #;                                              (((1, 2)) NOT IN ((1, 2)))
           SELECT view FROM (SELECT 1 AS view FROM (VALUES (1), (2) #));   (random())
