@@ -8,8 +8,15 @@ import dev.lockstep.sql.rows.KeyRange;
  * @param rowKey the key of the locked row if the mode is {@link LockMode#ROW}; otherwise null
  */
 public record Lock(LockMode mode, KeyRange range, Object rowKey) {
+  /** The identity of a row that is locked in mode {@link LockMode#ROW}. */
+  record Row(String table, Object key) {}
+
   public Lock(LockMode mode, KeyRange range) {
     this(mode, range, null);
+  }
+
+  Row row() {
+    return new Row(range.table(), rowKey);
   }
 
   /** Whether a request for this lock must wait while another owner holds {@code held}. */
@@ -18,7 +25,7 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
       return false;
     }
     if (held.mode == LockMode.ROW) {
-      return rowKey.equals(held.rowKey) && range.table().equals(held.range.table());
+      return row().equals(held.row());
     }
     // Two update locks on different columns, such as id = 1 and mail = 'a', might refer to the same
     // row. That is rare, so neither waits for the other.

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +87,7 @@ public final class LockManager {
    *     already have completed
    */
   public synchronized LockRequest acquire(LockOwner owner, List<Lock> locks) {
-    List<Lock> missing = new ArrayList<>(locks);
+    List<Lock> missing = new ArrayList<>(new LinkedHashSet<>(locks));
     missing.removeIf(owner.locks::contains);
     if (missing.isEmpty() || owner.closed) {
       return null;
@@ -297,8 +298,7 @@ public final class LockManager {
     table.remove(
         blocker,
         held ->
-            !held.mode().isPinned()
-                && request.locks.stream().anyMatch(wanted -> wanted.waitsFor(held)));
+            !held.mode().isPinned() && request.find(held, wanted -> wanted.waitsFor(held)) != null);
     blocker.revoked = true;
     changed.add(blocker);
   }

@@ -1,9 +1,13 @@
 package dev.lockstep.server.lock;
 
+import dev.lockstep.sql.rows.RangeIndex;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** A waiting request for one or more locks. The locks are granted all together or not at all. */
 public final class LockRequest {
@@ -44,6 +48,8 @@ public final class LockRequest {
   final LockOwner owner;
   final List<Lock> locks;
   final long sinceNanos;
+  private final RangeIndex<Lock> byRange;
+  private final Map<Lock.Row, Lock> byRow = new HashMap<>();
 
   /** A Bloom filter of the tables of the locks. Requests without a common bit cannot conflict. */
   private long tables;
@@ -68,11 +74,24 @@ public final class LockRequest {
   LockRequest(LockOwner owner, List<Lock> locks, long sinceNanos) {
     this.owner = owner;
     this.locks = locks;
+    this.byRange = new RangeIndex<>(locks, Lock::range);
     this.sinceNanos = sinceNanos;
     for (Lock lock : locks) {
       String table = lock.range().table();
       tables |= table == null ? -1L : 1L << table.hashCode();
+      if (lock.mode() == LockMode.ROW) {
+        byRow.put(lock.row(), lock);
+      }
     }
+  }
+
+  /**
+   * Returns one of this request's locks that shares a row with {@code other} and passes the filter,
+   * or null.
+   */
+  Lock find(Lock other, Predicate<Lock> filter) {
+    Lock sameRow = other.mode() == LockMode.ROW ? byRow.get(other.row()) : null;
+    return sameRow != null && filter.test(sameRow) ? sameRow : byRange.find(other.range(), filter);
   }
 
   /**
@@ -110,11 +129,13 @@ public final class LockRequest {
       // A commit lock never waits for queued requests, because the sooner a commit finishes, the
       // sooner its locks are free. Every other lock waits behind any earlier request that it
       // conflicts with, even a commit's.
-      for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
-        if (wanted.waitsFor(earlier.locks.get(i))
-            || earlier.holdsBack(wanted, earlier.locks.get(i))) {
-          return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);
-        }
+      if (wanted.mode() == LockMode.COMMIT) {
+        continue;
+      }
+      Lock other =
+          earlier.find(wanted, lock -> wanted.waitsFor(lock) || earlier.holdsBack(wanted, lock));
+      if (other != null) {
+        return new Conflict(earlier.owner, wanted, other, false);
       }
     }
     return null;

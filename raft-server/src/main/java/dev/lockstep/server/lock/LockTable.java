@@ -2,6 +2,7 @@ package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockRequest.Conflict;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -24,19 +25,21 @@ final class LockTable {
   /** A granted lock. It repeats the lock's range, which is all that most searches look at. */
   private record Held(LockOwner owner, Lock lock, KeyRange range) {}
 
-  private record Row(String table, Object key) {}
-
-  private final Map<LockMode, Map<String, List<Held>>> ranges = new EnumMap<>(LockMode.class);
+  private final Map<LockMode, Map<String, RangeIndex<Held>>> ranges = new EnumMap<>(LockMode.class);
 
   /**
    * The {@link LockMode#ROW} locks. They are indexed by row, because one owner may hold very many.
    */
-  private final Map<Row, Held> rows = new HashMap<>();
+  private final Map<Lock.Row, Held> rows = new HashMap<>();
 
   LockTable() {
     for (LockMode mode : MODES) {
       ranges.put(mode, new HashMap<>());
     }
+  }
+
+  private static RangeIndex<Held> newIndex() {
+    return new RangeIndex<>(new ArrayList<>(), Held::range);
   }
 
   private static String tableOf(Lock lock) {
@@ -49,15 +52,15 @@ final class LockTable {
     }
     Held held = new Held(owner, lock, lock.range());
     if (lock.mode() == LockMode.ROW) {
-      rows.put(new Row(tableOf(lock), lock.rowKey()), held);
+      rows.put(lock.row(), held);
     } else {
-      ranges.get(lock.mode()).computeIfAbsent(tableOf(lock), table -> new ArrayList<>()).add(held);
+      ranges.get(lock.mode()).computeIfAbsent(tableOf(lock), table -> newIndex()).add(held);
     }
   }
 
   /** Removes those of an owner's locks that the filter accepts. */
   void remove(LockOwner owner, Predicate<Lock> filter) {
-    Set<List<Held>> cleaned = Collections.newSetFromMap(new IdentityHashMap<>(8));
+    Set<RangeIndex<Held>> cleaned = Collections.newSetFromMap(new IdentityHashMap<>(8));
     for (Iterator<Lock> each = owner.locks.iterator(); each.hasNext(); ) {
       Lock lock = each.next();
       if (!filter.test(lock)) {
@@ -65,11 +68,11 @@ final class LockTable {
       }
       each.remove();
       if (lock.mode() == LockMode.ROW) {
-        rows.remove(new Row(tableOf(lock), lock.rowKey()));
+        rows.remove(lock.row());
         continue;
       }
-      Map<String, List<Held>> tables = ranges.get(lock.mode());
-      List<Held> list = tables.get(tableOf(lock));
+      Map<String, RangeIndex<Held>> tables = ranges.get(lock.mode());
+      RangeIndex<Held> list = tables.get(tableOf(lock));
       if (list != null && cleaned.add(list)) {
         list.removeIf(held -> held.owner == owner && filter.test(held.lock));
         if (list.isEmpty()) {
@@ -84,8 +87,7 @@ final class LockTable {
    * there is none.
    */
   Conflict conflict(LockOwner owner, Lock wanted) {
-    Held found =
-        wanted.mode() == LockMode.ROW ? rows.get(new Row(tableOf(wanted), wanted.rowKey())) : null;
+    Held found = wanted.mode() == LockMode.ROW ? rows.get(wanted.row()) : null;
     if (found != null && found.owner == owner) {
       return null;
     }
@@ -97,12 +99,12 @@ final class LockTable {
     return found == null ? null : new Conflict(found.owner, wanted, found.lock, true);
   }
 
-  private static Held find(Map<String, List<Held>> tables, LockOwner owner, Lock wanted) {
+  private static Held find(Map<String, RangeIndex<Held>> tables, LockOwner owner, Lock wanted) {
     if (wanted.range().table() != null) {
       Held found = find(tables.get(tableOf(wanted)), owner, wanted);
       return found != null ? found : find(tables.get(ALL_TABLES), owner, wanted);
     }
-    for (List<Held> list : tables.values()) {
+    for (RangeIndex<Held> list : tables.values()) {
       Held found = find(list, owner, wanted);
       if (found != null) {
         return found;
@@ -111,23 +113,17 @@ final class LockTable {
     return null;
   }
 
-  private static Held find(List<Held> list, LockOwner owner, Lock wanted) {
-    for (int i = 0; list != null && i < list.size(); i++) {
-      Held held = list.get(i);
-      if (held.owner != owner
-          && wanted.range().overlaps(held.range)
-          && wanted.waitsFor(held.lock)) {
-        return held;
-      }
-    }
-    return null;
+  private static Held find(RangeIndex<Held> list, LockOwner owner, Lock wanted) {
+    return list == null
+        ? null
+        : list.find(wanted.range(), held -> held.owner != owner && wanted.waitsFor(held.lock));
   }
 
   /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
   List<Lock> pinnedByOthers(LockOwner owner, String table) {
     return Stream.concat(
             rows.values().stream(),
-            ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, List.of()).stream())
+            ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, newIndex()).stream())
         .filter(held -> held.owner != owner && table.equals(tableOf(held.lock)))
         .map(Held::lock)
         .toList();

@@ -8,6 +8,7 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -196,10 +197,10 @@ final class AppliedChanges {
     if (before == null) {
       return false;
     }
+    RangeIndex<KeyRange> reads = RangeIndex.of(entry.captured.reads());
     for (Entry other : before) {
       List<KeyRange> known = other.changes;
-      if (KeyRange.anyOverlap(
-          entry.captured.reads(), known != null ? known : coarseChanges(other, source))) {
+      if (reads.overlapsAny(known != null ? known : coarseChanges(other, source))) {
         return false;
       }
     }

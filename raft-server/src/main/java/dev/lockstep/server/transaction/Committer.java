@@ -13,9 +13,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
-import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -159,9 +157,8 @@ final class Committer {
             script,
             session.triggerDigest());
     if (!session.isLong()) {
-      List<KeyRange> reads = new ArrayList<>();
-      steps.list().forEach(step -> reads.addAll(steps.dependenciesOf(step)));
-      captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
+      captured =
+          new AppliedChanges.Captured(steps.dependencies(), steps.changes(), steps.validAt());
     }
 
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
@@ -180,7 +177,7 @@ final class Committer {
     // interrupted.
     if (session.isLong()
         || session.hasOldSchema()
-        || steps.conflictWith(context.changesAfter(steps.validAt()))) {
+        || !steps.conflictsAmong(context.changesAfter(steps.validAt())).isEmpty()) {
       validate();
     }
   }

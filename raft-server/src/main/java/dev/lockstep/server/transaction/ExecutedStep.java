@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -103,10 +104,10 @@ final class ExecutedStep {
    * reason is that the INSERT may run again before the commit, and then generates a lower rowid if
    * the table's last rows have been deleted meanwhile.
    */
-  boolean isSeenBy(List<KeyRange> laterReads) {
+  boolean isSeenBy(RangeIndex<KeyRange> laterReads) {
     for (KeyRange change : changes) {
       boolean appended = change.table() != null && appendedTables.contains(change.table());
-      if ((appended ? change.withAnyRowid() : change).overlapsAny(laterReads)) {
+      if (laterReads.overlaps(appended ? change.withAnyRowid() : change)) {
         return true;
       }
     }

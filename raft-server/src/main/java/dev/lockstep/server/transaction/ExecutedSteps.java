@@ -9,6 +9,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -152,12 +153,13 @@ final class ExecutedSteps {
     // A statement with unknown reads depends on every earlier write, even a write of zero rows: the
     // statement might call changes(), which returns the last write's row count.
     boolean all = reads.contains(KeyRange.EVERYTHING);
+    RangeIndex<KeyRange> index = RangeIndex.of(reads);
     for (int i = 0; i < before; i++) {
       ExecutedStep earlier = steps.get(i);
       if (earlier.isPlainQuery) {
         continue;
       }
-      if (all ? earlier.writes() : earlier.isSeenBy(reads) || earlier.changesTable(wholeTables)) {
+      if (all ? earlier.writes() : earlier.isSeenBy(index) || earlier.changesTable(wholeTables)) {
         needs.set(i);
         needs.or(earlier.needs);
       }
@@ -199,7 +201,7 @@ final class ExecutedSteps {
   List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
     for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
-      if ((needs == null || needs.get(i)) && KeyRange.anyOverlap(steps.get(i).tableEnds, reads)) {
+      if ((needs == null || needs.get(i)) && RangeIndex.anyOverlap(steps.get(i).tableEnds, reads)) {
         ends.addAll(steps.get(i).tableEnds);
       }
     }
@@ -234,16 +236,20 @@ final class ExecutedSteps {
     return ends;
   }
 
-  /**
-   * Whether any of these changes could alter a result that the transaction has already returned.
-   */
-  boolean conflictWith(List<KeyRange> changes) {
-    for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
-      if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
-        return true;
-      }
+  /** Returns those changes that could alter a result that the transaction has already returned. */
+  List<KeyRange> conflictsAmong(List<KeyRange> changes) {
+    if (changes.isEmpty()) {
+      return changes;
     }
-    return false;
+    RangeIndex<KeyRange> index = RangeIndex.of(dependencies());
+    return changes.stream().filter(index::overlaps).toList();
+  }
+
+  /** Returns the {@linkplain #dependenciesOf dependencies} of all requests. */
+  List<KeyRange> dependencies() {
+    List<KeyRange> all = new ArrayList<>();
+    steps.forEach(step -> all.addAll(dependenciesOf(step)));
+    return all;
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -142,7 +143,7 @@ final class ReadView {
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
-    return KeyRange.anyOverlap(reads, context.changesAfter(snapshot.index()));
+    return RangeIndex.anyOverlap(reads, context.changesAfter(snapshot.index()));
   }
 
   /**
@@ -158,10 +159,11 @@ final class ReadView {
     List<KeyRange> changes =
         steps.count() == 0
             ? List.of()
-            : context.applied.between(steps.validAt(), candidate.index(), context::rangesOf);
+            : steps.conflictsAmong(
+                context.applied.between(steps.validAt(), candidate.index(), context::rangesOf));
     for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
-      if (!KeyRange.anyOverlap(steps.dependenciesOf(step), changes)) {
+      if (!RangeIndex.anyOverlap(steps.dependenciesOf(step), changes)) {
         continue;
       }
       if (!step.isPlainQuery || !step.needs.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -182,9 +183,10 @@ final class TransactionLocks {
 
   private void noteIntent(List<KeyRange> changes, boolean lost) {
     wrote = true;
+    RangeIndex<KeyRange> changed = RangeIndex.of(changes);
     for (Iterator<Read> each = reads.iterator(); each.hasNext(); ) {
       Read read = each.next();
-      if (isRewritten(read, changes, lost)) {
+      if (isRewritten(read, changed, lost)) {
         sites.put(read.site, true);
         if (read.range.isOneRow()) {
           rewritten.add(read.range);
@@ -203,11 +205,12 @@ final class TransactionLocks {
    * hold. First, the write locks the whole database anyway. Second, this transaction ({@code lost})
    * or a similar one was aborted.
    */
-  private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
+  private boolean isRewritten(Read read, RangeIndex<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {
-      return changes.contains(KeyRange.EVERYTHING) && (lost || profile.hasRewritten(read.site));
+      return changes.stream().anyMatch(KeyRange.EVERYTHING::equals)
+          && (lost || profile.hasRewritten(read.site));
     }
-    return read.range.overlapsAny(changes);
+    return changes.overlaps(read.range);
   }
 
   /**
@@ -228,8 +231,9 @@ final class TransactionLocks {
   void lockWrite(List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
       throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
+    boolean changesEverything = changes.contains(KeyRange.EVERYTHING);
     for (KeyRange range : read) {
-      if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
+      if (isLockable(range) || changesEverything) {
         // A write that targets one row but changes nothing is often followed by another write to
         // the same key, such as an INSERT after an UPDATE found no row. Take an update lock for it
         // now.

@@ -17,6 +17,7 @@ import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.RangeIndex;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -346,8 +347,9 @@ final class WriterSession {
       }
     } else if (steps.count() > 0 && steps.validAt() < latest) {
       List<KeyRange> changes =
-          context.applied.between(steps.validAt(), latest, context::knownRangesOf);
-      if (steps.conflictWith(changes)) {
+          steps.conflictsAmong(
+              context.applied.between(steps.validAt(), latest, context::knownRangesOf));
+      if (!changes.isEmpty()) {
         renew(changes);
       }
     }
@@ -376,7 +378,7 @@ final class WriterSession {
     ChangeCapture capture = access.connection().capture();
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
-      boolean hit = KeyRange.anyOverlap(step.reads, changes);
+      boolean hit = RangeIndex.anyOverlap(step.reads, changes);
       if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
         continue;
       }

@@ -65,6 +65,16 @@ final class LockManagerTest {
   }
 
   @Test
+  void queuedRowsAreComparedByTheirKeys() {
+    Lock row = new Lock(LockMode.ROW, KeyRange.nothingOf("b"), 1L);
+    holds(alice, LockMode.ROW, "a");
+    manager.acquire(bob, List.of(row, lock(LockMode.ROW, "a")));
+
+    holds(carol, LockMode.ROW, "b");
+    assertThat(manager.acquire(carol, List.of(row))).isNotNull();
+  }
+
+  @Test
   void lockOnEverythingMeetsEachTable() {
     manager.acquire(alice, List.of(new Lock(LockMode.CHANGE, KeyRange.EVERYTHING)));
     holds(bob, LockMode.SHARED, "b");

@@ -209,23 +209,18 @@ public final class KeyRange {
     return false;
   }
 
-  /** Whether a range of one list overlaps a range of the other. */
-  public static boolean anyOverlap(List<KeyRange> some, List<KeyRange> others) {
-    for (int i = some.size() - 1; i >= 0; i--) {
-      if (some.get(i).overlapsAny(others)) {
-        return true;
-      }
-    }
-    return false;
+  /** Identifies the table's indexed columns (axes); null if the range covers all rows. */
+  String axes() {
+    return axes;
   }
 
-  public boolean overlapsAny(List<KeyRange> others) {
-    for (int i = others.size() - 1; i >= 0; i--) {
-      if (overlaps(others.get(i))) {
-        return true;
-      }
+  /** Returns a bit for each of the first 64 axes on which this range has a single value. */
+  long fixedAxes() {
+    long fixed = 0;
+    for (int axis = 0; intervals != null && axis < Math.min(intervals.length, Long.SIZE); axis++) {
+      fixed |= intervals[axis] != null && intervals[axis].isPoint() ? 1L << axis : 0;
     }
-    return false;
+    return fixed;
   }
 
   /** Returns a range with the same columns that covers all rows of the table. */

@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The hashes with which {@link KeyRange#overlaps} rejects pairs must never change its answer. */
+/** The hashes of {@link KeyRange#overlaps} and {@link RangeIndex} must never change an answer. */
 final class KeyRangeTest {
   /** More axes than the signature of a range has bytes. */
   private static final int AXES = 11;
@@ -50,6 +52,7 @@ final class KeyRangeTest {
   }
 
   private static void assertOverlapsAgreesWithIntervals(List<KeyRange> ranges) {
+    assertIndexFindsAllOverlaps(ranges);
     for (KeyRange a : ranges) {
       List<KeyRange> expected =
           ranges.stream()
@@ -58,6 +61,27 @@ final class KeyRangeTest {
               .toList();
       assertThat(ranges.stream().filter(a::overlaps).toList()).as("%s", a).isEqualTo(expected);
     }
+  }
+
+  private static void assertIndexFindsAllOverlaps(List<KeyRange> ranges) {
+    RangeIndex<KeyRange> index = hashed(ranges);
+    for (KeyRange a : ranges) {
+      assertThat(ranges.stream().filter(b -> index.find(a, b::equals) != null).toList())
+          .as("%s", a)
+          .isEqualTo(ranges.stream().filter(a::overlaps).toList());
+    }
+  }
+
+  /** Returns an index that has been searched often enough to hash its ranges. */
+  private static RangeIndex<KeyRange> hashed(List<KeyRange> ranges) {
+    RangeIndex<KeyRange> index = RangeIndex.of(ranges);
+    ranges.forEach(index::overlaps);
+    return index;
+  }
+
+  private static List<KeyRange> points(Table table, int axis, long from, long to) {
+    return new ArrayList<>(
+        LongStream.range(from, to).mapToObj(key -> point(table, axis, key)).toList());
   }
 
   @ParameterizedTest
@@ -96,6 +120,46 @@ final class KeyRangeTest {
           new Interval(low, random.nextBoolean(), low + random.nextInt(3), random.nextBoolean());
       default -> null;
     };
+  }
+
+  @Test
+  void indexFindsWholeTablesAndRangesOfOtherIndexes() {
+    List<KeyRange> ranges = points(table, AXES - 1, 0, 20);
+    ranges.addAll(points(table("t", 2), 1, 0, 20));
+    ranges.addAll(points(table("u", AXES), 0, 0, 20));
+    ranges.addAll(List.of(KeyRange.wholeTable("t"), KeyRange.nothingOf("u"), KeyRange.EVERYTHING));
+
+    assertIndexFindsAllOverlaps(ranges);
+  }
+
+  @Test
+  void indexFollowsItsChanges() {
+    RangeIndex<KeyRange> grown = hashed(points(table, 0, 0, 100));
+    RangeIndex<KeyRange> shrunk = hashed(points(table, 0, 0, 101));
+    KeyRange last = point(table, 0, 100L);
+
+    grown.add(last);
+    shrunk.removeIf(last::equals);
+
+    assertThat(grown.overlaps(last)).isTrue();
+    assertThat(shrunk.overlaps(last)).isFalse();
+  }
+
+  @Test
+  void indexComparesTwoSetsOfRowsInLinearTime() {
+    int rows = 5_000;
+    AtomicInteger visits = new AtomicInteger();
+    RangeIndex<KeyRange> index =
+        new RangeIndex<>(
+            points(table, 3, 0, rows),
+            range -> {
+              visits.incrementAndGet();
+              return range;
+            });
+
+    assertThat(index.overlapsAny(points(table, 3, rows, 2L * rows))).isFalse();
+    assertThat(index.overlapsAny(points(table("u", AXES), 0, 0, rows))).isFalse();
+    assertThat(visits).hasValueLessThan(50 * rows);
   }
 
   @Test

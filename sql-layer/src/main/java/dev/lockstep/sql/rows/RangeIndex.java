@@ -1,0 +1,181 @@
+package dev.lockstep.sql.rows;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds items whose key ranges overlap a given range. A short or rarely searched list is scanned.
+ * Any other is hashed by table and by the values of indexed columns, so that comparing two sets of
+ * rows takes linear time. Ranges of one table that fix no common column are still compared in
+ * pairs. Not thread-safe, even for searches.
+ *
+ * @param <T> the type of the items
+ */
+public final class RangeIndex<T> {
+  /** A shorter list is always scanned. */
+  private static final int HASHED_ITEMS_MIN = 32;
+
+  /** Hashing waits for this many scans of an unchanged list, which cost about as much. */
+  private static final int SCANS_MAX = 32;
+
+  /**
+   * What the ranges of a {@link Group} have in common.
+   *
+   * @param fixed the axes on which each range has a single value
+   */
+  private record Shape(String axes, long fixed) {}
+
+  private final List<T> items;
+  private final Function<T, KeyRange> rangeOf;
+  private int scans;
+
+  /** The items by table and by shape; null until they are hashed. */
+  private Map<String, Map<Shape, Group>> tables;
+
+  /** Wraps a list, which must afterwards be changed only through this index. */
+  public RangeIndex(List<T> items, Function<T, KeyRange> rangeOf) {
+    this.items = items;
+    this.rangeOf = rangeOf;
+  }
+
+  public static RangeIndex<KeyRange> of(List<KeyRange> ranges) {
+    return new RangeIndex<>(ranges, Function.identity());
+  }
+
+  /** Whether a range of one list overlaps a range of the other. */
+  public static boolean anyOverlap(List<KeyRange> some, List<KeyRange> others) {
+    if (some.size() > others.size()) {
+      return anyOverlap(others, some);
+    }
+    return of(some).overlapsAny(others);
+  }
+
+  public void add(T item) {
+    items.add(item);
+    dropHashes();
+  }
+
+  public void removeIf(Predicate<T> filter) {
+    items.removeIf(filter);
+    dropHashes();
+  }
+
+  private void dropHashes() {
+    tables = null;
+    scans = 0;
+  }
+
+  public boolean isEmpty() {
+    return items.isEmpty();
+  }
+
+  public Stream<T> stream() {
+    return items.stream();
+  }
+
+  public boolean overlaps(KeyRange range) {
+    return find(range, item -> true) != null;
+  }
+
+  public boolean overlapsAny(List<KeyRange> ranges) {
+    for (int i = 0; !items.isEmpty() && i < ranges.size(); i++) {
+      if (overlaps(ranges.get(i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns any item that overlaps the range and passes the filter, or null. */
+  public T find(KeyRange range, Predicate<T> filter) {
+    if (tables == null && items.size() >= HASHED_ITEMS_MIN && ++scans > SCANS_MAX) {
+      tables = groupItems();
+    }
+    if (tables == null || range.table() == null) {
+      return scan(items, range, filter);
+    }
+    T found = findInTable(range.table(), range, filter);
+    return found != null ? found : findInTable(KeyRange.EVERYTHING.table(), range, filter);
+  }
+
+  private Map<String, Map<Shape, Group>> groupItems() {
+    Map<String, Map<Shape, Group>> grouped = new HashMap<>();
+    for (T item : items) {
+      KeyRange range = rangeOf.apply(item);
+      Map<Shape, Group> groups =
+          grouped.computeIfAbsent(range.table(), table -> new LinkedHashMap<>());
+      groups
+          .computeIfAbsent(new Shape(range.axes(), range.fixedAxes()), Group::new)
+          .members
+          .add(item);
+    }
+    return grouped;
+  }
+
+  private T findInTable(String table, KeyRange range, Predicate<T> filter) {
+    Map<Shape, Group> groups = tables.get(table);
+    if (groups == null) {
+      return null;
+    }
+    for (Group group : groups.values()) {
+      T found = scan(group.candidatesFor(range), range, filter);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private T scan(List<T> candidates, KeyRange range, Predicate<T> filter) {
+    for (int i = 0; i < candidates.size(); i++) {
+      T item = candidates.get(i);
+      if (range.overlaps(rangeOf.apply(item)) && filter.test(item)) {
+        return item;
+      }
+    }
+    return null;
+  }
+
+  /** The items of one table whose ranges have the same shape. */
+  private final class Group {
+    private final Shape shape;
+    private final List<T> members = new ArrayList<>();
+    private final Map<Integer, Map<Object, List<T>>> byAxis = new HashMap<>();
+
+    Group(Shape shape) {
+      this.shape = shape;
+    }
+
+    /** Returns the members that agree with the range on the most selective axis. */
+    List<T> candidatesFor(KeyRange range) {
+      if (!Objects.equals(shape.axes(), range.axes())) {
+        return members;
+      }
+      List<T> fewest = members;
+      long shared = range.fixedAxes() & shape.fixed();
+      for (; shared != 0 && !fewest.isEmpty(); shared -= Long.lowestOneBit(shared)) {
+        int axis = Long.numberOfTrailingZeros(shared);
+        Object value = range.interval(axis).low();
+        List<T> equal = byAxis.computeIfAbsent(axis, this::hashBy).getOrDefault(value, List.of());
+        fewest = equal.size() < fewest.size() ? equal : fewest;
+      }
+      return fewest;
+    }
+
+    private Map<Object, List<T>> hashBy(int axis) {
+      Map<Object, List<T>> byValue = new HashMap<>();
+      for (T item : members) {
+        Object value = rangeOf.apply(item).interval(axis).low();
+        byValue.computeIfAbsent(value, absent -> new ArrayList<>(1)).add(item);
+      }
+      return byValue;
+    }
+  }
+}
