@@ -200,7 +200,7 @@ final class AppliedChanges {
     RangeIndex<KeyRange> reads = RangeIndex.of(entry.captured.reads());
     for (Entry other : before) {
       List<KeyRange> known = other.changes;
-      if (reads.overlapsAny(known != null ? known : coarseChanges(other, source))) {
+      if (reads.mayOverlapAny(known != null ? known : coarseChanges(other, source))) {
         return false;
       }
     }

@@ -107,7 +107,7 @@ final class ExecutedStep {
   boolean isSeenBy(RangeIndex<KeyRange> laterReads) {
     for (KeyRange change : changes) {
       boolean appended = change.table() != null && appendedTables.contains(change.table());
-      if (laterReads.overlaps(appended ? change.withAnyRowid() : change)) {
+      if (laterReads.mayOverlap(appended ? change.withAnyRowid() : change)) {
         return true;
       }
     }

@@ -45,6 +45,9 @@ final class ExecutedSteps {
    */
   private static final int ROOM_BYTES = 64 << 10;
 
+  /** More conflicting changes than this count as a change of everything. */
+  private static final int CONFLICTS_MAX = 1_024;
+
   final TransactionLimits limits;
   private final LongPredicate reserveMemory;
 
@@ -201,7 +204,8 @@ final class ExecutedSteps {
   List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
     for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
-      if ((needs == null || needs.get(i)) && RangeIndex.anyOverlap(steps.get(i).tableEnds, reads)) {
+      if ((needs == null || needs.get(i))
+          && RangeIndex.anyMayOverlap(steps.get(i).tableEnds, reads)) {
         ends.addAll(steps.get(i).tableEnds);
       }
     }
@@ -242,7 +246,9 @@ final class ExecutedSteps {
       return changes;
     }
     RangeIndex<KeyRange> index = RangeIndex.of(dependencies());
-    return changes.stream().filter(index::overlaps).toList();
+    List<KeyRange> conflicts =
+        changes.stream().filter(index::mayOverlap).limit(CONFLICTS_MAX + 1).toList();
+    return conflicts.size() > CONFLICTS_MAX ? List.of(KeyRange.EVERYTHING) : conflicts;
   }
 
   /** Returns the {@linkplain #dependenciesOf dependencies} of all requests. */

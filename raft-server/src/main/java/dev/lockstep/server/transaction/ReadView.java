@@ -143,7 +143,7 @@ final class ReadView {
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
-    return RangeIndex.anyOverlap(reads, context.changesAfter(snapshot.index()));
+    return RangeIndex.anyMayOverlap(reads, context.changesAfter(snapshot.index()));
   }
 
   /**
@@ -163,7 +163,7 @@ final class ReadView {
                 context.applied.between(steps.validAt(), candidate.index(), context::rangesOf));
     for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
-      if (!RangeIndex.anyOverlap(steps.dependenciesOf(step), changes)) {
+      if (!RangeIndex.anyMayOverlap(steps.dependenciesOf(step), changes)) {
         continue;
       }
       if (!step.isPlainQuery || !step.needs.isEmpty()) {

@@ -210,7 +210,7 @@ final class TransactionLocks {
       return changes.stream().anyMatch(KeyRange.EVERYTHING::equals)
           && (lost || profile.hasRewritten(read.site));
     }
-    return changes.overlaps(read.range);
+    return changes.mayOverlap(read.range);
   }
 
   /**

@@ -378,7 +378,7 @@ final class WriterSession {
     ChangeCapture capture = access.connection().capture();
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
-      boolean hit = RangeIndex.anyOverlap(step.reads, changes);
+      boolean hit = RangeIndex.anyMayOverlap(step.reads, changes);
       if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
         continue;
       }

@@ -8,6 +8,8 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.sql.rows.KeyedInsert;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,34 @@ final class PartialReplayTest extends TransactionFixture {
       given("DELETE FROM item WHERE id > 8", "DELETE FROM audit WHERE rowid > 1");
     }
     cluster.assertEqual();
+  }
+
+  @Test
+  void manyHarmlessChangesAbortNobody() throws Exception {
+    commit(afterManyHarmlessChanges());
+
+    assertThat(stored("SELECT k FROM total")).containsExactly("a");
+  }
+
+  @Test
+  void changeOfAResultIsFoundAfterManyHarmlessChanges() throws Exception {
+    TestTransaction transaction = afterManyHarmlessChanges();
+    given("UPDATE note SET v = 1");
+
+    assertLost("40001", () -> transaction.step("INSERT INTO total VALUES ('b', 1)"));
+  }
+
+  private TestTransaction afterManyHarmlessChanges() throws Exception {
+    given("CREATE TABLE note(v)", "INSERT INTO note VALUES (0)");
+    TestTransaction transaction =
+        begin(
+            alice, "SELECT r FROM item", "SELECT v FROM note", "INSERT INTO total VALUES ('a', 1)");
+    String absentKeys =
+        IntStream.range(100, 300).mapToObj(String::valueOf).collect(Collectors.joining(","));
+    for (int i = 0; i < 10; i++) {
+      given("UPDATE item SET r = 1 WHERE id IN (" + absentKeys + ")");
+    }
+    return transaction;
   }
 
   private static String anyStatement(Random random) {

@@ -25,6 +25,9 @@ public final class RangeIndex<T> {
   /** Hashing waits for this many scans of an unchanged list, which cost about as much. */
   private static final int SCANS_MAX = 32;
 
+  /** The comparisons after which {@link #mayOverlap} gives up. They take about 20 ms. */
+  static final int COMPARISONS_MAX = 2_000_000;
+
   /**
    * What the ranges of a {@link Group} have in common.
    *
@@ -35,6 +38,7 @@ public final class RangeIndex<T> {
   private final List<T> items;
   private final Function<T, KeyRange> rangeOf;
   private int scans;
+  private long comparisons;
 
   /** The items by table and by shape; null until they are hashed. */
   private Map<String, Map<Shape, Group>> tables;
@@ -49,12 +53,12 @@ public final class RangeIndex<T> {
     return new RangeIndex<>(ranges, Function.identity());
   }
 
-  /** Whether a range of one list overlaps a range of the other. */
-  public static boolean anyOverlap(List<KeyRange> some, List<KeyRange> others) {
+  /** Whether a range of one list {@linkplain #mayOverlap may overlap} a range of the other. */
+  public static boolean anyMayOverlap(List<KeyRange> some, List<KeyRange> others) {
     if (some.size() > others.size()) {
-      return anyOverlap(others, some);
+      return anyMayOverlap(others, some);
     }
-    return of(some).overlapsAny(others);
+    return of(some).mayOverlapAny(others);
   }
 
   public void add(T item) {
@@ -80,13 +84,17 @@ public final class RangeIndex<T> {
     return items.stream();
   }
 
-  public boolean overlaps(KeyRange range) {
-    return find(range, item -> true) != null;
+  /**
+   * Whether an item overlaps the range. Once this index has made too many comparisons, the answer
+   * is always true, so that the caller reruns statements instead of comparing further.
+   */
+  public boolean mayOverlap(KeyRange range) {
+    return comparisons > COMPARISONS_MAX || find(range, item -> true) != null;
   }
 
-  public boolean overlapsAny(List<KeyRange> ranges) {
+  public boolean mayOverlapAny(List<KeyRange> ranges) {
     for (int i = 0; !items.isEmpty() && i < ranges.size(); i++) {
-      if (overlaps(ranges.get(i))) {
+      if (mayOverlap(ranges.get(i))) {
         return true;
       }
     }
@@ -136,6 +144,7 @@ public final class RangeIndex<T> {
   private T scan(List<T> candidates, KeyRange range, Predicate<T> filter) {
     for (int i = 0; i < candidates.size(); i++) {
       T item = candidates.get(i);
+      comparisons++;
       if (range.overlaps(rangeOf.apply(item)) && filter.test(item)) {
         return item;
       }

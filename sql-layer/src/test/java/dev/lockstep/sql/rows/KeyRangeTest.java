@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,7 +76,7 @@ final class KeyRangeTest {
   /** Returns an index that has been searched often enough to hash its ranges. */
   private static RangeIndex<KeyRange> hashed(List<KeyRange> ranges) {
     RangeIndex<KeyRange> index = RangeIndex.of(ranges);
-    ranges.forEach(index::overlaps);
+    ranges.forEach(index::mayOverlap);
     return index;
   }
 
@@ -141,8 +142,8 @@ final class KeyRangeTest {
     grown.add(last);
     shrunk.removeIf(last::equals);
 
-    assertThat(grown.overlaps(last)).isTrue();
-    assertThat(shrunk.overlaps(last)).isFalse();
+    assertThat(grown.mayOverlap(last)).isTrue();
+    assertThat(shrunk.mayOverlap(last)).isFalse();
   }
 
   @Test
@@ -157,9 +158,24 @@ final class KeyRangeTest {
               return range;
             });
 
-    assertThat(index.overlapsAny(points(table, 3, rows, 2L * rows))).isFalse();
-    assertThat(index.overlapsAny(points(table("u", AXES), 0, 0, rows))).isFalse();
+    assertThat(index.mayOverlapAny(points(table, 3, rows, 2L * rows))).isFalse();
+    assertThat(index.mayOverlapAny(points(table("u", AXES), 0, 0, rows))).isFalse();
     assertThat(visits).hasValueLessThan(50 * rows);
+  }
+
+  @Test
+  void indexThatHasComparedTooManyPairsAssumesAnOverlapButStillFindsExactly() {
+    int rows = 1_000;
+    RangeIndex<KeyRange> index = RangeIndex.of(points(table, 0, 0, rows));
+    Interval[] intervals = new Interval[AXES];
+    intervals[0] = Interval.from((long) rows);
+    KeyRange above = KeyRange.of(table, intervals, Table.ALL, false);
+
+    assertThat(index.mayOverlap(above)).isFalse();
+    assertThat(
+            index.mayOverlapAny(Collections.nCopies(RangeIndex.COMPARISONS_MAX / rows + 1, above)))
+        .isTrue();
+    assertThat(index.find(above, range -> true)).isNull();
   }
 
   @Test
