@@ -1,12 +1,12 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +22,10 @@ public final class StandardSql {
    * Calcite's running time grows quadratically with the length of an expression.
    */
   private static final int TOKENS_MAX = 32_768;
+
+  /** The errors that suggest another dialect: at a word, a function or a {@code ::} cast. */
+  private static final Pattern OTHER_DIALECT =
+      Pattern.compile("near \"\\p{Alpha}|no such function|unrecognized token: \":");
 
   /** The query translator, or null if the class path has none. */
   private static final QueryTranslator QUERIES =
@@ -214,10 +218,9 @@ public final class StandardSql {
   public static SqlError withAdvice(String sql, SqlError error) {
     Words words = Words.of(sql);
     String advice = Alternatives.advice(words, error.message());
-    boolean unknownToSqlite =
-        error.sqlState().equals(SqlState.SYNTAX_ERROR.code())
-            || error.sqlState().equals(SqlState.UNDEFINED_FUNCTION.code());
-    if (advice == null && unknownToSqlite && words.size() > TOKENS_MAX) {
+    if (advice == null
+        && words.size() > TOKENS_MAX
+        && OTHER_DIALECT.matcher(error.message()).lookingAt()) {
       advice = "standard SQL is translated only in statements of up to " + TOKENS_MAX + " tokens";
     }
     return advice == null
