@@ -24,6 +24,12 @@ final class ParameterUses {
   /** The one-based indexes of the parameters that are operands of arithmetic. */
   private final BitSet arithmeticOperands = new BitSet();
 
+  /** While reading: the last token that is neither a parameter nor a comma, or -1. */
+  private int beforeList = -1;
+
+  /** While reading: the number of commas since {@link #beforeList}. */
+  private int placeInList;
+
   private ParameterUses(List<DriverSqlToken> tokens) {
     this.tokens = tokens;
   }
@@ -73,6 +79,11 @@ final class ParameterUses {
       if (token.is("?")) {
         columns.add(assignments == depth ? null : column(i));
         arithmeticOperands.set(columns.size(), isBoundByArithmetic(i));
+      } else if (token.is(",")) {
+        placeInList++;
+      } else {
+        beforeList = i;
+        placeInList = 0;
       }
       numbered |= isNumberedOrNamed(i);
     }
@@ -122,20 +133,17 @@ final class ParameterUses {
     while (isOperator(after)) {
       after++;
     }
-    return after > parameter + 1 ? nameFrom(after) : listed(parameter);
+    return after > parameter + 1 ? nameFrom(after) : listed();
   }
 
   /**
-   * Returns the name of the column that a parameter in a parenthesized list is compared with, as in
-   * {@code a IN (?, ?)} or {@code (a, b) > (?, ?)}. Returns null if there is no such column.
+   * Returns the name of the column that the current parameter of a parenthesized list is compared
+   * with, as in {@code a IN (?, ?)} or {@code (a, b) > (?, ?)}. Returns null if there is no such
+   * column.
    */
-  private String listed(int parameter) {
-    int open = parameter;
-    int place = 0;
-    while (is(open, "?") || is(open, ",")) {
-      place += is(open, ",") ? 1 : 0;
-      open--;
-    }
+  private String listed() {
+    int open = beforeList;
+    int place = placeInList;
     if (!is(open, "(")) {
       return null;
     }

@@ -240,7 +240,10 @@ final class ExecutedSteps {
     return ends;
   }
 
-  /** Returns those changes that could alter a result that the transaction has already returned. */
+  /**
+   * Returns those changes that could alter a result that the transaction has already returned, or
+   * {@link KeyRange#EVERYTHING} if there are many.
+   */
   List<KeyRange> conflictsAmong(List<KeyRange> changes) {
     if (changes.isEmpty()) {
       return changes;

@@ -25,7 +25,7 @@ public final class RangeIndex<T> {
   /** Hashing waits for this many scans of an unchanged list, which cost about as much. */
   private static final int SCANS_MAX = 32;
 
-  /** The comparisons after which {@link #mayOverlap} gives up. They take about 20 ms. */
+  /** The comparisons after which {@link #mayOverlap} gives up. */
   static final int COMPARISONS_MAX = 2_000_000;
 
   /**
