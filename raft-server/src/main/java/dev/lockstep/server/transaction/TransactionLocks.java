@@ -4,6 +4,7 @@ import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
 import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockEscalation;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
@@ -28,8 +29,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * that runs the transaction, except where noted.
  */
 final class TransactionLocks {
-  /** Above this many ranges, locks escalate to whole tables. */
-  private static final int RANGES_MAX = 1_024;
+  /** The maximum number of {@link #reads} that are remembered. */
+  private static final int READS_MAX = 1_024;
 
   /**
    * The maximum number of changed rows that one transaction marks as locked. The marks block other
@@ -46,6 +47,7 @@ final class TransactionLocks {
   private final LockManager manager;
   private final LockOwner owner;
   private final boolean optimistic;
+  private final LockEscalation escalation = new LockEscalation();
 
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
@@ -68,7 +70,6 @@ final class TransactionLocks {
    */
   private boolean awaitsWriter;
 
-  private int ranges;
   private int changedRows;
 
   TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
@@ -131,12 +132,12 @@ final class TransactionLocks {
     for (KeyRange range : read) {
       LockMode mode = modeOfRead(new Site(shape, range.table()), range);
       if (mode != null) {
-        locks.add(lock(mode, range));
+        locks.add(new Lock(mode, range));
       }
     }
     acquire(locks);
     for (KeyRange range : read) {
-      if (reads.size() < RANGES_MAX) {
+      if (reads.size() < READS_MAX) {
         Site site = new Site(shape, range.table());
         reads.add(new Read(site, range));
         sites.putIfAbsent(site, false);
@@ -239,11 +240,13 @@ final class TransactionLocks {
         // now.
         boolean missed = changes.isEmpty() && range.isOneRow();
         locks.add(
-            missed ? lock(LockMode.UPDATE, range.withAllColumns()) : lock(LockMode.STABLE, range));
+            missed
+                ? new Lock(LockMode.UPDATE, range.withAllColumns())
+                : new Lock(LockMode.STABLE, range));
       }
     }
-    changes.forEach(range -> locks.add(lock(LockMode.CHANGE, range)));
-    observed.forEach(range -> locks.add(lock(LockMode.UPDATE, range)));
+    changes.forEach(range -> locks.add(new Lock(LockMode.CHANGE, range)));
+    observed.forEach(range -> locks.add(new Lock(LockMode.UPDATE, range)));
     acquire(locks);
   }
 
@@ -275,18 +278,19 @@ final class TransactionLocks {
   void lockRows(List<Lock> rows, List<KeyRange> read, RowLock.WhenTaken whenTaken)
       throws LockWaitException, RowLockedException {
     boolean waits = whenTaken == RowLock.WhenTaken.WAIT;
-    List<Lock> locks = new ArrayList<>(rows);
+    List<Lock> wanted = new ArrayList<>(rows);
     for (int i = 0; !optimistic && i < read.size(); i++) {
       if (isLockable(read.get(i))) {
-        locks.add(lock(LockMode.UPDATE, read.get(i)));
+        wanted.add(new Lock(LockMode.UPDATE, read.get(i)));
       }
     }
+    List<Lock> locks = escalation.widen(wanted);
     if (waits && !resuming) {
       await(manager.acquire(owner, locks));
     } else if (!manager.acquireAtOnce(owner, locks)) {
       throw new RowLockedException(waits);
     }
-    ranges += locks.size() - rows.size();
+    escalation.count(locks);
   }
 
   List<Lock> pinnedByOthers(String table) {
@@ -312,12 +316,11 @@ final class TransactionLocks {
    * those ranges.
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
-    boolean escalates = changes.size() > RANGES_MAX;
     Set<Lock> distinct = new LinkedHashSet<>();
     for (KeyRange range : changes) {
-      distinct.add(new Lock(LockMode.COMMIT, escalates ? range.toTable() : range));
+      distinct.add(new Lock(LockMode.COMMIT, range));
     }
-    List<Lock> locks = new ArrayList<>(distinct);
+    List<Lock> locks = LockEscalation.widenLast(List.copyOf(distinct));
     if (optimistic) {
       manager.acquireAtOnce(owner, locks);
     } else {
@@ -334,20 +337,17 @@ final class TransactionLocks {
         owner, mode -> mode != LockMode.COMMIT && mode != LockMode.WRITER && !mode.isPinned());
   }
 
-  private Lock lock(LockMode mode, KeyRange range) {
-    return new Lock(mode, ranges > RANGES_MAX ? range.toTable() : range);
-  }
-
-  private void acquire(List<Lock> locks) throws LockWaitException {
-    if (optimistic || locks.isEmpty()) {
+  private void acquire(List<Lock> wanted) throws LockWaitException {
+    if (optimistic || wanted.isEmpty()) {
       return;
     }
+    List<Lock> locks = escalation.widen(wanted);
     if (resuming) {
       manager.acquireAtOnce(owner, locks);
     } else {
       await(manager.acquire(owner, locks));
     }
-    ranges += locks.get(0).range().table() == null ? 0 : locks.size();
+    escalation.count(locks);
   }
 
   private void await(LockRequest request) throws LockWaitException {

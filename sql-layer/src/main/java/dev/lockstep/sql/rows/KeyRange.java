@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -298,6 +301,26 @@ public final class KeyRange {
     Interval[] hull = new Interval[of.axes.size()];
     Arrays.setAll(hull, axis -> Interval.hull(interval(axis), other.interval(axis)));
     return of(of, hull, columns | other.columns, open || other.open);
+  }
+
+  /**
+   * Returns a few ranges that together contain the given ones. Ranges that constrain the same
+   * columns of a table are merged into one, from their least to their greatest keys.
+   */
+  public static List<KeyRange> hulls(List<KeyRange> ranges) {
+    record Shape(String table, String axes, BitSet constrained, long columns) {}
+    Map<Shape, KeyRange> hulls = new LinkedHashMap<>();
+    for (KeyRange range : ranges) {
+      BitSet constrained = new BitSet();
+      for (int axis = 0; range.layout != null && axis < range.intervals.length; axis++) {
+        constrained.set(axis, range.intervals[axis] != null);
+      }
+      hulls.merge(
+          new Shape(range.table, range.axes, constrained, range.columns),
+          range,
+          (hull, next) -> hull.layout == null ? hull : hull.hull(next, hull.layout));
+    }
+    return List.copyOf(hulls.values());
   }
 
   @Override

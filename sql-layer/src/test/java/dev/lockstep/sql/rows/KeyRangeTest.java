@@ -61,6 +61,8 @@ final class KeyRangeTest {
                   b -> IntStream.range(0, AXES).allMatch(i -> meet(a.interval(i), b.interval(i))))
               .toList();
       assertThat(ranges.stream().filter(a::overlaps).toList()).as("%s", a).isEqualTo(expected);
+      List<KeyRange> hulls = KeyRange.hulls(expected);
+      assertThat(hulls).as("%s", a).allMatch(a::overlaps);
     }
   }
 
@@ -131,6 +133,20 @@ final class KeyRangeTest {
     ranges.addAll(List.of(KeyRange.wholeTable("t"), KeyRange.nothingOf("u"), KeyRange.EVERYTHING));
 
     assertIndexFindsAllOverlaps(ranges);
+  }
+
+  @Test
+  void hullsMergeOnlyRangesOfTheSameTableAndKey() {
+    List<KeyRange> ranges = points(table, 0, 0, 10);
+    ranges.addAll(points(table, 1, 20, 30));
+    ranges.addAll(points(table("t", 2), 0, 40, 50));
+    ranges.addAll(points(table("u", AXES), 0, 60, 70));
+    ranges.addAll(List.of(KeyRange.wholeTable("u"), KeyRange.wholeTable("u"), KeyRange.EVERYTHING));
+
+    assertThat(KeyRange.hulls(ranges))
+        .map(KeyRange::toString)
+        .containsExactly(
+            "t(c0=[0..9])", "t(c1=[20..29])", "t(c0=[40..49])", "u(c0=[60..69])", "u()", "*");
   }
 
   @Test
