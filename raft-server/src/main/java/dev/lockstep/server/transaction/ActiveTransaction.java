@@ -17,23 +17,19 @@ import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.statement.RowLock;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * A read-write transaction on the leader, until its commit is applied. Each client request that
- * runs statements is called a step. A query that needs none of the transaction's own writes runs on
- * a snapshot ({@link ReadView}); any other step runs on the write connection ({@link
- * StepExecutor}).
+ * runs statements is called a step. {@link StepRouter} decides where it runs.
  *
  * <p>Each client request must be enclosed by {@link #beginRequest} and {@link #endRequest}. Steps
  * and the commit block on SQLite, but throw {@link LockWaitException} instead of waiting for a
@@ -70,6 +66,7 @@ public final class ActiveTransaction {
   private final WriterSession session;
   private final SequenceReservations numbers;
   private final StepExecutor executor;
+  private final StepRouter router;
   private final Committer committer;
 
   /** The last applied log index when the transaction began. It never sees an older state. */
@@ -125,6 +122,7 @@ public final class ActiveTransaction {
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
     this.numbers = new SequenceReservations(steps, session, longWork);
     this.executor = new StepExecutor(context, steps, locks, session, numbers);
+    this.router = new StepRouter(start, steps, locks, view, session, numbers, executor);
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
   }
 
@@ -284,7 +282,7 @@ public final class ActiveTransaction {
    */
   public StepResult step(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
-    return step(statements, false, this::runAnywhere);
+    return step(statements, false, router::run);
   }
 
   /**
@@ -294,7 +292,7 @@ public final class ActiveTransaction {
    */
   public StepResult stepIfFailing(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
-    return step(query, true, this::runAnywhere);
+    return step(query, true, router::run);
   }
 
   /**
@@ -307,7 +305,7 @@ public final class ActiveTransaction {
         false,
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          return onWriter(step, () -> executor.runKeyed(step, insert, withoutKeys));
+          return router.onWriter(step, () -> executor.runKeyed(step, insert, withoutKeys));
         });
   }
 
@@ -328,7 +326,7 @@ public final class ActiveTransaction {
               locking.loadTables();
               NewStep small =
                   new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
-              return onWriter(step, () -> locking.run(small, choice));
+              return router.onWriter(step, () -> locking.run(small, choice));
             });
     if (locking.conflict != null) {
       throw locking.conflict;
@@ -385,57 +383,6 @@ public final class ActiveTransaction {
         statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
   }
 
-  private StepResult runAnywhere(NewStep step)
-      throws TransactionLostException, LockWaitException, Interrupted {
-    if (StepRanges.arePlainQueries(step.statements()) && (steps.onlyPlainReads() || isShort())) {
-      List<KeyRange> reads = step.ranges().reads();
-      StepResult result =
-          steps.neededBy(reads, steps.count(), Set.of()).isEmpty() ? view.run(step, reads) : null;
-      if (result != null) {
-        return result;
-      }
-    }
-    return onWriter(step, () -> executor.run(step));
-  }
-
-  /**
-   * Reclassifies the transaction as long if necessary, and returns whether it is still short. The
-   * difference matters after another thread has rolled back this transaction's work on the shared
-   * write connection. A short transaction then reruns only the earlier requests that its new
-   * request depends on; a long one reruns all of them.
-   */
-  private boolean isShort() {
-    session.becomeLongIfCostly();
-    if (numbers.takesAnyAsRow()
-        || !start.foreignKeys()
-        || locks.profile().needsFullReplay()
-        || (steps.wrote() && session.hasOldSchema())) {
-      session.becomeLong();
-    }
-    return !session.isLong();
-  }
-
-  private <T> T onWriter(NewStep step, WriterSession.Work<T> work)
-      throws TransactionLostException, LockWaitException, Interrupted {
-    if (isShort() && step.ranges().hasHiddenEffects()) {
-      session.becomeLong();
-    }
-    try {
-      return session.run(step.statements(), work);
-    } catch (TransactionLostException e) {
-      if (step.ranges().writes() && e.state() == SqlState.SERIALIZATION_FAILURE) {
-        // The write conflicted with another transaction. Record which rows it tried to change, so
-        // that the client's retry locks those rows as soon as it reads them.
-        locks.learnFromLoss(step.ranges().coarseChanges());
-      }
-      throw e;
-    } finally {
-      if (session.isLong() || view.isFrozen()) {
-        view.dropSnapshot();
-      }
-    }
-  }
-
   /**
    * Runs a query whose result may differ between nodes, for example because it shows SQLite's page
    * numbers. The query sees the transaction's writes. It does not become part of the transaction,
@@ -456,17 +403,7 @@ public final class ActiveTransaction {
   <T> T inOwnState(List<StatementCommand> statements, WriterSession.Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     state.check();
-    return session.run(
-        statements,
-        () -> {
-          if (steps.onlyPlainReads()) {
-            session.restart();
-          } else {
-            session.validate();
-            session.replay(steps.neededBy(List.of(KeyRange.EVERYTHING), steps.count(), Set.of()));
-          }
-          return work.run();
-        });
+    return router.inOwnState(statements, work);
   }
 
   /** The schema as the transaction sees it. */
