@@ -23,9 +23,9 @@ public final class StandardSql {
    */
   private static final int TOKENS_MAX = 32_768;
 
-  /** The errors that suggest another dialect: at a word, a function or a {@code ::} cast. */
+  /** The errors that suggest another dialect: at a word, a string, a call or a {@code ::} cast. */
   private static final Pattern OTHER_DIALECT =
-      Pattern.compile("near \"\\p{Alpha}|no such function|unrecognized token: \":");
+      Pattern.compile("near \"[\\p{Alpha}'(]|no such function|unrecognized token: \":");
 
   /** The query translator, or null if the class path has none. */
   private static final QueryTranslator QUERIES =

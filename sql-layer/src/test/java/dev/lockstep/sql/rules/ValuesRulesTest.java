@@ -8,10 +8,10 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these statements, # stands for many repetitions of the given rows. */
 final class ValuesRulesTest {
@@ -71,9 +71,10 @@ final class ValuesRulesTest {
     assertThat(analyze(sql, rows, 2 * ValuesRules.TERMS_MAX)).isOne();
   }
 
-  @Test
-  void aListThatIsTooLongToTranslateSaysSo() {
-    assertThatThrownBy(() -> analyze("INSERT INTO t VALUES (1) #", "(DEFAULT)", 9_000))
+  @ParameterizedTest
+  @ValueSource(strings = {"(DEFAULT)", "(DATE '2020-01-01')", "(CURRENT_TIMESTAMP(3))"})
+  void aListThatIsTooLongToTranslateSaysSo(String row) {
+    assertThatThrownBy(() -> analyze("INSERT INTO t VALUES (1) #", row, 9_000))
         .cause()
         .hasMessageContaining("translated only in statements of up to 32768 tokens");
   }
