@@ -131,7 +131,7 @@ public final class ScriptRunner {
       if (refusal != null) {
         return refusal;
       }
-    } else if (list.get(0).call().sql().toLowerCase(Locale.ROOT).contains("sqlite_lockstep_")) {
+    } else if (namesReservedSavepoint(list.get(0))) {
       return new Failed(
           Cause.STATEMENT,
           SqlState.RESERVED_NAME.code(),
@@ -144,6 +144,11 @@ public final class ScriptRunner {
     } finally {
       stepOperations = connection.writer().operations() - before;
     }
+  }
+
+  /** Whether a savepoint statement must be refused, because it could name an internal savepoint. */
+  public static boolean namesReservedSavepoint(StatementCommand savepoint) {
+    return savepoint.call().sql().toLowerCase(Locale.ROOT).contains("sqlite_lockstep_");
   }
 
   /**

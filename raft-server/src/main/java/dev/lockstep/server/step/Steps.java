@@ -368,6 +368,9 @@ public final class Steps {
     try {
       plan = plan(execute, provisional);
     } catch (RefusedException e) {
+      if (e.probe() != null) {
+        refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
+      }
       StepResult refusal = refusal(e, provisional);
       if (refusal != null) {
         return refusal.seen() == null

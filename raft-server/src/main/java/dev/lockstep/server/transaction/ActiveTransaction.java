@@ -67,6 +67,7 @@ public final class ActiveTransaction {
   private final SequenceReservations numbers;
   private final StepExecutor executor;
   private final StepRouter router;
+  private final EmptySavepoints savepoints;
   private final Committer committer;
 
   /** The last applied log index when the transaction began. It never sees an older state. */
@@ -123,6 +124,7 @@ public final class ActiveTransaction {
     this.numbers = new SequenceReservations(steps, session, longWork);
     this.executor = new StepExecutor(context, steps, locks, session, numbers);
     this.router = new StepRouter(start, steps, locks, view, session, numbers, executor);
+    this.savepoints = new EmptySavepoints(steps);
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
   }
 
@@ -209,11 +211,11 @@ public final class ActiveTransaction {
   /**
    * Waits until this node has applied all committed log entries, so that the transaction's first
    * query sees all earlier commits. Call before each request. The method waits only if this is the
-   * transaction's first request and it consists of queries only.
+   * transaction's first request, savepoints aside, and it consists of queries only.
    */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
-    if (!fresh && steps.count() == 0 && StepRanges.arePlainQueries(step)) {
+    if (!fresh && steps.dataSteps() == 0 && StepRanges.arePlainQueries(step)) {
       state.setWaitType(TransactionCounters.READ_INDEX);
       try {
         if (readIndex.await()) {
@@ -282,6 +284,10 @@ public final class ActiveTransaction {
    */
   public StepResult step(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
+    if (savepoints.accepts(statements)) {
+      state.check();
+      return stepIfItFits(statements, false, savepoints::record);
+    }
     return step(statements, false, router::run);
   }
 
@@ -354,6 +360,12 @@ public final class ActiveTransaction {
       throws TransactionLostException, LockWaitException {
     state.check();
     locks.admit(statements.get(0).call().sql());
+    return stepIfItFits(statements, ifFailing, runner);
+  }
+
+  private StepResult stepIfItFits(
+      List<StatementCommand> statements, boolean ifFailing, Runner runner)
+      throws TransactionLostException, LockWaitException {
     int bytes;
     try {
       bytes = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
@@ -426,10 +438,11 @@ public final class ActiveTransaction {
 
   /**
    * Whether the transaction could run entirely on a read-only snapshot: both these statements and
-   * all of its earlier ones are queries without FOR UPDATE.
+   * all of its earlier ones are queries without FOR UPDATE, or savepoints.
    */
   public boolean mayGoToSnapshot(List<StatementCommand> statements) {
-    return steps.onlyPlainReads() && StepRanges.arePlainQueries(statements);
+    return steps.onlyPlainReads()
+        && (StepRanges.arePlainQueries(statements) || savepoints.accepts(statements));
   }
 
   public SequenceReservations numbers() {
@@ -491,7 +504,7 @@ public final class ActiveTransaction {
    * must then wait for this node to catch up with the log before calling {@link #commit}.
    */
   public boolean hasReadOneState() {
-    return !hasWritten() && (fresh || steps.count() == 0);
+    return !hasWritten() && (fresh || steps.dataSteps() == 0);
   }
 
   /**

@@ -35,6 +35,9 @@ final class ExecutedStep {
   /** Whether this request consists only of queries that can run on a read-only connection. */
   final boolean isPlainQuery;
 
+  /** Whether this request was answered by {@link EmptySavepoints}, and so has seen no data. */
+  boolean isEmptySavepoint;
+
   /** The tables in which SQLite may assign rowids to rows that this request inserts. */
   private final Set<String> appendedTables;
 

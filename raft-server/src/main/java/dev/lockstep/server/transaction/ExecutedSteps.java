@@ -53,6 +53,7 @@ final class ExecutedSteps {
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
   private volatile int count;
+  private int emptySavepoints;
   private int bytes;
 
   /**
@@ -133,7 +134,8 @@ final class ExecutedSteps {
     processorNanos += cpuNanos;
     operations += taken.operations;
     definesSchema |= ScriptContext.containsDefinition(taken.step.statements());
-    onlyPlainReads &= taken.isPlainQuery;
+    onlyPlainReads &= taken.isPlainQuery || taken.isEmptySavepoint;
+    emptySavepoints += taken.isEmptySavepoint ? 1 : 0;
     if (taken.writes()) {
       wrote = true;
       appendedTables.addAll(taken.ranges.appendedTables());
@@ -266,11 +268,15 @@ final class ExecutedSteps {
    * connection, or on read-only connections that showed one and the same committed state.
    */
   boolean ranOnSameSnapshot() {
-    List<ExecutedStep> all = steps;
-    for (ExecutedStep step : all) {
-      if (step.ranAt != all.get(0).ranAt) {
+    ExecutedStep previous = null;
+    for (ExecutedStep step : steps) {
+      if (step.isEmptySavepoint) {
+        continue;
+      }
+      if (previous != null && step.ranAt != previous.ranAt) {
         return false;
       }
+      previous = step;
     }
     return true;
   }
@@ -349,6 +355,15 @@ final class ExecutedSteps {
     return count;
   }
 
+  /** Returns the number of requests that may have seen data: all but {@link EmptySavepoints}. */
+  int dataSteps() {
+    return count - emptySavepoints;
+  }
+
+  boolean hasEmptySavepoints() {
+    return emptySavepoints > 0;
+  }
+
   int bytes() {
     return bytes;
   }
@@ -360,7 +375,7 @@ final class ExecutedSteps {
 
   /**
    * Whether the transaction has run only non-locking queries, which can run on a read-only
-   * snapshot.
+   * snapshot, and {@link EmptySavepoints}.
    */
   boolean onlyPlainReads() {
     return onlyPlainReads;

@@ -157,7 +157,7 @@ final class ReadView {
   private boolean move() throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
     List<KeyRange> changes =
-        steps.count() == 0
+        steps.dataSteps() == 0
             ? List.of()
             : steps.conflictsAmong(
                 context.applied.between(steps.validAt(), candidate.index(), context::rangesOf));
@@ -257,7 +257,9 @@ final class ReadView {
             takeCandidate();
           }
           for (ExecutedStep step : steps.list()) {
-            if (step.ranAt != snapshot.index() && !givesSameResult(step, snapshot)) {
+            if (!step.isEmptySavepoint
+                && step.ranAt != snapshot.index()
+                && !givesSameResult(step, snapshot)) {
               throw state.lose(locks.conflict());
             }
           }
@@ -300,7 +302,7 @@ final class ReadView {
    * snapshot.
    */
   private boolean needsSnapshot() {
-    return steps.onlyPlainReads() && steps.count() > 1 && steps.ranOnSameSnapshot();
+    return steps.onlyPlainReads() && steps.dataSteps() > 1 && steps.ranOnSameSnapshot();
   }
 
   private void setCandidate(SnapshotReader reader) {

@@ -6,8 +6,12 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.rules.PragmaRules;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,7 +33,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   static StepRanges of(List<StatementCommand> statements, Source source) throws SQLException {
     List<StatementRanges> ranges = new ArrayList<>(statements.size());
     for (StatementCommand statement : statements) {
-      boolean hasRanges = statement.kind() == Kind.CHANGE || isPlainQuery(statement);
+      boolean hasRanges = statement.kind() == Kind.CHANGE || isSelect(statement);
       ranges.add(
           hasRanges
               ? source.of(statement.call().sql()).narrowedFor(statement.call().parameterRows())
@@ -40,7 +44,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
 
   /**
    * Whether all statements are queries that give the same result on a read-only connection as on
-   * the write connection. PRAGMAs are excluded, because some describe the connection itself.
+   * the write connection. That includes PRAGMAs that describe the data and not the connection, and
+   * the EXPLAIN that reproduces a query's error.
    */
   static boolean arePlainQueries(List<StatementCommand> statements) {
     for (StatementCommand statement : statements) {
@@ -52,6 +57,17 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   }
 
   private static boolean isPlainQuery(StatementCommand statement) {
+    return isSelect(statement)
+        || (statement.kind() == Kind.QUERY && inspectsContent(statement.call().sql()));
+  }
+
+  private static boolean inspectsContent(String sql) {
+    return sql.startsWith(Program.EXPLAIN)
+        ? StatementShape.of(sql.substring(Program.EXPLAIN.length())).kind() == StatementKind.QUERY
+        : PragmaRules.isOfTheContent(StatementShape.of(sql));
+  }
+
+  private static boolean isSelect(StatementCommand statement) {
     String sql = statement.call().sql();
     return statement.kind() == Kind.QUERY
         && (sql.regionMatches(true, 0, "SELECT", 0, 6)

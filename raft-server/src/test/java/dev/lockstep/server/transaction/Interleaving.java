@@ -291,9 +291,11 @@ final class Interleaving implements AutoCloseable {
   private void judgeReaders(Statement statement, int applied) throws SQLException {
     for (Work reader : List.copyOf(readers)) {
       boolean explained = reader.appliedBefore <= applied && applied <= reader.appliedAfter;
+      statement.execute("BEGIN");
       for (int i = 0; explained && i < reader.statements.size(); i++) {
         explained = plain(statement, reader.statements.get(i)).equals(reader.seen.get(i));
       }
+      statement.execute("COMMIT");
       if (explained) {
         readers.remove(reader);
         committed++;

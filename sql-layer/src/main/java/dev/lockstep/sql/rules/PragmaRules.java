@@ -122,6 +122,12 @@ public final class PragmaRules {
     return rules.decide();
   }
 
+  /** Whether the statement is a PRAGMA whose result depends only on the replicated data. */
+  public static boolean isOfTheContent(StatementShape shape) {
+    return shape.word(0).equals("PRAGMA")
+        && VirtualTables.PRAGMAS_OF_THE_CONTENT.contains(new PragmaRules(shape).name);
+  }
+
   private Decision decide() throws StatementException {
     if (name.isEmpty()) {
       throw Refusal.of(Refusal.SYNTAX, "PRAGMA without a name");
