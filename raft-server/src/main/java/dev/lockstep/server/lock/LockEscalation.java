@@ -1,70 +1,106 @@
 package dev.lockstep.server.lock;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Bounds the number of range locks that one owner takes in each table, by making them wider. Pinned
- * locks are neither counted nor widened. Not thread-safe.
+ * Bounds the number of range locks that one owner holds in each table. Beyond the bound, a request
+ * locks the {@linkplain KeyRange#hulls hulls} of its own and all earlier ranges of the same mode.
+ * It thereby also takes back locks that were revoked. Pinned locks stay exact. Not thread-safe.
  */
 public final class LockEscalation {
-  /** Above this many locks in a table, a request locks the hulls of its ranges there. */
   private static final int EXACT_MAX = 1_024;
 
-  /** Above this many locks in a table, a request locks the whole table. */
-  private static final int HULLS_MAX = 2 * EXACT_MAX;
+  /** Outgrown hulls are released together, because a release visits all locks of the owner. */
+  private static final int OUTGROWN_MAX = 128;
 
-  /** Has a table's name once for each counted lock in it. */
-  private final Multiset<String> tables = HashMultiset.create();
+  private record Group(String table, LockMode mode) {}
 
-  /** Counts locks that have been granted. */
-  public void count(List<Lock> granted) {
-    for (Lock lock : granted) {
-      if (isCounted(lock)) {
-        tables.add(lock.range().table());
-      }
-    }
-  }
+  /** The granted locks of the tables that have not escalated. */
+  private final ListMultimap<String, Lock> exact = ArrayListMultimap.create();
 
-  /** Returns locks that cover the wanted ones, and are wider in tables with many counted locks. */
+  private final Set<String> escalatedTables = new HashSet<>();
+  private final Map<Group, List<Lock>> hulls = new HashMap<>();
+  private final Set<Lock> outgrown = new HashSet<>();
+
+  /** Returns the locks to request in place of the wanted ones. */
   public List<Lock> widen(List<Lock> wanted) {
-    return widen(wanted, HULLS_MAX);
-  }
-
-  /** Returns locks that cover an owner's last request, with hulls where it has many in a table. */
-  public static List<Lock> widenLast(List<Lock> wanted) {
-    LockEscalation escalation = new LockEscalation();
-    escalation.count(wanted);
-    return escalation.widen(wanted, Integer.MAX_VALUE);
-  }
-
-  private List<Lock> widen(List<Lock> wanted, int hullsMax) {
-    if (tables.size() <= EXACT_MAX) {
+    if (escalatedTables.isEmpty()) {
       return wanted;
     }
     List<Lock> locks = new ArrayList<>();
-    Map<LockMode, List<KeyRange>> toMerge = new EnumMap<>(LockMode.class);
-    for (Lock lock : wanted) {
-      int counted = isCounted(lock) ? tables.count(lock.range().table()) : 0;
-      if (counted <= EXACT_MAX) {
-        locks.add(lock);
-      } else {
-        toMerge
-            .computeIfAbsent(lock.mode(), mode -> new ArrayList<>())
-            .add(counted <= hullsMax ? lock.range() : lock.range().toTable());
-      }
-    }
-    toMerge.forEach(
-        (mode, ranges) -> KeyRange.hulls(ranges).forEach(hull -> locks.add(new Lock(mode, hull))));
+    byGroup(wanted)
+        .forEach((group, some) -> locks.addAll(isEscalated(group) ? hullsWith(group, some) : some));
     return locks;
   }
 
-  private static boolean isCounted(Lock lock) {
-    return lock.range().table() != null && !lock.mode().isPinned();
+  /** Widens a request that has too many locks by itself, such as the commit of many rows. */
+  public static List<Lock> widenAlone(List<Lock> wanted) {
+    LockEscalation escalation = new LockEscalation();
+    escalation.granted(wanted);
+    return escalation.widen(wanted);
+  }
+
+  /** Records that the locks from {@link #widen} have been granted. */
+  public void granted(List<Lock> locks) {
+    List<Lock> toMerge = new ArrayList<>(0);
+    for (Lock lock : locks) {
+      String table = lock.range().table();
+      if (table == null || lock.mode().isPinned()) {
+        continue;
+      }
+      exact.put(table, lock);
+      if (escalatedTables.contains(table) || exact.get(table).size() > EXACT_MAX) {
+        escalatedTables.add(table);
+        toMerge.addAll(exact.removeAll(table));
+      }
+    }
+    if (!toMerge.isEmpty()) {
+      byGroup(toMerge).forEach(this::grow);
+    }
+  }
+
+  /** Returns hulls that the owner should release now, because greater ones have replaced them. */
+  public Set<Lock> takeOutgrown() {
+    if (outgrown.size() <= OUTGROWN_MAX) {
+      return Set.of();
+    }
+    Set<Lock> taken = Set.copyOf(outgrown);
+    outgrown.clear();
+    return taken;
+  }
+
+  private void grow(Group group, List<Lock> added) {
+    List<Lock> grown = hullsWith(group, added);
+    outgrown.addAll(hulls.getOrDefault(group, List.of()));
+    grown.forEach(outgrown::remove);
+    hulls.put(group, grown);
+  }
+
+  private List<Lock> hullsWith(Group group, List<Lock> added) {
+    List<Lock> all = new ArrayList<>(hulls.getOrDefault(group, List.of()));
+    all.addAll(added);
+    return KeyRange.hulls(Lists.transform(all, Lock::range)).stream()
+        .map(hull -> new Lock(group.mode(), hull))
+        .toList();
+  }
+
+  private boolean isEscalated(Group group) {
+    return escalatedTables.contains(group.table()) && !group.mode().isPinned();
+  }
+
+  /** Groups locks in the order of their first appearance. */
+  private static Map<Group, List<Lock>> byGroup(List<Lock> locks) {
+    return Multimaps.asMap(
+        Multimaps.index(locks, lock -> new Group(lock.range().table(), lock.mode())));
   }
 }

@@ -290,7 +290,7 @@ final class TransactionLocks {
     } else if (!manager.acquireAtOnce(owner, locks)) {
       throw new RowLockedException(waits);
     }
-    escalation.count(locks);
+    granted(locks);
   }
 
   List<Lock> pinnedByOthers(String table) {
@@ -320,7 +320,7 @@ final class TransactionLocks {
     for (KeyRange range : changes) {
       distinct.add(new Lock(LockMode.COMMIT, range));
     }
-    List<Lock> locks = LockEscalation.widenLast(List.copyOf(distinct));
+    List<Lock> locks = LockEscalation.widenAlone(List.copyOf(distinct));
     if (optimistic) {
       manager.acquireAtOnce(owner, locks);
     } else {
@@ -347,7 +347,15 @@ final class TransactionLocks {
     } else {
       await(manager.acquire(owner, locks));
     }
-    escalation.count(locks);
+    granted(locks);
+  }
+
+  private void granted(List<Lock> locks) {
+    escalation.granted(locks);
+    Set<Lock> outgrown = escalation.takeOutgrown();
+    if (!outgrown.isEmpty()) {
+      manager.release(owner, outgrown);
+    }
   }
 
   private void await(LockRequest request) throws LockWaitException {

@@ -2,7 +2,6 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ final class EscalatedLocksTest extends TransactionFixture {
   @ParameterizedTest
   @ValueSource(strings = {"item", "job"})
   void distantRowStaysFree(String table) throws Exception {
-    TestTransaction batch = updateItems(alice);
+    TestTransaction batch = updateItems(100);
     batch.step("UPDATE job SET n = n + 1 WHERE id = 1");
     TestTransaction other = begin(bob, "SELECT n FROM " + table + " WHERE id = 3000");
 
@@ -39,7 +38,7 @@ final class EscalatedLocksTest extends TransactionFixture {
 
   @Test
   void rowChangedAfterTheEscalationIsLocked() throws Exception {
-    TestTransaction batch = updateItems(alice);
+    TestTransaction batch = updateItems(100);
     TestTransaction other = begin(bob).send("SELECT n FROM item WHERE id = " + (ROWS - 1));
     assertThat(other.waits()).isTrue();
 
@@ -49,21 +48,33 @@ final class EscalatedLocksTest extends TransactionFixture {
   }
 
   @Test
-  void thousandsOfRequestsLockTheirTableButNoOther() throws Exception {
-    TestTransaction batch = begin(alice);
-    for (int id = 0; id < ROWS; id++) {
-      batch.step("UPDATE item SET n = n + 1 WHERE id = " + id);
-    }
+  void rowByRowUpdatesLockOnlyTheirSpan() throws Exception {
+    TestTransaction batch = updateItems(1);
     batch.step("UPDATE job SET n = n + 1 WHERE id = 1");
 
     assertThat(begin(bob).send("SELECT n FROM job WHERE id = 3000").waits()).isFalse();
-    assertThat(begin(carol).send("SELECT n FROM item WHERE id = 3000").waits()).isTrue();
+    assertThat(begin(bob).send("SELECT n FROM item WHERE id = 3000").waits()).isFalse();
+    assertThat(begin(carol).send("SELECT n FROM item WHERE id = 800").waits()).isTrue();
   }
 
-  private TestTransaction updateItems(SessionId session) throws Exception {
-    TestTransaction batch = begin(session);
-    for (int id = 0; id < ROWS; id += 100) {
-      batch.step("UPDATE item SET n = n + 1 WHERE id BETWEEN " + id + " AND " + (id + 99));
+  @Test
+  void nextRequestTakesBackARevokedSpan() throws Exception {
+    TestTransaction batch = updateItems(1);
+    TestTransaction impatient = begin(bob).send("SELECT n FROM item WHERE id = 800");
+    cluster.pass(1_100);
+    assertThat(impatient.waits()).isFalse();
+    impatient.rollback();
+
+    batch.step("UPDATE item SET n = n + 1 WHERE id = " + ROWS);
+
+    assertThat(begin(carol).send("SELECT n FROM item WHERE id = 800").waits()).isTrue();
+  }
+
+  private TestTransaction updateItems(int rowsPerStep) throws Exception {
+    TestTransaction batch = begin(alice);
+    for (int id = 0; id < ROWS; id += rowsPerStep) {
+      batch.step(
+          "UPDATE item SET n = n + 1 WHERE id BETWEEN " + id + " AND " + (id + rowsPerStep - 1));
     }
     return batch;
   }

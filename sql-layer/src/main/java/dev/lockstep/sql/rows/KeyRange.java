@@ -308,7 +308,7 @@ public final class KeyRange {
    * columns of a table are merged into one, from their least to their greatest keys.
    */
   public static List<KeyRange> hulls(List<KeyRange> ranges) {
-    record Shape(String table, String axes, BitSet constrained, long columns) {}
+    record Shape(String table, String axes, BitSet constrained) {}
     Map<Shape, KeyRange> hulls = new LinkedHashMap<>();
     for (KeyRange range : ranges) {
       BitSet constrained = new BitSet();
@@ -316,9 +316,12 @@ public final class KeyRange {
         constrained.set(axis, range.intervals[axis] != null);
       }
       hulls.merge(
-          new Shape(range.table, range.axes, constrained, range.columns),
+          new Shape(range.table, range.axes, constrained),
           range,
-          (hull, next) -> hull.layout == null ? hull : hull.hull(next, hull.layout));
+          (hull, next) ->
+              hull.layout == null
+                  ? new KeyRange(hull.table, null, null, hull.columns | next.columns, false)
+                  : hull.hull(next, hull.layout));
     }
     return List.copyOf(hulls.values());
   }
