@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult.Cause;
@@ -54,6 +55,7 @@ final class ExecutedSteps {
   private volatile List<ExecutedStep> steps = new ArrayList<>();
   private volatile int count;
   private int emptySavepoints;
+  private boolean onlySelects = true;
   private int bytes;
 
   /**
@@ -135,6 +137,7 @@ final class ExecutedSteps {
     operations += taken.operations;
     definesSchema |= ScriptContext.containsDefinition(taken.step.statements());
     onlyPlainReads &= taken.isPlainQuery || taken.isEmptySavepoint;
+    onlySelects &= Iterables.all(taken.step.statements(), StepRanges::isSelect);
     emptySavepoints += taken.isEmptySavepoint ? 1 : 0;
     if (taken.writes()) {
       wrote = true;
@@ -358,6 +361,11 @@ final class ExecutedSteps {
   /** Returns the number of requests that may have seen data: all but {@link EmptySavepoints}. */
   int dataSteps() {
     return count - emptySavepoints;
+  }
+
+  /** Whether all statements were SELECTs that compiled. Anything else often precedes a write. */
+  boolean onlySelects() {
+    return onlySelects;
   }
 
   boolean hasEmptySavepoints() {

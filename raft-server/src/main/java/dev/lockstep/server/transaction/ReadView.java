@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
@@ -13,6 +14,7 @@ import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
@@ -92,8 +94,8 @@ final class ReadView {
    *
    * @param reads the key ranges that the queries read, as far as they are known without looking up
    *     the keys of joined rows
-   * @return the result, or null if the request depends on the transaction's earlier writes and must
-   *     therefore run on the write connection
+   * @return the result, or null if the request depends on the transaction's earlier writes or a
+   *     later schema, and must therefore run on the write connection
    */
   StepResult run(NewStep step, List<KeyRange> reads)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -115,7 +117,15 @@ final class ReadView {
     // only locks keep the rows already read from changing.
     boolean locking =
         !steps.onlyPlainReads()
-            || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
+            || (!frozen
+                && (!steps.onlySelects()
+                    || locks.profile().takesLocks()
+                    || context.readers.areScarce()));
+    if (locking && steps.hasEmptySavepoints()) {
+      // The first write will make the transaction long. If it asked for the write connection only
+      // then, it could deadlock with a holder that waits for these rows.
+      locks.lockWriter(true);
+    }
     int shape = locking ? ContentionPolicy.shapeOf(step.statements().get(0).call().sql()) : 0;
     boolean resolves = locking && step.ranges().needsLookups();
     if (locking && !resolves) {
@@ -221,6 +231,10 @@ final class ReadView {
       result =
           snapshot.run(tried, script, steps.limits.resultBytesMax(), step.large().sink(), room);
     } while (step.large().turnsOutLarge(tried, result.result()));
+    if (step.ifFailing() && hasCompiled(result.result())) {
+      // The expected error needs a later schema than this snapshot has.
+      return null;
+    }
     if (!step.counts(result.result(), steps.limits)) {
       return new StepResult(result.result(), null);
     }
@@ -229,13 +243,20 @@ final class ReadView {
             new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
     taken.ranAt = snapshot.index();
     steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.coarseNanos() - began);
-    if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
+    if (steps.onlyPlainReads()
+        && steps.onlySelects()
+        && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
       // The transaction has only read, and its queries are slow. Keep it on this snapshot without
       // locks: rerunning the queries on a newer snapshot would be costly, and locks would block
       // writers.
       freeze();
     }
     return result;
+  }
+
+  private static boolean hasCompiled(CommandResult result) {
+    return !(result instanceof CommandResult.Failed failed)
+        || failed.sqlState().equals(SqlState.WRONG_PARAMETER_COUNT.code());
   }
 
   /**

@@ -67,7 +67,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
         : PragmaRules.isOfTheContent(StatementShape.of(sql));
   }
 
-  private static boolean isSelect(StatementCommand statement) {
+  /** Whether the statement is a SELECT or VALUES, with or without WITH. */
+  static boolean isSelect(StatementCommand statement) {
     String sql = statement.call().sql();
     return statement.kind() == Kind.QUERY
         && (sql.regionMatches(true, 0, "SELECT", 0, 6)

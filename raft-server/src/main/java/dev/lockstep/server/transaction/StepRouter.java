@@ -41,11 +41,7 @@ final class StepRouter {
 
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
   StepResult run(NewStep step) throws TransactionLostException, LockWaitException, Interrupted {
-    // An error of compilation was found under the latest schema, which the snapshot may not have.
-    boolean needsLatestSchema = step.ifFailing() && session.hasOldSchema();
-    if (!needsLatestSchema
-        && StepRanges.arePlainQueries(step.statements())
-        && (steps.onlyPlainReads() || isShort())) {
+    if (StepRanges.arePlainQueries(step.statements()) && (steps.onlyPlainReads() || isShort())) {
       List<KeyRange> reads = step.ranges().reads();
       StepResult result =
           steps.neededBy(reads, steps.count(), Set.of()).isEmpty() ? view.run(step, reads) : null;

@@ -49,7 +49,7 @@ final class OnlyReadingTest extends TransactionFixture {
     for (int i = 0; i < 2; i++) {
       run(reader, script);
       assertThat(rowsOf(reader.step(READ))).containsExactly("0");
-      given(INCREMENT);
+      given(INCREMENT, "CREATE TABLE unrelated" + i + "(a)");
     }
 
     assertThat(reader.commit()).as("is proposed").isFalse();
@@ -86,6 +86,33 @@ final class OnlyReadingTest extends TransactionFixture {
   }
 
   @Test
+  void queryAfterASavepointQueuesForTheWriterBeforeItLocksRows() throws Exception {
+    given("CREATE TABLE note(a)");
+    TestTransaction first = begin(alice, "SAVEPOINT a", "INSERT INTO note VALUES (1)");
+    TestTransaction second = begin(bob, "SAVEPOINT a").send(READ);
+    assertThat(second.waits()).isTrue();
+
+    first.step(INCREMENT);
+    commit(first);
+
+    assertThat(rowsOf(second.answer())).containsExactly("1");
+  }
+
+  @Test
+  void queryAfterAPragmaSeesTheLatestRowsAlthoughItsProfileNeverWrote() throws Exception {
+    for (int i = 0; i < 300; i++) {
+      TestTransaction reader = begin(alice);
+      run(reader, "PRAGMA user_version");
+      reader.commit();
+    }
+    TestTransaction transaction = begin(alice);
+    run(transaction, "PRAGMA user_version");
+    given(INCREMENT);
+
+    assertThat(rowsOf(transaction.step(READ))).containsExactly("1");
+  }
+
+  @Test
   void missingTableMustStillBeMissingAtAWrite() throws Exception {
     TestTransaction transaction = begin(alice);
     run(transaction, "EXPLAIN SELECT * FROM absent");
@@ -94,12 +121,13 @@ final class OnlyReadingTest extends TransactionFixture {
     assertLost("40001", () -> transaction.step(INCREMENT));
   }
 
-  @Test
-  void readerDoesNotMissATableThatItsSnapshotHas() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {READ, READ + " WHERE id = ?"})
+  void readerDoesNotMissATableThatItsSnapshotHas(String query) throws Exception {
     TestTransaction reader = begin(alice, READ);
     given("DROP TABLE counter");
 
-    assertLost("40001", () -> run(reader, "EXPLAIN " + READ));
+    assertLost("40001", () -> run(reader, "EXPLAIN " + query));
   }
 
   private static void run(TestTransaction transaction, String script) throws Exception {
