@@ -20,8 +20,8 @@ import java.util.Set;
 public final class LockEscalation {
   private static final int EXACT_MAX = 1_024;
 
-  /** Outgrown hulls are released together, because a release visits all locks of the owner. */
-  private static final int OUTGROWN_MAX = 128;
+  /** Each request can leave greater hulls behind. After this many, they cover the whole table. */
+  private static final int REQUESTS_MAX = 128;
 
   private record Group(String table, LockMode mode) {}
 
@@ -30,7 +30,9 @@ public final class LockEscalation {
 
   private final Set<String> escalatedTables = new HashSet<>();
   private final Map<Group, List<Lock>> hulls = new HashMap<>();
-  private final Set<Lock> outgrown = new HashSet<>();
+
+  /** The number of granted requests that locked ranges of a table. */
+  private int requests;
 
   /** Returns the locks to request in place of the wanted ones. */
   public List<Lock> widen(List<Lock> wanted) {
@@ -52,45 +54,31 @@ public final class LockEscalation {
 
   /** Records that the locks from {@link #widen} have been granted. */
   public void granted(List<Lock> locks) {
+    boolean counts = false;
     List<Lock> toMerge = new ArrayList<>(0);
     for (Lock lock : locks) {
       String table = lock.range().table();
       if (table == null || lock.mode().isPinned()) {
         continue;
       }
+      counts = true;
       exact.put(table, lock);
       if (escalatedTables.contains(table) || exact.get(table).size() > EXACT_MAX) {
         escalatedTables.add(table);
         toMerge.addAll(exact.removeAll(table));
       }
     }
+    requests += counts ? 1 : 0;
     if (!toMerge.isEmpty()) {
-      byGroup(toMerge).forEach(this::grow);
+      byGroup(toMerge).forEach((group, added) -> hulls.put(group, hullsWith(group, added)));
     }
-  }
-
-  /** Returns hulls that the owner should release now, because greater ones have replaced them. */
-  public Set<Lock> takeOutgrown() {
-    if (outgrown.size() <= OUTGROWN_MAX) {
-      return Set.of();
-    }
-    Set<Lock> taken = Set.copyOf(outgrown);
-    outgrown.clear();
-    return taken;
-  }
-
-  private void grow(Group group, List<Lock> added) {
-    List<Lock> grown = hullsWith(group, added);
-    outgrown.addAll(hulls.getOrDefault(group, List.of()));
-    grown.forEach(outgrown::remove);
-    hulls.put(group, grown);
   }
 
   private List<Lock> hullsWith(Group group, List<Lock> added) {
     List<Lock> all = new ArrayList<>(hulls.getOrDefault(group, List.of()));
     all.addAll(added);
     return KeyRange.hulls(Lists.transform(all, Lock::range)).stream()
-        .map(hull -> new Lock(group.mode(), hull))
+        .map(hull -> new Lock(group.mode(), requests < REQUESTS_MAX ? hull : hull.toTable()))
         .toList();
   }
 

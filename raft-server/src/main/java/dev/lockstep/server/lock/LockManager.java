@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -164,13 +163,6 @@ public final class LockManager {
   /** Releases each of the owner's locks whose mode matches {@code modes}. */
   public synchronized void release(LockOwner owner, Predicate<LockMode> modes) {
     table.remove(owner, lock -> modes.test(lock.mode()));
-    changed.add(owner);
-    settle();
-  }
-
-  /** Releases those of the given locks that the owner holds. */
-  public synchronized void release(LockOwner owner, Set<Lock> locks) {
-    table.remove(owner, locks::contains);
     changed.add(owner);
     settle();
   }

@@ -290,7 +290,7 @@ final class TransactionLocks {
     } else if (!manager.acquireAtOnce(owner, locks)) {
       throw new RowLockedException(waits);
     }
-    granted(locks);
+    escalation.granted(locks);
   }
 
   List<Lock> pinnedByOthers(String table) {
@@ -347,15 +347,7 @@ final class TransactionLocks {
     } else {
       await(manager.acquire(owner, locks));
     }
-    granted(locks);
-  }
-
-  private void granted(List<Lock> locks) {
     escalation.granted(locks);
-    Set<Lock> outgrown = escalation.takeOutgrown();
-    if (!outgrown.isEmpty()) {
-      manager.release(owner, outgrown);
-    }
   }
 
   private void await(LockRequest request) throws LockWaitException {

@@ -3,6 +3,8 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,18 +50,23 @@ final class EscalatedLocksTest extends TransactionFixture {
   }
 
   @Test
-  void rowByRowUpdatesLockOnlyTheirSpan() throws Exception {
+  void rowByRowUpdatesLockTheirTableButNoOther() throws Exception {
     TestTransaction batch = updateItems(1);
     batch.step("UPDATE job SET n = n + 1 WHERE id = 1");
 
     assertThat(begin(bob).send("SELECT n FROM job WHERE id = 3000").waits()).isFalse();
-    assertThat(begin(bob).send("SELECT n FROM item WHERE id = 3000").waits()).isFalse();
-    assertThat(begin(carol).send("SELECT n FROM item WHERE id = 800").waits()).isTrue();
+    assertThat(begin(carol).send("SELECT n FROM item WHERE id = 3000").waits()).isTrue();
   }
 
   @Test
   void nextRequestTakesBackARevokedSpan() throws Exception {
-    TestTransaction batch = updateItems(1);
+    TestTransaction batch = begin(alice);
+    for (int id = 0; id < ROWS; id += 200) {
+      batch.step(
+          IntStream.range(id, id + 200)
+              .mapToObj(String::valueOf)
+              .collect(Collectors.joining(", ", "UPDATE item SET n = n + 1 WHERE id IN (", ")")));
+    }
     TestTransaction impatient = begin(bob).send("SELECT n FROM item WHERE id = 800");
     cluster.pass(1_100);
     assertThat(impatient.waits()).isFalse();
