@@ -20,7 +20,9 @@ import java.util.Set;
 public final class LockEscalation {
   private static final int EXACT_MAX = 1_024;
 
-  /** Each request can leave greater hulls behind. After this many, they cover the whole table. */
+  /**
+   * Bounds the hulls that pile up: after this many requests, an escalated table is locked whole.
+   */
   private static final int REQUESTS_MAX = 128;
 
   private record Group(String table, LockMode mode) {}
@@ -47,6 +49,9 @@ public final class LockEscalation {
 
   /** Widens a request that has too many locks by itself, such as the commit of many rows. */
   public static List<Lock> widenAlone(List<Lock> wanted) {
+    if (wanted.size() <= EXACT_MAX) {
+      return wanted;
+    }
     LockEscalation escalation = new LockEscalation();
     escalation.granted(wanted);
     return escalation.widen(wanted);

@@ -369,6 +369,7 @@ public final class Steps {
       plan = plan(execute, provisional);
     } catch (RefusedException e) {
       if (e.probe() != null) {
+        // The error is recorded as a query, so it needs the read index like any first query.
         refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
       }
       StepResult refusal = refusal(e, provisional);

@@ -285,6 +285,7 @@ public final class ActiveTransaction {
   public StepResult step(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
     if (savepoints.accepts(statements)) {
+      // Skip admission, so that the first statement on data decides the transaction's profile.
       state.check();
       return stepIfItFits(statements, false, savepoints::record);
     }
@@ -489,8 +490,8 @@ public final class ActiveTransaction {
   // ---- the end
 
   /**
-   * Whether the transaction has run anything other than non-locking queries. If so, it must commit
-   * through the log, which requires a client session.
+   * Whether the transaction has run anything other than non-locking queries and savepoints. If so,
+   * it must commit through the log, which requires a client session.
    */
   public boolean hasWritten() {
     return !steps.onlyPlainReads();

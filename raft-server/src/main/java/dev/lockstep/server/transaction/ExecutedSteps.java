@@ -137,7 +137,7 @@ final class ExecutedSteps {
     operations += taken.operations;
     definesSchema |= ScriptContext.containsDefinition(taken.step.statements());
     onlyPlainReads &= taken.isPlainQuery || taken.isEmptySavepoint;
-    onlySelects &= Iterables.all(taken.step.statements(), StepRanges::isSelect);
+    onlySelects = onlySelects && Iterables.all(taken.step.statements(), StepRanges::isSelect);
     emptySavepoints += taken.isEmptySavepoint ? 1 : 0;
     if (taken.writes()) {
       wrote = true;
