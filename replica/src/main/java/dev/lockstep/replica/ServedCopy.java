@@ -19,6 +19,7 @@ final class ServedCopy {
   private static final Logger LOG = LoggerFactory.getLogger(ServedCopy.class);
 
   private final ReplicaDirectory directory;
+  private final WalLimit walLimit;
   private final AtomicLong copies = new AtomicLong();
   private ReplicaFile file;
   private volatile ReplicaReaders readers;
@@ -26,6 +27,7 @@ final class ServedCopy {
 
   ServedCopy(ReplicaDirectory directory) {
     this.directory = directory;
+    this.walLimit = new WalLimit(directory.file());
   }
 
   /** Returns the pool of read connections, or null while the replica is not ready for queries. */
@@ -113,10 +115,12 @@ final class ServedCopy {
       readers.beforeCommit(logIndex);
     }
     file.commit(newPosition);
+    position = newPosition;
+    // Until afterCommit, connections release their snapshots after each use.
+    walLimit.enforce();
     if (readers != null) {
       readers.afterCommit(newPosition);
     }
-    position = newPosition;
   }
 
   /**

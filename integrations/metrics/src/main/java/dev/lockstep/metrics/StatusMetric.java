@@ -137,6 +137,12 @@ enum StatusMetric {
       "",
       "readers.waiting",
       "Reads that wait for a connection to the database's file"),
+  READER_GAPS(
+      "lockstep.readers.gaps",
+      Kind.COUNTER,
+      "",
+      "readers.gaps",
+      "Times that new reads were delayed to reset the WAL"),
   WAITS_PARKED(
       "lockstep.waits.parked", Kind.GAUGE, "", "waits.parked", "Queries that WAIT for a write"),
   WAIT_RERUNS(

@@ -21,6 +21,7 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.ReaderGaps;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionLimits;
@@ -437,7 +438,16 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   /** Returns whether SQLite's WAL file is large enough to need a reset. */
   public boolean isWalLong() {
-    return writer.isWalLong();
+    return writer.checkpoints().isWalLong();
+  }
+
+  /** Returns whether the WAL has grown far beyond the size at which it needed a reset. */
+  public boolean isWalOversized() {
+    return writer.checkpoints().isWalOversized();
+  }
+
+  public ReaderGaps readerGaps() {
+    return writer.checkpoints().gaps();
   }
 
   /**

@@ -248,8 +248,8 @@ final class StateWriter {
     next.setInPlace(access.takeOver(commitMatters ? null : next.entry().command()));
   }
 
-  boolean isWalLong() {
-    return checkpoints.isWalLong();
+  WalCheckpoints checkpoints() {
+    return checkpoints;
   }
 
   /**

@@ -274,6 +274,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     values.put("readers.inUse", String.valueOf(readers.leased()));
     values.put("readers.waiting", String.valueOf(readers.waiting()));
     values.put("readers.idle", String.valueOf(readers.idle()));
+    values.put("readers.gaps", String.valueOf(database.replica().readerGaps().count()));
     database.transactions().describe(values);
   }
 

@@ -11,6 +11,8 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.ReaderGaps;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Delays a request until this node has applied enough of the Raft log to satisfy the request's
- * consistency level. Thread-safe.
+ * consistency level, and during {@link ReaderGaps}. Thread-safe.
  */
 public final class Freshness {
   private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
@@ -39,6 +41,12 @@ public final class Freshness {
    * its tables at all. This is the longest interval between two checks.
    */
   private static final long BACKOFF_MILLIS_MAX = 32;
+
+  /**
+   * How long a reader gap delays an autocommit lookup by key. Lookups are so brief that they no
+   * longer overlap at this pace.
+   */
+  private static final long LOOKUP_DELAY_MILLIS = 10;
 
   private final ServedDatabase database;
 
@@ -77,13 +85,38 @@ public final class Freshness {
    */
   long await(Request request, Execute execute, Plan queries) throws RefusedException {
     database.replica().reading();
-    return switch (execute.consistency()) {
-      case LINEARIZABLE -> awaitCommitted(request, queries);
-      case BOUNDED ->
-          isFreshWithin(execute.maxStalenessMillis()) ? 0 : awaitCommitted(request, queries);
-      case SESSION -> awaitSeen(request, execute.appliedIndexMin());
-      case LOCAL -> 0;
-    };
+    long indexMin =
+        switch (execute.consistency()) {
+          case LINEARIZABLE -> awaitCommitted(request, queries);
+          case BOUNDED ->
+              isFreshWithin(execute.maxStalenessMillis()) ? 0 : awaitCommitted(request, queries);
+          case SESSION -> awaitSeen(request, execute.appliedIndexMin());
+          case LOCAL -> 0;
+        };
+    awaitReaderGap(request, queries != null && queries.loops() == Loops.NONE);
+    return indexMin;
+  }
+
+  /**
+   * Waits until a transaction may take its first snapshot, which must include all earlier commits.
+   * Returns whether it had to wait.
+   */
+  public boolean awaitSnapshot(Request request) throws RefusedException {
+    long before = database.replica().appliedIndex();
+    boolean wasBehind = awaitCommitted(request) > before;
+    return awaitReaderGap(request, false) || wasBehind;
+  }
+
+  /** Delays a new snapshot while the WAL is being reset. Returns whether it had to wait. */
+  private boolean awaitReaderGap(Request request, boolean isLookup) throws RefusedException {
+    ReaderGaps gaps = database.replica().readerGaps();
+    if (!gaps.isInGap()) {
+      return false;
+    }
+    CompletableFuture<Void> end = gaps.end();
+    request.await(
+        isLookup ? end.completeOnTimeout(null, LOOKUP_DELAY_MILLIS, TimeUnit.MILLISECONDS) : end);
+    return true;
   }
 
   /**

@@ -160,6 +160,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
         // Disable automatic checkpoints, which cost two fsyncs each. WalCheckpoints runs
         // checkpoints in the background instead.
         statement.execute("PRAGMA wal_autocheckpoint = 0");
+        statement.execute("PRAGMA journal_size_limit = " + WalCheckpoints.FILE_BYTES_MAX);
       }
       return new StateConnection(writer);
     } catch (SQLException | RuntimeException | Error e) {

@@ -1,12 +1,16 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
+import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The WAL keeps growing during a long read transaction, such as a snapshot copy. That backlog is
  * also checkpointed in the background, and the apply thread is throttled if it gets too far ahead.
+ * If short reads keep overlapping, the background thread makes {@link ReaderGaps}.
  */
 public final class WalCheckpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WalCheckpoints.class);
@@ -34,6 +39,12 @@ public final class WalCheckpoints implements AutoCloseable {
 
   /** The size above which the WAL should be reset: 64 MiB. */
   private static final int LONG_PAGES = 16_384;
+
+  /** The size that the WAL exceeds only beside long reads or writes: 512 MiB. */
+  private static final int OVERSIZED_PAGES = 131_072;
+
+  /** The size to which a larger WAL file is truncated after a reset. */
+  static final long FILE_BYTES_MAX = OVERSIZED_PAGES * 4_096L;
 
   /**
    * The maximum number of WAL pages (16 MiB) that are checkpointed on the thread that applies log
@@ -52,11 +63,15 @@ public final class WalCheckpoints implements AutoCloseable {
   private final Consumer<ReplicaFault> onFault;
   private final Thread thread;
   private final Object monitor = new Object();
+  private final ReaderGaps gaps = new ReaderGaps(System::nanoTime);
   private Path requested;
   private boolean running;
   private boolean closed;
   private int commits;
-  private volatile boolean walLong;
+  private volatile Progress latest = new Progress(0, 0);
+
+  /** Whether the WAL has kept growing although it already needed a reset at the previous check. */
+  private volatile boolean starved;
 
   /** The WAL's size in pages when the last background checkpoint was requested. */
   private long requestedAt;
@@ -78,7 +93,20 @@ public final class WalCheckpoints implements AutoCloseable {
    * SQLite from resetting it.
    */
   public boolean isWalLong() {
-    return walLong;
+    return latest.walPages() > LONG_PAGES;
+  }
+
+  /** Returns whether the WAL has grown far beyond the size at which it needed a reset. */
+  public boolean isWalOversized() {
+    return latest.walPages() > OVERSIZED_PAGES;
+  }
+
+  public ReaderGaps gaps() {
+    return gaps;
+  }
+
+  private boolean needsGap() {
+    return starved && gaps.isDue();
   }
 
   /**
@@ -86,19 +114,20 @@ public final class WalCheckpoints implements AutoCloseable {
    * connection calls this method after each commit.
    */
   public void committed(StateConnection connection, Path file) throws SQLException {
-    if (++commits % COMMITS_BETWEEN != 0) {
+    if (++commits % COMMITS_BETWEEN != 0 && !gaps.isInGap()) {
       return;
     }
-    SqliteCheckpoint.Progress progress = SqliteCheckpoint.progress(connection.writer());
-    long left = progress.walPages() - progress.copiedPages();
-    walLong = progress.walPages() > LONG_PAGES;
-    if (progress.walPages() > LONG_PAGES && left > 0 && left <= LAST_PAGES) {
+    Progress progress = SqliteCheckpoint.progress(connection.writer());
+    starved = isWalLong() && progress.walPages() > latest.walPages();
+    latest = progress;
+    long left = progress.pagesLeft();
+    boolean finishes = isWalLong() && left > 0 && left <= LAST_PAGES;
+    if (finishes) {
       try {
         SqliteCheckpoint.run(connection.writer());
       } catch (SQLException e) {
         tolerate(e, file);
       }
-      return;
     }
     if (progress.walPages() < requestedAt) {
       requestedAt = 0;
@@ -107,20 +136,21 @@ public final class WalCheckpoints implements AutoCloseable {
         progress.walPages() - requestedAt > BACKGROUND_PAGES
             || (left > BACKGROUND_PAGES && commits % COMMITS_BETWEEN_TRIES == 0);
     synchronized (monitor) {
-      if (due && !running) {
+      if (((due && !finishes) || needsGap()) && !running) {
         requestedAt = progress.walPages();
         requested = file;
         monitor.notifyAll();
       } else if (left > BEHIND_PAGES && running) {
-        awaitBackground();
+        awaitWhile(() -> running, WAIT_MILLIS_MAX);
       }
     }
   }
 
-  private void awaitBackground() {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
+  /** Waits on the monitor, which the caller must hold. */
+  private void awaitWhile(BooleanSupplier condition, long millisMax) {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
     try {
-      while (running) {
+      while (condition.getAsBoolean()) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
         if (left <= 0) {
           return;
@@ -128,7 +158,7 @@ public final class WalCheckpoints implements AutoCloseable {
         monitor.wait(left);
       }
     } catch (InterruptedException e) {
-      // Leave the interrupt for the apply loop to handle.
+      // Leave the interrupt for the thread's loop to handle.
       Thread.currentThread().interrupt();
     }
   }
@@ -149,10 +179,14 @@ public final class WalCheckpoints implements AutoCloseable {
         }
         file = requested;
         requested = null;
-        running = true;
       }
-      try {
-        SqliteCheckpoint.run(file);
+      try (Connection connection = Connections.checkpointer(file)) {
+        BackgroundWal wal = new BackgroundWal(connection);
+        if (needsGap()) {
+          gaps.attempt(wal);
+        } else {
+          wal.checkpoint();
+        }
       } catch (SQLException e) {
         try {
           tolerate(e, file);
@@ -162,11 +196,50 @@ public final class WalCheckpoints implements AutoCloseable {
         }
       } catch (OutOfMemoryError e) {
         LOG.warn("the WAL of {} was not checkpointed, because memory ran out", file);
+      }
+    }
+  }
+
+  /** The background thread's access to the WAL. */
+  private final class BackgroundWal implements ReaderGaps.Wal {
+    private final Connection connection;
+
+    BackgroundWal(Connection connection) {
+      this.connection = connection;
+    }
+
+    @Override
+    public long pages() {
+      return latest.walPages();
+    }
+
+    @Override
+    public boolean isNearlyCopied() {
+      return latest.pagesLeft() <= LAST_PAGES;
+    }
+
+    @Override
+    public Progress checkpoint() throws SQLException {
+      setRunning(true);
+      try {
+        return SqliteCheckpoint.run(connection);
       } finally {
-        synchronized (monitor) {
-          running = false;
-          monitor.notifyAll();
-        }
+        setRunning(false);
+      }
+    }
+
+    @Override
+    public boolean pause(long millis) {
+      synchronized (monitor) {
+        awaitWhile(() -> !closed, millis);
+        return !closed && isWalLong();
+      }
+    }
+
+    private void setRunning(boolean now) {
+      synchronized (monitor) {
+        running = now;
+        monitor.notifyAll();
       }
     }
   }

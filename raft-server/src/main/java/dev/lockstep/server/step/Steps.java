@@ -234,8 +234,7 @@ public final class Steps {
     provisional.refresh(
         step,
         () -> {
-          long before = database.replica().appliedIndex();
-          boolean waited = freshness.awaitCommitted(request) > before;
+          boolean waited = freshness.awaitSnapshot(request);
           request.enter(interrupt);
           return waited;
         });

@@ -120,7 +120,7 @@ final class ReadView {
             || (!frozen
                 && (!steps.onlySelects()
                     || locks.profile().takesLocks()
-                    || context.readers.areScarce()));
+                    || context.readers.areExhausted()));
     if (locking && steps.hasEmptySavepoints()) {
       // The first write will make the transaction long. If it asked for the write connection only
       // then, it could deadlock with a holder that waits for these rows.
@@ -311,19 +311,21 @@ final class ReadView {
       synchronized (this) {
         working = false;
       }
-      if (state.isOver() || (!frozen && context.readers.areScarce() && !needsSnapshot())) {
+      if (state.isOver() || shouldDropSnapshot()) {
         dropSnapshot();
       }
     }
   }
 
-  /**
-   * Whether this transaction should keep its SQLite snapshot even when the node is trying to close
-   * snapshots. A transaction that has read without locks would probably get a conflict on a newer
-   * snapshot.
-   */
-  private boolean needsSnapshot() {
-    return steps.onlyPlainReads() && steps.dataSteps() > 1 && steps.ranOnSameSnapshot();
+  /** Whether the node needs this transaction to release its snapshot after each request. */
+  boolean shouldDropSnapshot() {
+    if (!steps.onlyPlainReads()) {
+      return context.readers.areScarce();
+    }
+    // A transaction that has read without locks would probably get a conflict on a newer snapshot.
+    return context.readers.areExhausted()
+        && !frozen
+        && !(steps.dataSteps() > 1 && steps.ranOnSameSnapshot());
   }
 
   private void setCandidate(SnapshotReader reader) {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /** The pool of connections on which transactions read. Safe for use by several threads. */
 final class SnapshotReaders implements AutoCloseable {
   /** The maximum number of transactions that may keep a snapshot open between requests. */
-  private static final int PINS_MAX = 64;
+  static final int PINS_MAX = 128;
 
   private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
@@ -69,12 +69,19 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   /**
-   * Whether transactions should release their snapshots. True if too many snapshots are open. Also
-   * true if SQLite's write-ahead log has grown long, because it cannot be reset while snapshots are
-   * open.
+   * Whether transactions that have written or are idle should release their snapshots. True if too
+   * many snapshots are open, or if they keep SQLite from resetting a long write-ahead log.
    */
   boolean areScarce() {
     return lent > PINS_MAX || replica.isWalLong();
+  }
+
+  /**
+   * Whether even new transactions that only read must do without a snapshot between their requests,
+   * which exposes them to serialization failures.
+   */
+  boolean areExhausted() {
+    return lent > PINS_MAX || replica.isWalOversized();
   }
 
   /** Closes the pooled connections that have not been used for a while. */

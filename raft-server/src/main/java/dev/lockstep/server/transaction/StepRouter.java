@@ -86,7 +86,7 @@ final class StepRouter {
       }
       throw e;
     } finally {
-      if (session.isLong() || view.isFrozen()) {
+      if (session.isLong() || view.isFrozen() || view.shouldDropSnapshot()) {
         view.dropSnapshot();
       }
     }

@@ -32,7 +32,7 @@ final class ReadViewTest extends TransactionFixture {
 
   /** So many readers keep a snapshot that the next ones get none. */
   private void useUpThePins() throws Exception {
-    for (int i = 0; i < 70; i++) {
+    for (int i = 0; i < SnapshotReaders.PINS_MAX + 6; i++) {
       beginOptimistic(carol, "SELECT 1", "SELECT 2");
     }
   }
@@ -65,6 +65,30 @@ final class ReadViewTest extends TransactionFixture {
     assertThat(rowsOf(reader.step(balance(2)))).containsExactly("100");
     assertThat(rowsOf(reader.step(balance(1)))).containsExactly("100");
     assertThat(reader.commit()).isFalse();
+  }
+
+  @Test
+  void readerKeepsItsSnapshotWhileTheWalIsLong() throws Exception {
+    beginOptimistic(bob, "SELECT 1");
+    given("INSERT INTO token DEFAULT VALUES");
+    for (int i = 0; !cluster.leader.replica.isWalLong(); i++) {
+      assertThat(i).isLessThan(200);
+      given("UPDATE token SET value = printf('%.*c', 1000000, '" + i % 10 + "')");
+    }
+    TestTransaction reader = begin(alice, balance(1));
+    given(TRANSFER);
+    assertThat(rowsOf(reader.step(balance(2)))).containsExactly("100");
+    assertThat(reader.commit()).isFalse();
+  }
+
+  @Test
+  void hundredReadersKeepTheirSnapshots() throws Exception {
+    for (int i = 0; i < 99; i++) {
+      beginOptimistic(carol, "SELECT 1");
+    }
+    TestTransaction reader = begin(alice, balance(1));
+    given(TRANSFER);
+    assertThat(rowsOf(reader.step(balance(2)))).containsExactly("100");
   }
 
   @Test

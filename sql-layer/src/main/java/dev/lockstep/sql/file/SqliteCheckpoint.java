@@ -7,21 +7,29 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.TimeUnit;
+import org.sqlite.SQLiteConnection;
 
 /**
- * Copies pages from the WAL into the database file, without waiting for readers or writers
- * (sqlite.org/pragma.html#pragma_wal_checkpoint, PASSIVE).
+ * Copies pages from the WAL into the database file (sqlite.org/pragma.html#pragma_wal_checkpoint).
+ * A passive checkpoint waits for no reader or writer.
  */
 public final class SqliteCheckpoint {
+  private static final int ATTEMPT_MILLIS = 10;
+
   private SqliteCheckpoint() {}
 
   /**
-   * The progress of checkpointing.
+   * The progress of checkpointing. Both numbers are -1 if another checkpoint was running.
    *
    * @param walPages the pages in the WAL
    * @param copiedPages the WAL pages already copied to the database file
    */
-  public record Progress(long walPages, long copiedPages) {}
+  public record Progress(long walPages, long copiedPages) {
+    public long pagesLeft() {
+      return walPages - copiedPages;
+    }
+  }
 
   /** Returns the checkpoint progress cheaply, without copying any pages. */
   public static Progress progress(SqliteWriter writer) throws SQLException {
@@ -36,7 +44,31 @@ public final class SqliteCheckpoint {
   /** Runs a passive checkpoint on a separate connection, concurrently with the writer. */
   public static Progress run(Path file) throws SQLException {
     try (Connection connection = Connections.checkpointer(file)) {
-      return run(connection, "PASSIVE");
+      return run(connection);
+    }
+  }
+
+  /** Runs a passive checkpoint on a connection from {@link Connections#checkpointer}. */
+  public static Progress run(Connection checkpointer) throws SQLException {
+    return run(checkpointer, "PASSIVE");
+  }
+
+  /**
+   * Waits until no reader uses the WAL, and empties it. Nothing may write meanwhile.
+   *
+   * @return false if readers still use the WAL after about {@code waitMillis}
+   */
+  public static boolean truncate(Path file, int waitMillis) throws SQLException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+    try (SQLiteConnection connection = Connections.checkpointer(file)) {
+      // In one long wait, SQLite would not notice that newer readers have taken over the lock of
+      // an old one.
+      connection.setBusyTimeout(ATTEMPT_MILLIS);
+      boolean empty;
+      do {
+        empty = run(connection, "TRUNCATE").walPages() == 0;
+      } while (!empty && deadline - System.nanoTime() > 0);
+      return empty;
     }
   }
 

@@ -1,0 +1,138 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Prevents checkpoint starvation. SQLite resets the WAL only while no read uses it, so reads that
+ * always overlap would let it grow until the disk is full. During a <em>reader gap</em>, new reads
+ * wait while the running ones finish.
+ *
+ * <p>A gap is useless beside a long read, such as a backup. So it begins only after checkpoints
+ * have shown that the running reads end soon. Thread-safe.
+ */
+public final class ReaderGaps {
+  /** The maximum length of a gap, and of the reads for which one is worthwhile. */
+  static final long MILLIS_MAX = 1_000;
+
+  /** After a gap, reads run undisturbed for this many times its length. */
+  private static final int REST_FACTOR = 19;
+
+  /** The time that a gap allows for the last checkpoint, after the reads have finished. */
+  private static final long CHECKPOINT_MILLIS = 100;
+
+  private static final long POLL_MILLIS = 5;
+
+  private final LongSupplier nanoTime;
+  private final AtomicLong count = new AtomicLong();
+  private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
+  private volatile long dueNanos;
+
+  /** The WAL, as the checkpoint thread sees it. */
+  interface Wal {
+    /** Returns the WAL's size. During a gap, every commit updates it. */
+    long pages();
+
+    /** Whether so little remains to copy that the next commit will checkpoint it. */
+    boolean isNearlyCopied();
+
+    Progress checkpoint() throws SQLException;
+
+    /** Pauses, and returns false if the WAL no longer needs a reset or the node is stopping. */
+    boolean pause(long millis);
+  }
+
+  ReaderGaps(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.dueNanos = nanoTime.getAsLong();
+  }
+
+  /** Whether new reads should wait for the {@link #end} of a gap. */
+  public boolean isInGap() {
+    return !end.isDone();
+  }
+
+  /** Returns a future that completes when the current gap ends. The caller may cancel it. */
+  public CompletableFuture<Void> end() {
+    return end.copy();
+  }
+
+  /** Returns the number of gaps since the node started. */
+  public long count() {
+    return count.get();
+  }
+
+  /** Whether the rest after the last attempt is over. */
+  boolean isDue() {
+    return nanoTime.getAsLong() - dueNanos >= 0;
+  }
+
+  /** Makes a gap if the running reads are short, and blocks until it ends. For one thread only. */
+  void attempt(Wal wal) throws SQLException {
+    long began = nanoTime.getAsLong();
+    boolean readsAreShort;
+    try {
+      readsAreShort = outlastReads(wal);
+    } finally {
+      restFor(MILLIS_MAX);
+    }
+    if (readsAreShort) {
+      holdBackReads(wal, Math.min(2 * millisSince(began) + CHECKPOINT_MILLIS, MILLIS_MAX));
+    }
+  }
+
+  /**
+   * Checkpoints the pages that the WAL has now, which succeeds once the older reads have ended.
+   * Returns false if that takes too long.
+   */
+  private static boolean outlastReads(Wal wal) throws SQLException {
+    long pages = wal.pages();
+    for (long waited = 0; wal.checkpoint().copiedPages() < pages; ) {
+      long pause = Math.max(POLL_MILLIS, waited / 2);
+      if (waited >= MILLIS_MAX || !wal.pause(pause)) {
+        return false;
+      }
+      waited += pause;
+    }
+    return true;
+  }
+
+  private void holdBackReads(Wal wal, long millis) throws SQLException {
+    long began = nanoTime.getAsLong();
+    count.incrementAndGet();
+    // The timeout releases the reads even if this thread is stuck on a slow disk.
+    end = new CompletableFuture<Void>().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+    try {
+      long pages = wal.pages();
+      while (millisSince(began) < millis && wal.pause(POLL_MILLIS)) {
+        // Under steady commits only the apply thread can catch up with the WAL. But commits may
+        // also stop, because their clients wait to read.
+        boolean quiet = wal.pages() == pages;
+        if ((quiet || !wal.isNearlyCopied()) && copiesAll(wal)) {
+          return;
+        }
+        pages = wal.pages();
+      }
+    } finally {
+      end.complete(null);
+      restFor(REST_FACTOR * Math.min(millisSince(began), millis));
+    }
+  }
+
+  private static boolean copiesAll(Wal wal) throws SQLException {
+    Progress progress = wal.checkpoint();
+    return progress.pagesLeft() == 0 && progress.walPages() >= wal.pages();
+  }
+
+  private void restFor(long millis) {
+    dueNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  private long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - nanos);
+  }
+}

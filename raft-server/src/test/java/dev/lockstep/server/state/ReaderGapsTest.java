@@ -1,0 +1,114 @@
+package dev.lockstep.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** When a gap begins and ends, on a simulated WAL and clock. */
+final class ReaderGapsTest {
+  private long now = 10_000;
+  private long gapMillis;
+  private final ReaderGaps gaps = new ReaderGaps(() -> TimeUnit.MILLISECONDS.toNanos(now));
+
+  /**
+   * Grows by a page each millisecond. Overlapping reads keep the newest pages from being copied.
+   */
+  private class SimulatedWal implements ReaderGaps.Wal {
+    private final long readMillis;
+
+    SimulatedWal(long readMillis) {
+      this.readMillis = readMillis;
+    }
+
+    @Override
+    public long pages() {
+      return now;
+    }
+
+    @Override
+    public boolean isNearlyCopied() {
+      return false;
+    }
+
+    @Override
+    public Progress checkpoint() throws SQLException {
+      return new Progress(now, gapMillis >= readMillis ? now : now - readMillis);
+    }
+
+    @Override
+    public boolean pause(long millis) {
+      now += millis;
+      gapMillis += gaps.count() > 0 ? millis : 0;
+      return true;
+    }
+  }
+
+  @Test
+  void gapLastsAsLongAsTheRunningReads() throws SQLException {
+    gaps.attempt(new SimulatedWal(200));
+    assertThat(gapMillis).isEqualTo(200);
+    assertThat(gaps.isInGap()).isFalse();
+  }
+
+  @Test
+  void gapsTakeATwentiethOfTheTimeAtMost() throws SQLException {
+    gaps.attempt(new SimulatedWal(200));
+    now += 19 * 200 - 1;
+    assertThat(gaps.isDue()).isFalse();
+    now++;
+    assertThat(gaps.isDue()).isTrue();
+  }
+
+  @Test
+  void nobodyWaitsForALongRead() throws SQLException {
+    gaps.attempt(new SimulatedWal(5_000));
+    assertThat(gaps.count()).isZero();
+    assertThat(gaps.isDue()).isFalse();
+  }
+
+  @Test
+  void gapEndsAlthoughItsCheckpointsStayBusy() throws SQLException {
+    gaps.attempt(
+        new SimulatedWal(900) {
+          @Override
+          public Progress checkpoint() throws SQLException {
+            return gapMillis > 0 ? new Progress(-1, -1) : super.checkpoint();
+          }
+        });
+    assertThat(gapMillis).isEqualTo(ReaderGaps.MILLIS_MAX);
+  }
+
+  @Test
+  void failedCheckpointReleasesTheReads() {
+    ReaderGaps.Wal failing =
+        new SimulatedWal(900) {
+          @Override
+          public Progress checkpoint() throws SQLException {
+            if (gapMillis > 0) {
+              throw new SQLException("disk full");
+            }
+            return super.checkpoint();
+          }
+        };
+    assertThatThrownBy(() -> gaps.attempt(failing)).hasMessage("disk full");
+    assertThat(gaps.end()).isCompleted();
+  }
+
+  @Test
+  void stuckCheckpointReleasesTheReadsThatWereNotCancelled() throws SQLException {
+    gaps.attempt(
+        new SimulatedWal(5) {
+          @Override
+          public Progress checkpoint() throws SQLException {
+            gaps.end().cancel(false);
+            assertThat(gaps.end()).succeedsWithin(1, TimeUnit.MINUTES);
+            return super.checkpoint();
+          }
+        });
+    assertThat(gaps.count()).isOne();
+  }
+}

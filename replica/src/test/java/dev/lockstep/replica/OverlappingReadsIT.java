@@ -1,0 +1,122 @@
+package dev.lockstep.replica;
+
+import static dev.lockstep.replica.Replicas.connect;
+import static dev.lockstep.replica.Replicas.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes and replicas reset their WAL although some transaction is always reading. */
+final class OverlappingReadsIT extends ShopFixture {
+  private static final int READERS = 8;
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final List<FutureTask<Void>> readers = new ArrayList<>();
+  private CountDownLatch stop;
+  private int writes;
+
+  @BeforeEach
+  void prepareReaders() {
+    readers.clear();
+    stop = new CountDownLatch(1);
+  }
+
+  @AfterEach
+  void stopReaders() throws Exception {
+    stop.countDown();
+    for (FutureTask<Void> reader : readers) {
+      reader.get();
+    }
+  }
+
+  @ParameterizedTest(name = "read-only: {0}")
+  @ValueSource(booleans = {true, false})
+  void nodeResetsItsWal(boolean readOnly) throws Exception {
+    String id = cluster.awaitLeader(PATIENCE);
+    for (int i = 0; i < READERS; i++) {
+      keepReading(connect(plainUrl(), "transactionMode", "optimistic"), readOnly);
+    }
+    Path wal = Path.of(cluster.stateFile(id) + "-wal");
+    int salt = saltOf(wal);
+    for (int i = 0; i < 300; i++) {
+      write("orders SET note", 250_000);
+    }
+    writeUntilReset(wal, salt, "orders SET note", 1);
+    assertThat(cluster.status(id).values()).containsKey("readers.gaps");
+  }
+
+  @Test
+  void replicaResetsItsWal() throws Exception {
+    for (int i = 0; i < READERS; i++) {
+      keepReading(readyReplica(), true);
+    }
+    Path wal;
+    try (Stream<Path> files = Files.walk(directory)) {
+      wal = files.filter(file -> file.toString().endsWith("-wal")).findAny().orElseThrow();
+    }
+    writeUntilReset(wal, saltOf(wal), "product SET name", 250_000);
+  }
+
+  private void writeUntilReset(Path wal, int salt, String target, int bytes) {
+    await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .until(
+            () -> {
+              write(target, bytes);
+              assertThat(Files.size(wal)).isLessThan(5 * WalLimit.BYTES_MAX);
+              return saltOf(wal) != salt;
+            });
+  }
+
+  private void write(String target, int bytes) throws SQLException {
+    String text = "printf('%.*c', " + bytes + ", char(" + ('a' + writes++ % 26) + "))";
+    execute(node, "UPDATE " + target + " = " + text + " WHERE id = 1");
+  }
+
+  /** Returns the field of the WAL's header that changes at every reset. */
+  private static int saltOf(Path wal) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(wal.toFile(), "r")) {
+      file.seek(19);
+      return file.read();
+    }
+  }
+
+  private void keepReading(Connection connection, boolean readOnly) {
+    long holdMillis = 50 + 7L * readers.size();
+    FutureTask<Void> reader =
+        new FutureTask<>(
+            () -> {
+              try (connection) {
+                connection.setReadOnly(readOnly);
+                connection.setAutoCommit(false);
+                do {
+                  connection.commit();
+                  execute(connection, "SELECT cents FROM price");
+                } while (!stop.await(holdMillis, TimeUnit.MILLISECONDS));
+              }
+              return null;
+            });
+    readers.add(reader);
+    new Thread(reader).start();
+  }
+}
