@@ -12,6 +12,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlErrors;
@@ -28,8 +29,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a query of system tables, or of other values that differ between nodes, on behalf of a
- * read-write transaction. The query uses a separate read-only SQLite connection, and sees only
- * committed data. Any thread may call {@link #interrupt}.
+ * read-write transaction. A query that also reads the user's tables runs on the transaction's
+ * snapshot, and any other on a separate read-only connection. Any thread may call {@link
+ * #interrupt}.
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);
@@ -51,35 +53,67 @@ public final class SystemQuery {
    *
    * @throws RefusedException if the query fails
    */
-  public ServerMessage.Executed run(
-      Plan.Statement statement, long maxRows, int bytesMax, ActiveTransaction transaction)
-      throws RefusedException, SQLException {
-    SystemRead read = statement.analyzed().systemRead();
+  public ServerMessage.Executed run(Plan plan, long maxRows, ActiveTransaction transaction)
+      throws RefusedException, SQLException, TransactionLostException {
+    Plan.Statement statement = plan.statements().get(0);
+    if (plan.joinsSystemTables()) {
+      return transaction.onSnapshot(reader -> runOn(reader, statement, maxRows, transaction));
+    }
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       start(reader);
       try {
-        PinnedState state = PinnedState.of(database, reader, 0);
-        zone.use(reader);
-        if (read != null) {
-          reader.showSystem(read.tables(), system);
-        }
-        StatementResult result =
-            reader.within(
-                transaction.room(),
-                List.of(statement.call().sql()),
-                () -> read(reader, statement, maxRows, bytesMax));
-        return new ServerMessage.Executed(state.index(), false, List.of(result));
+        return runOn(reader, statement, maxRows, transaction);
       } finally {
         finish();
       }
     } catch (SQLException e) {
-      SqlFailure failure = SqlErrors.classify(e);
-      switch (failure.kind()) {
-        case STATEMENT, INTERRUPTED ->
-            throw new RefusedException(Failures.statement(failure.error(), 0));
-        default -> throw e;
-      }
+      throw refusal(e);
     }
+  }
+
+  private ServerMessage.Executed runOn(
+      SqliteReader reader, Plan.Statement statement, long maxRows, ActiveTransaction transaction)
+      throws RefusedException, SQLException {
+    showSystem(reader, statement.analyzed().systemRead());
+    try {
+      PinnedState state = PinnedState.of(database, reader, 0);
+      zone.use(reader);
+      StatementResult result =
+          reader.within(
+              transaction.room(),
+              List.of(statement.call().sql()),
+              () -> read(reader, statement, maxRows, transaction.resultBytesMax()));
+      return new ServerMessage.Executed(state.index(), false, List.of(result));
+    } catch (SQLException e) {
+      throw refusal(e);
+    }
+  }
+
+  private void showSystem(SqliteReader reader, SystemRead read)
+      throws RefusedException, SQLException {
+    if (read == null) {
+      return;
+    }
+    try {
+      reader.begin();
+      reader.expireSystem();
+      reader.showSystem(read.tables(), system);
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
+        // SQLite ends the snapshot when it is interrupted while it fills a table.
+        throw e;
+      }
+      throw refusal(e);
+    }
+  }
+
+  /** Returns the client's error for a failed or cancelled query, and rethrows a fault. */
+  private static RefusedException refusal(SQLException e) throws SQLException {
+    SqlFailure failure = SqlErrors.classify(e);
+    return switch (failure.kind()) {
+      case STATEMENT, INTERRUPTED -> new RefusedException(Failures.statement(failure.error(), 0));
+      default -> throw e;
+    };
   }
 
   private static StatementResult read(

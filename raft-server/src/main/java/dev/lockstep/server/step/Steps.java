@@ -391,8 +391,8 @@ public final class Steps {
     if (plan.joinsSystemTables()) {
       refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
     }
-    if (needsOwnConnection(plan, provisional)) {
-      return runOnOwnConnection(execute, plan, transaction, query);
+    if (isSystemQuery(plan, provisional)) {
+      return runSystemQuery(execute, plan, transaction, query);
     }
     writes.check(plan, zone);
     List<StatementCommand> commands =
@@ -431,26 +431,23 @@ public final class Steps {
   }
 
   /**
-   * Whether a transaction's query must run on a separate SQLite connection rather than the write
-   * connection. That is so for queries of system tables, and for some other queries whose results
-   * differ from node to node.
+   * Whether a transaction's query must run as a {@link SystemQuery}. That is so for queries of
+   * system tables, and for some other queries whose results differ from node to node.
    */
-  private static boolean needsOwnConnection(Plan plan, ActiveTransaction provisional) {
+  private static boolean isSystemQuery(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
         || (plan.isOfTheNode() && provisional.isConfinedToSnapshot());
   }
 
-  private ServerMessage runOnOwnConnection(
+  private ServerMessage runSystemQuery(
       Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction provisional = transaction.provisional();
     if (plan.joinsSystemTables()) {
       NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, provisional);
     }
-    ServerMessage.Executed executed =
-        query.run(
-            plan.statements().get(0), execute.maxRows(), provisional.resultBytesMax(), provisional);
+    ServerMessage.Executed executed = query.run(plan, execute.maxRows(), provisional);
     if (!plan.joinsSystemTables()) {
       return executed;
     }

@@ -150,6 +150,9 @@ public final class WritingTransactions {
             foreignKeys,
             limits(options).inFormat(database.replica().format()));
     ActiveTransaction provisional = database.transactions().begin(start);
+    if (latest != null) {
+      provisional.follow(latest.provisional());
+    }
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {

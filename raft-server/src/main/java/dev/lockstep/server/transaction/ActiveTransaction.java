@@ -66,6 +66,7 @@ public final class ActiveTransaction {
   private final WriterSession session;
   private final SequenceReservations numbers;
   private final StepExecutor executor;
+  private final RetryPriority priority;
   private final StepRouter router;
   private final EmptySavepoints savepoints;
   private final Committer committer;
@@ -123,7 +124,8 @@ public final class ActiveTransaction {
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
     this.numbers = new SequenceReservations(steps, session, longWork);
     this.executor = new StepExecutor(context, steps, locks, session, numbers);
-    this.router = new StepRouter(start, steps, locks, view, session, numbers, executor);
+    this.priority = new RetryPriority(state, locks, view, longWork);
+    this.router = new StepRouter(start, steps, locks, view, session, numbers, executor, priority);
     this.savepoints = new EmptySavepoints(steps);
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
   }
@@ -139,6 +141,11 @@ public final class ActiveTransaction {
     if (!inRequest) {
       steps.drop();
     }
+  }
+
+  /** Names the connection's previous transaction, of which this one may be a retry. */
+  public void follow(ActiveTransaction previous) {
+    priority.follow(previous.priority);
   }
 
   // ---- requests
@@ -324,6 +331,7 @@ public final class ActiveTransaction {
    */
   public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException, RowLockedException {
+    priority.noteWrite();
     LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
     StepResult result =
         step(
@@ -431,6 +439,21 @@ public final class ActiveTransaction {
   public void confineToSnapshot() {
     confinedToSnapshot = true;
     view.freeze();
+  }
+
+  /**
+   * Runs a query on the snapshot to which the transaction is {@linkplain #confineToSnapshot
+   * confined}.
+   */
+  public <T, E extends Exception> T onSnapshot(SnapshotQuery<T, E> query)
+      throws TransactionLostException, E {
+    try {
+      return view.read(query);
+    } catch (Interrupted e) {
+      state.check();
+      throw state.lose(
+          SqlState.SERIALIZATION_FAILURE, "cancelling the query ended the transaction's snapshot");
+    }
   }
 
   public boolean isConfinedToSnapshot() {

@@ -74,6 +74,11 @@ public final class BlockingBudget {
     spentNanos.addAndGet(nanos);
   }
 
+  /** Skips the interruptions, so that statements run until the budget is used up. */
+  void skipInterruptions() {
+    interruptions = INTERRUPTIONS_MAX;
+  }
+
   void interrupted() {
     interruptions = Math.min(interruptions + 1, INTERRUPTIONS_MAX);
   }

@@ -296,7 +296,7 @@ final class Committer {
    * that was not recorded. That case is reported as a missed dependency. Thread-safe.
    */
   void refused() {
-    locks.learnIfDeadlockVictim();
+    locks.noteConflict();
     AppliedChanges.Captured known = captured;
     if (known != null && context.applied.wasUndisturbed(known, context::knownRangesOf)) {
       session.missedDependency();

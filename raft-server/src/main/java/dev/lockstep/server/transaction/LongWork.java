@@ -56,6 +56,9 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
+  /** The processor time that a transaction with priority is expected to take, otherwise 0. */
+  private volatile long expectedNanos;
+
   // When the time spent blocking other writes was last deducted from the budget. This field and the
   // following ones are guarded by {@code this}.
   private long polledNanos;
@@ -81,6 +84,17 @@ final class LongWork implements WriterLock.Interruptible {
 
   BlockingBudget budget() {
     return budget;
+  }
+
+  /** Starts a transaction that is expected to take this long at the last stage. */
+  void prioritize(long nanos) {
+    expectedNanos = nanos;
+    budget.skipInterruptions();
+  }
+
+  /** Whether a transaction whose replay takes this long has reached the last stage. */
+  boolean deservesHold(long replayNanos) {
+    return budget.isStarved() && Math.max(replayNanos, expectedNanos) > BlockingBudget.SHORT_NANOS;
   }
 
   void noteMayHang() {
@@ -134,9 +148,10 @@ final class LongWork implements WriterLock.Interruptible {
     rested = true;
     idleSinceNanos = context.nanoTime.getAsLong();
     long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
+    long workNanos = Math.max(replayNanos, expectedNanos);
     idleNanosMax =
-        pauseNanos < replayNanos
-            ? Math.min(replayNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
+        pauseNanos < workNanos
+            ? Math.min(workNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
             : 0;
   }
 

@@ -27,4 +27,9 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
         && !large.sink().hasRefused()
         && !(ifFailing && result instanceof CommandResult.Executed);
   }
+
+  /** Returns the text of the first statement. */
+  String sql() {
+    return statements().get(0).call().sql();
+  }
 }

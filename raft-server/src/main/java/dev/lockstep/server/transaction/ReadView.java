@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
@@ -57,6 +58,11 @@ final class ReadView {
   /** Whether the transaction stays on its current snapshot and takes no more read locks. */
   private volatile boolean frozen;
 
+  private long queryNanos;
+
+  /** The processor time spent on rerunning queries. */
+  private long rerunNanos;
+
   /** The memory budget of the queries. */
   QueryMemory room = QueryMemory.UNCOUNTED;
 
@@ -80,12 +86,12 @@ final class ReadView {
   void freeze() {
     if (!frozen) {
       frozen = true;
-      locks.releaseReads();
+      locks.releaseRevocable();
     }
   }
 
-  private interface Work<T> {
-    T run() throws SQLException, TransactionLostException, LockWaitException;
+  private interface Work<T, E extends Exception> {
+    T run() throws SQLException, TransactionLostException, E;
   }
 
   /**
@@ -106,6 +112,18 @@ final class ReadView {
         });
   }
 
+  /** Runs a query that is not recorded as a step. The view must be {@linkplain #freeze frozen}. */
+  <T, E extends Exception> T read(SnapshotQuery<T, E> query)
+      throws TransactionLostException, E, Interrupted {
+    return this.<T, E>work(
+        () -> {
+          if (snapshot == null && !move()) {
+            throw state.lose(locks.conflict());
+          }
+          return query.run(snapshot.connection());
+        });
+  }
+
   /**
    * Takes a query's read locks, advances the snapshot if it is stale, and returns the key ranges
    * that the query reads. Returns null if the query must run on the write connection instead.
@@ -117,8 +135,8 @@ final class ReadView {
     // only locks keep the rows already read from changing.
     boolean locking =
         !steps.onlyPlainReads()
-            || (!frozen
-                && (!steps.onlySelects()
+            || (!staysOnSnapshot(step)
+                && (!onlySelects(step)
                     || locks.profile().takesLocks()
                     || context.readers.areExhausted()));
     if (locking && steps.hasEmptySavepoints()) {
@@ -126,7 +144,7 @@ final class ReadView {
       // then, it could deadlock with a holder that waits for these rows.
       locks.lockWriter(true);
     }
-    int shape = locking ? ContentionPolicy.shapeOf(step.statements().get(0).call().sql()) : 0;
+    int shape = locking ? ContentionPolicy.shapeOf(step.sql()) : 0;
     boolean resolves = locking && step.ranges().needsLookups();
     if (locking && !resolves) {
       locks.lockReads(shape, unresolved);
@@ -148,8 +166,27 @@ final class ReadView {
       if (!move()) {
         return null;
       }
-      locking = !steps.onlyPlainReads() || !frozen;
+      locking = !staysOnSnapshot(step);
     }
+  }
+
+  /** Whether the transaction has run nothing but SELECTs, and this step is one too. */
+  private boolean onlySelects(NewStep step) {
+    return steps.onlySelects() && Iterables.all(step.statements(), StepRanges::isSelect);
+  }
+
+  /** Whether a query runs on the current snapshot, and without locks. */
+  private boolean staysOnSnapshot(NewStep step) {
+    return steps.onlyPlainReads() && (frozen || isTooSlowToMove(onlySelects(step)));
+  }
+
+  /**
+   * Whether rerunning a reader's queries on newer snapshots would cost too much. Statements other
+   * than SELECT often precede a write, which needs the latest rows, so then only actual reruns
+   * count.
+   */
+  private boolean isTooSlowToMove(boolean onlySelects) {
+    return (onlySelects ? steps.processorNanos() : rerunNanos) > BlockingBudget.SHORT_NANOS;
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
@@ -198,6 +235,7 @@ final class ReadView {
   private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
     ScriptContext script = scriptAt(step.firstStatement);
+    long began = ProcessorTime.coarseNanos();
     StepResult now =
         reader.run(
             step.step.statements(),
@@ -205,6 +243,7 @@ final class ReadView {
             TransactionLimits.RESULT_BYTES_MAX,
             RowSink.NOWHERE,
             room);
+    rerunNanos += ProcessorTime.coarseNanos() - began;
     boolean same = now.seen().equals(step.step.seen());
     step.ranAt = same ? reader.index() : step.ranAt;
     return same;
@@ -219,7 +258,7 @@ final class ReadView {
   private StepResult runOnSnapshot(NewStep step, List<KeyRange> reads) throws SQLException {
     context.counters.count(Event.READER_STEP);
     if (step.cost().loops() != Loops.NONE) {
-      locks.setScanning();
+      locks.setScanning(!steps.onlySelects());
     }
     long began = ProcessorTime.coarseNanos();
     ScriptContext script;
@@ -242,14 +281,11 @@ final class ReadView {
         new ExecutedStep(
             new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
     taken.ranAt = snapshot.index();
-    steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.coarseNanos() - began);
-    if (steps.onlyPlainReads()
-        && steps.onlySelects()
-        && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      // The transaction has only read, and its queries are slow. Keep it on this snapshot without
-      // locks: rerunning the queries on a newer snapshot would be costly, and locks would block
-      // writers.
-      freeze();
+    long nanos = ProcessorTime.coarseNanos() - began;
+    steps.add(taken, step.bytes(), script.statementsRun(), nanos);
+    queryNanos += nanos;
+    if (staysOnSnapshot(step)) {
+      locks.releaseRevocable();
     }
     return result;
   }
@@ -267,7 +303,7 @@ final class ReadView {
    * @param fresh whether Raft's ReadIndex protocol confirmed that the transaction's snapshots were
    *     up to date; if not, a new snapshot is taken for the check
    */
-  void certify(boolean fresh) throws TransactionLostException, LockWaitException, Interrupted {
+  void certify(boolean fresh) throws TransactionLostException, Interrupted {
     if (fresh && steps.ranOnSameSnapshot()) {
       return;
     }
@@ -288,7 +324,8 @@ final class ReadView {
         });
   }
 
-  private <T> T work(Work<T> work) throws TransactionLostException, LockWaitException, Interrupted {
+  private <T, E extends Exception> T work(Work<T, E> work)
+      throws TransactionLostException, E, Interrupted {
     synchronized (this) {
       if (state.isCancelledOrEnded()) {
         throw new Interrupted();
@@ -325,6 +362,7 @@ final class ReadView {
     // A transaction that has read without locks would probably get a conflict on a newer snapshot.
     return context.readers.areExhausted()
         && !frozen
+        && !isTooSlowToMove(steps.onlySelects())
         && !(steps.dataSteps() > 1 && steps.ranOnSameSnapshot());
   }
 
@@ -349,6 +387,11 @@ final class ReadView {
       candidate = former;
     }
     setCandidate(null);
+  }
+
+  /** Returns the processor time of the queries that ran on snapshots, not counting reruns. */
+  long queryNanos() {
+    return queryNanos;
   }
 
   boolean isFrozen() {

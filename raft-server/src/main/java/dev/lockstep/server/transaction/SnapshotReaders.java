@@ -51,7 +51,7 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   void giveBack(SnapshotReader reader) {
-    end(reader, reader.unpin());
+    end(reader, !reader.connection().showsSystem() && reader.unpin());
   }
 
   private void end(SnapshotReader reader, boolean reusable) {

@@ -135,7 +135,7 @@ final class StepExecutor {
       locks.lockWrite(reads, changes, observed);
     } else {
       reads = ranges.needsLookups() && !session.isLong() ? ranges.reads(session.writer()) : reads;
-      locks.lockReads(ContentionPolicy.shapeOf(step.statements().get(0).call().sql()), reads);
+      locks.lockReads(ContentionPolicy.shapeOf(step.sql()), reads);
       locks.lockWrite(List.of(), List.of(), observed);
     }
     Run run = execute(step, ranges, concat(reads, observed));

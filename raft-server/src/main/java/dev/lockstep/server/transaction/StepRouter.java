@@ -21,6 +21,7 @@ final class StepRouter {
   private final WriterSession session;
   private final SequenceReservations numbers;
   private final StepExecutor executor;
+  private final RetryPriority priority;
 
   StepRouter(
       TransactionStart start,
@@ -29,7 +30,8 @@ final class StepRouter {
       ReadView view,
       WriterSession session,
       SequenceReservations numbers,
-      StepExecutor executor) {
+      StepExecutor executor,
+      RetryPriority priority) {
     this.start = start;
     this.steps = steps;
     this.locks = locks;
@@ -37,11 +39,12 @@ final class StepRouter {
     this.session = session;
     this.numbers = numbers;
     this.executor = executor;
+    this.priority = priority;
   }
 
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
   StepResult run(NewStep step) throws TransactionLostException, LockWaitException, Interrupted {
-    if (StepRanges.arePlainQueries(step.statements()) && (steps.onlyPlainReads() || isShort())) {
+    if (StepRanges.arePlainQueries(step.statements()) && mayUseSnapshot()) {
       List<KeyRange> reads = step.ranges().reads();
       StepResult result =
           steps.neededBy(reads, steps.count(), Set.of()).isEmpty() ? view.run(step, reads) : null;
@@ -52,6 +55,10 @@ final class StepRouter {
     return onWriter(step, () -> executor.run(step));
   }
 
+  private boolean mayUseSnapshot() {
+    return steps.onlyPlainReads() ? view.isFrozen() || !priority.claim() : isShort();
+  }
+
   /**
    * Reclassifies the transaction as long if necessary, and returns whether it is still short. The
    * difference matters after another thread has rolled back this transaction's work on the shared
@@ -60,7 +67,8 @@ final class StepRouter {
    */
   private boolean isShort() {
     session.becomeLongIfCostly();
-    if (numbers.takesAnyAsRow()
+    if (priority.claim()
+        || numbers.takesAnyAsRow()
         || steps.hasEmptySavepoints()
         || !start.foreignKeys()
         || locks.profile().needsFullReplay()
@@ -73,6 +81,9 @@ final class StepRouter {
   /** Runs the work of a step on the write connection. */
   <T> T onWriter(NewStep step, WriterSession.Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
+    if (step.ranges().writes()) {
+      priority.noteWrite();
+    }
     if (isShort() && step.ranges().hasHiddenEffects()) {
       session.becomeLong();
     }

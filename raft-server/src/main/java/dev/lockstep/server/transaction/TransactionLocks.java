@@ -58,6 +58,7 @@ final class TransactionLocks {
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
   private volatile boolean wrote;
+  private volatile boolean hadConflict;
   private boolean left;
   private Slot slot;
   private boolean admitted;
@@ -337,6 +338,11 @@ final class TransactionLocks {
         owner, mode -> mode != LockMode.COMMIT && mode != LockMode.WRITER && !mode.isPinned());
   }
 
+  /** Releases the locks of a transaction that has only read and no longer expects to write. */
+  void releaseRevocable() {
+    manager.release(owner, mode -> !mode.isPinned());
+  }
+
   private void acquire(List<Lock> wanted) throws LockWaitException {
     if (optimistic || wanted.isEmpty()) {
       return;
@@ -374,9 +380,11 @@ final class TransactionLocks {
   /**
    * Called before a query that may run for a long time. Marks the transaction as idle, so that
    * others can revoke its locks instead of waiting for the query to end.
+   *
+   * @param expectsWrite whether to be as patient as with a transaction that has written
    */
-  void setScanning() {
-    owner.setIdle(context.nanoTime.getAsLong(), () -> wrote && isRecurring());
+  void setScanning(boolean expectsWrite) {
+    owner.setIdle(context.nanoTime.getAsLong(), () -> (wrote || expectsWrite) && isRecurring());
   }
 
   private boolean isRecurring() {
@@ -396,22 +404,27 @@ final class TransactionLocks {
    */
   TransactionLostException conflict() {
     context.counters.count(Event.LOST);
-    learnIfDeadlockVictim();
+    noteConflict();
     return new TransactionLostException(
         SqlState.SERIALIZATION_FAILURE,
         "could not serialize access: what the transaction read has changed");
   }
 
   /**
-   * Checks whether this aborted transaction lost its locks in a deadlock. If so, tells admission
-   * control, which may then let fewer similar transactions run at once. Thread-safe.
+   * Records that a conflict has aborted the transaction. If it lost its locks in a deadlock, tells
+   * admission control, which may then let fewer similar transactions run at once. Thread-safe.
    */
-  void learnIfDeadlockVictim() {
+  void noteConflict() {
+    hadConflict = true;
     LockOwner winner = owner.yieldedTo();
     if (winner != null) {
       context.counters.count(Event.LOST_DEADLOCK);
       context.policy.lostDeadlock(profile, (Profile) winner.tag());
     }
+  }
+
+  boolean hadConflict() {
+    return hadConflict;
   }
 
   /** Releases all locks. Called once, by any thread. */

@@ -191,10 +191,7 @@ final class WriterSession {
     try {
       boolean triedHold = false;
       while (true) {
-        if (!triedHold
-            && longWork.budget().isStarved()
-            && replayNanos > BlockingBudget.SHORT_NANOS
-            && !holdsAllSteps()) {
+        if (!triedHold && longWork.deservesHold(replayNanos) && !holdsAllSteps()) {
           triedHold = true;
           holdLog(statements);
         }

@@ -113,6 +113,25 @@ final class OnlyReadingTest extends TransactionFixture {
   }
 
   @Test
+  void pragmaSeesTheLatestValueAlthoughItsProfileNeverWrote() throws Exception {
+    for (int i = 0; i < 300; i++) {
+      begin(alice, "SELECT 1").commit();
+    }
+    TestTransaction transaction = begin(alice, "SELECT 1");
+    given("PRAGMA user_version = 7");
+    run(transaction, "PRAGMA user_version");
+    assertThat(rowsOf(transaction.answer())).containsExactly("7");
+  }
+
+  @Test
+  void readerThatCannotWriteAnyMoreReleasesTheWriter() throws Exception {
+    TestTransaction reader = begin(alice, "SAVEPOINT a", READ);
+    given(INCREMENT);
+    reader.step(READ);
+    assertThat(begin(bob).send(INCREMENT).waits()).isFalse();
+  }
+
+  @Test
   void missingTableMustStillBeMissingAtAWrite() throws Exception {
     TestTransaction transaction = begin(alice);
     run(transaction, "EXPLAIN SELECT * FROM absent");

@@ -184,6 +184,13 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     }
   }
 
+  /** Makes the next {@link #showSystem} fill its tables anew. */
+  public void expireSystem() {
+    if (system != null) {
+      system.expire();
+    }
+  }
+
   /** Whether the {@code lockstep} schema is attached to this reader. */
   public boolean showsSystem() {
     return system != null;

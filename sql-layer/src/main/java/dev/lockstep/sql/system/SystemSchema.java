@@ -47,10 +47,18 @@ public final class SystemSchema {
     return new SystemSchema(connection);
   }
 
+  /** Makes {@link #fill} read each table anew. */
+  public void expire() {
+    filled.clear();
+  }
+
   /** Fills a system table unless it is already filled. */
   public void fill(SystemTable table, SystemContent content) throws SQLException {
     if (!filled.add(table)) {
       return;
+    }
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("DELETE FROM " + SystemTable.SCHEMA + "." + table.sqlName());
     }
     try (PreparedStatement insertion = connection.prepareStatement(table.insertion())) {
       content.read(

@@ -157,6 +157,31 @@ final class NodeValuesIT {
     assertThat(first("SELECT balance FROM account")).isEqualTo(111);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT balance FROM account", SYSTEM_JOIN})
+  void joinWithASystemTableReadsTheSnapshot(String firstQuery) throws SQLException {
+    assertThat(first(firstQuery)).isEqualTo(100);
+    asAnother(WRITE);
+    assertThat(first(SYSTEM_JOIN)).isEqualTo(100);
+    assertThat(first("SELECT balance FROM account")).isEqualTo(100);
+    connection.commit();
+    assertThat(first(SYSTEM_JOIN)).isEqualTo(110);
+  }
+
+  @Test
+  void joinedSystemTableStaysCurrent() throws SQLException {
+    String writers =
+        "SELECT count(*) FROM account, lockstep.transactions WHERE mode = 'optimistic'";
+    assertThat(first(writers)).isEqualTo(0);
+    try (Connection other =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?transactionMode=optimistic")) {
+      other.setAutoCommit(false);
+      first(other, WRITE);
+      assertThat(first(writers)).isEqualTo(1);
+      assertThat(first(writers)).isEqualTo(1);
+    }
+  }
+
   @Test
   void theNextLeaderRefusesTheWriteToo() throws Exception {
     first(SYSTEM_JOIN);

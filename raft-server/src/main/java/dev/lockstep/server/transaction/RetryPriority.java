@@ -1,0 +1,65 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.lock.ContentionPolicy.Profile;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps a transaction that writes after slow queries from starving. Nothing protects the rows of
+ * slow queries on a snapshot, so beside steady writes every attempt could get 40001. The retry
+ * therefore runs on the write connection and holds the log from its first statement.
+ *
+ * <p>The retry is the connection's next transaction, if it begins soon and with the same SQL.
+ * Confined to the threads that run the connection's requests.
+ */
+final class RetryPriority {
+  private final TransactionState state;
+  private final TransactionLocks locks;
+  private final ReadView view;
+  private final LongWork longWork;
+  private boolean triedToWrite;
+
+  /** The profile of the previous transaction if that one starved, otherwise null. */
+  private Profile starved;
+
+  /** The processor time of the starved transaction's queries. */
+  private long starvedNanos;
+
+  RetryPriority(TransactionState state, TransactionLocks locks, ReadView view, LongWork longWork) {
+    this.state = state;
+    this.locks = locks;
+    this.view = view;
+    this.longWork = longWork;
+  }
+
+  /** Learns how the connection's previous transaction ended. Call before the first statement. */
+  void follow(RetryPriority previous) {
+    long nanos = previous.isRetry() ? previous.starvedNanos : previous.view.queryNanos();
+    // A retry that would use up its blocking budget is better off without priority.
+    boolean fitsBudget =
+        TimeUnit.NANOSECONDS.toMillis(state.beganNanos() - previous.state.beganNanos())
+            < previous.longWork.budget().millis() / 2;
+    if (previous.triedToWrite
+        && previous.locks.hadConflict()
+        && nanos > BlockingBudget.SHORT_NANOS
+        && fitsBudget) {
+      starved = previous.locks.profile();
+      starvedNanos = nanos;
+    }
+  }
+
+  void noteWrite() {
+    triedToWrite = true;
+  }
+
+  /** Gives the transaction priority if it is such a retry, and returns whether it is. */
+  boolean claim() {
+    if (isRetry()) {
+      longWork.prioritize(starvedNanos);
+    }
+    return isRetry();
+  }
+
+  private boolean isRetry() {
+    return starved != null && starved == locks.profile();
+  }
+}
