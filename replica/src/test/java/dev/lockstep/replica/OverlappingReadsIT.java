@@ -21,12 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes and replicas reset their WAL although some transaction is always reading. */
 final class OverlappingReadsIT extends ShopFixture {
   private static final int READERS = 8;
+  private static final String PRICES = "SELECT cents FROM price";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final List<FutureTask<Void>> readers = new ArrayList<>();
@@ -47,26 +46,24 @@ final class OverlappingReadsIT extends ShopFixture {
     }
   }
 
-  @ParameterizedTest(name = "read-only: {0}")
-  @ValueSource(booleans = {true, false})
-  void nodeResetsItsWal(boolean readOnly) throws Exception {
+  @Test
+  void nodeResetsItsWal() throws Exception {
     String id = cluster.awaitLeader(PATIENCE);
     for (int i = 0; i < READERS; i++) {
-      keepReading(connect(plainUrl(), "transactionMode", "optimistic"), readOnly);
+      keepReading(connect(plainUrl()));
     }
     Path wal = Path.of(cluster.stateFile(id) + "-wal");
     int salt = saltOf(wal);
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 450; i++) {
       write("orders SET note", 250_000);
     }
     writeUntilReset(wal, salt, "orders SET note", 1);
-    assertThat(cluster.status(id).values()).containsKey("readers.gaps");
   }
 
   @Test
   void replicaResetsItsWal() throws Exception {
     for (int i = 0; i < READERS; i++) {
-      keepReading(readyReplica(), true);
+      keepReading(readyReplica());
     }
     Path wal;
     try (Stream<Path> files = Files.walk(directory)) {
@@ -101,18 +98,19 @@ final class OverlappingReadsIT extends ShopFixture {
     }
   }
 
-  private void keepReading(Connection connection, boolean readOnly) {
+  private void keepReading(Connection connection) throws SQLException {
+    connection.setReadOnly(true);
+    connection.setAutoCommit(false);
+    execute(connection, PRICES);
     long holdMillis = 50 + 7L * readers.size();
     FutureTask<Void> reader =
         new FutureTask<>(
             () -> {
               try (connection) {
-                connection.setReadOnly(readOnly);
-                connection.setAutoCommit(false);
-                do {
+                while (!stop.await(holdMillis, TimeUnit.MILLISECONDS)) {
                   connection.commit();
-                  execute(connection, "SELECT cents FROM price");
-                } while (!stop.await(holdMillis, TimeUnit.MILLISECONDS));
+                  execute(connection, PRICES);
+                }
               }
               return null;
             });

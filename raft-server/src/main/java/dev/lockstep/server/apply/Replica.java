@@ -441,9 +441,9 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.checkpoints().isWalLong();
   }
 
-  /** Returns whether the WAL has grown far beyond the size at which it needed a reset. */
-  public boolean isWalOversized() {
-    return writer.checkpoints().isWalOversized();
+  /** Returns whether the WAL needs a reset that reader gaps have not achieved. */
+  public boolean isResetOverdue() {
+    return writer.checkpoints().isResetOverdue();
   }
 
   public ReaderGaps readerGaps() {

@@ -79,6 +79,7 @@ public final class ContentionPolicy {
     private volatile boolean wrote;
     private volatile boolean recurring;
     private volatile boolean needsFullReplay;
+    private volatile boolean needsSnapshot;
     private final DeadlockForecast forecast = new DeadlockForecast();
     private final AdmissionGate gate;
     private int open;
@@ -134,6 +135,18 @@ public final class ContentionPolicy {
 
     public void requireFullReplay() {
       needsFullReplay = true;
+    }
+
+    /**
+     * Whether rows have changed under one of the profile's transactions while it had only read.
+     * Such readers commit only if they keep their snapshot.
+     */
+    public boolean needsSnapshot() {
+      return needsSnapshot;
+    }
+
+    public void requireSnapshot() {
+      needsSnapshot = true;
     }
   }
 
@@ -205,6 +218,14 @@ public final class ContentionPolicy {
     }
     profile.open++;
     return profile;
+  }
+
+  /**
+   * Whether the profile of this first SQL {@linkplain Profile#needsSnapshot needs its snapshot}.
+   */
+  public synchronized boolean needsSnapshot(String sql) {
+    Profile profile = profiles.get(shapeOf(sql));
+    return profile != null && profile.needsSnapshot;
   }
 
   /**

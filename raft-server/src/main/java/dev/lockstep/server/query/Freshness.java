@@ -100,23 +100,29 @@ public final class Freshness {
   /**
    * Waits until a transaction may take its first snapshot, which must include all earlier commits.
    * Returns whether it had to wait.
+   *
+   * @param keepsSnapshot whether the transaction would keep the WAL from being reset
    */
-  public boolean awaitSnapshot(Request request) throws RefusedException {
+  public boolean awaitSnapshot(Request request, BooleanSupplier keepsSnapshot)
+      throws RefusedException {
     long before = database.replica().appliedIndex();
     boolean wasBehind = awaitCommitted(request) > before;
-    return awaitReaderGap(request, false) || wasBehind;
+    if (database.replica().readerGaps().isInGap() && keepsSnapshot.getAsBoolean()) {
+      awaitReaderGap(request, false);
+      return true;
+    }
+    return wasBehind;
   }
 
-  /** Delays a new snapshot while the WAL is being reset. Returns whether it had to wait. */
-  private boolean awaitReaderGap(Request request, boolean isLookup) throws RefusedException {
+  /** Delays a new snapshot while the WAL is being reset. */
+  private void awaitReaderGap(Request request, boolean isLookup) throws RefusedException {
     ReaderGaps gaps = database.replica().readerGaps();
     if (!gaps.isInGap()) {
-      return false;
+      return;
     }
     CompletableFuture<Void> end = gaps.end();
     request.await(
         isLookup ? end.completeOnTimeout(null, LOOKUP_DELAY_MILLIS, TimeUnit.MILLISECONDS) : end);
-    return true;
   }
 
   /**

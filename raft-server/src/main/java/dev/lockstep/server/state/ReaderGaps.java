@@ -4,6 +4,7 @@ import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -22,8 +23,8 @@ public final class ReaderGaps {
   /** After a gap, reads run undisturbed for this many times its length. */
   private static final int REST_FACTOR = 19;
 
-  /** The time that a gap allows for the last checkpoint, after the reads have finished. */
-  private static final long CHECKPOINT_MILLIS = 100;
+  /** Each failed gap in a row doubles the rest, up to this many times. */
+  private static final int DOUBLINGS_MAX = 4;
 
   private static final long POLL_MILLIS = 5;
 
@@ -31,6 +32,9 @@ public final class ReaderGaps {
   private final AtomicLong count = new AtomicLong();
   private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
   private volatile long dueNanos;
+
+  /** The gaps that have timed out since the WAL was last reset. */
+  private final AtomicInteger failures = new AtomicInteger();
 
   /** The WAL, as the checkpoint thread sees it. */
   interface Wal {
@@ -66,6 +70,18 @@ public final class ReaderGaps {
     return count.get();
   }
 
+  /**
+   * Whether a gap has timed out since the WAL was last reset. That happens if transactions cannot
+   * end before a read on a second connection.
+   */
+  boolean hasFailed() {
+    return failures.get() > 0;
+  }
+
+  void noteReset() {
+    failures.set(0);
+  }
+
   /** Whether the rest after the last attempt is over. */
   boolean isDue() {
     return nanoTime.getAsLong() - dueNanos >= 0;
@@ -73,7 +89,6 @@ public final class ReaderGaps {
 
   /** Makes a gap if the running reads are short, and blocks until it ends. For one thread only. */
   void attempt(Wal wal) throws SQLException {
-    long began = nanoTime.getAsLong();
     boolean readsAreShort;
     try {
       readsAreShort = outlastReads(wal);
@@ -81,7 +96,7 @@ public final class ReaderGaps {
       restFor(MILLIS_MAX);
     }
     if (readsAreShort) {
-      holdBackReads(wal, Math.min(2 * millisSince(began) + CHECKPOINT_MILLIS, MILLIS_MAX));
+      holdBackReads(wal);
     }
   }
 
@@ -101,14 +116,14 @@ public final class ReaderGaps {
     return true;
   }
 
-  private void holdBackReads(Wal wal, long millis) throws SQLException {
+  private void holdBackReads(Wal wal) throws SQLException {
     long began = nanoTime.getAsLong();
     count.incrementAndGet();
     // The timeout releases the reads even if this thread is stuck on a slow disk.
-    end = new CompletableFuture<Void>().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+    end = new CompletableFuture<Void>().completeOnTimeout(null, MILLIS_MAX, TimeUnit.MILLISECONDS);
     try {
       long pages = wal.pages();
-      while (millisSince(began) < millis && wal.pause(POLL_MILLIS)) {
+      while (millisSince(began) < MILLIS_MAX && wal.pause(POLL_MILLIS)) {
         // Under steady commits only the apply thread can catch up with the WAL. But commits may
         // also stop, because their clients wait to read.
         boolean quiet = wal.pages() == pages;
@@ -119,7 +134,11 @@ public final class ReaderGaps {
       }
     } finally {
       end.complete(null);
-      restFor(REST_FACTOR * Math.min(millisSince(began), millis));
+      long millis = Math.min(millisSince(began), MILLIS_MAX);
+      restFor((REST_FACTOR * millis) << Math.min(failures.get(), DOUBLINGS_MAX));
+      if (millis == MILLIS_MAX) {
+        failures.incrementAndGet();
+      }
     }
   }
 

@@ -40,7 +40,10 @@ public final class WalCheckpoints implements AutoCloseable {
   /** The size above which the WAL should be reset: 64 MiB. */
   private static final int LONG_PAGES = 16_384;
 
-  /** The size that the WAL exceeds only beside long reads or writes: 512 MiB. */
+  /** The size above which a reset is worth a reader gap: 96 MiB. */
+  private static final int STARVED_PAGES = 24_576;
+
+  /** The size above which reader gaps are evidently not enough: 512 MiB. */
   private static final int OVERSIZED_PAGES = 131_072;
 
   /** The size to which a larger WAL file is truncated after a reset. */
@@ -96,9 +99,9 @@ public final class WalCheckpoints implements AutoCloseable {
     return latest.walPages() > LONG_PAGES;
   }
 
-  /** Returns whether the WAL has grown far beyond the size at which it needed a reset. */
-  public boolean isWalOversized() {
-    return latest.walPages() > OVERSIZED_PAGES;
+  /** Returns whether the WAL needs a reset that reader gaps have not achieved. */
+  public boolean isResetOverdue() {
+    return latest.walPages() > OVERSIZED_PAGES || (isWalLong() && gaps.hasFailed());
   }
 
   public ReaderGaps gaps() {
@@ -118,8 +121,11 @@ public final class WalCheckpoints implements AutoCloseable {
       return;
     }
     Progress progress = SqliteCheckpoint.progress(connection.writer());
-    starved = isWalLong() && progress.walPages() > latest.walPages();
+    starved = isWalLong() && progress.walPages() > Math.max(latest.walPages(), STARVED_PAGES);
     latest = progress;
+    if (!isWalLong()) {
+      gaps.noteReset();
+    }
     long left = progress.pagesLeft();
     boolean finishes = isWalLong() && left > 0 && left <= LAST_PAGES;
     if (finishes) {

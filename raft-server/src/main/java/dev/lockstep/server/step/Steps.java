@@ -234,7 +234,7 @@ public final class Steps {
     provisional.refresh(
         step,
         () -> {
-          boolean waited = freshness.awaitSnapshot(request);
+          boolean waited = freshness.awaitSnapshot(request, () -> provisional.needsSnapshot(step));
           request.enter(interrupt);
           return waited;
         });

@@ -236,6 +236,13 @@ public final class ActiveTransaction {
     }
   }
 
+  /**
+   * Whether a transaction that begins with this request keeps its snapshot while the WAL is long.
+   */
+  public boolean needsSnapshot(List<StatementCommand> firstStep) {
+    return context.policy.needsSnapshot(firstStep.get(0).call().sql());
+  }
+
   /** Records the estimated cost of the statements that the transaction will run next. */
   public void expect(StepCost next) {
     cost = next;

@@ -136,9 +136,7 @@ final class ReadView {
     boolean locking =
         !steps.onlyPlainReads()
             || (!staysOnSnapshot(step)
-                && (!onlySelects(step)
-                    || locks.profile().takesLocks()
-                    || context.readers.areExhausted()));
+                && (!onlySelects(step) || locks.profile().takesLocks() || lacksRoom()));
     if (locking && steps.hasEmptySavepoints()) {
       // The first write will make the transaction long. If it asked for the write connection only
       // then, it could deadlock with a holder that waits for these rows.
@@ -245,6 +243,9 @@ final class ReadView {
             room);
     rerunNanos += ProcessorTime.coarseNanos() - began;
     boolean same = now.seen().equals(step.step.seen());
+    if (!same && steps.onlyPlainReads()) {
+      locks.profile().requireSnapshot();
+    }
     step.ranAt = same ? reader.index() : step.ranAt;
     return same;
   }
@@ -360,10 +361,18 @@ final class ReadView {
       return context.readers.areScarce();
     }
     // A transaction that has read without locks would probably get a conflict on a newer snapshot.
-    return context.readers.areExhausted()
-        && !frozen
+    return !frozen
+        && lacksRoom()
         && !isTooSlowToMove(steps.onlySelects())
         && !(steps.dataSteps() > 1 && steps.ranOnSameSnapshot());
+  }
+
+  /** Whether the node has no room for the snapshot of a reader like this one. */
+  private boolean lacksRoom() {
+    return context.readers.areScarce()
+        && (context.readers.areExhausted()
+            || locks.profile() == null
+            || !locks.profile().needsSnapshot());
   }
 
   private void setCandidate(SnapshotReader reader) {

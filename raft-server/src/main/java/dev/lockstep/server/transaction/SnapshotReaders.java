@@ -57,7 +57,7 @@ final class SnapshotReaders implements AutoCloseable {
   private void end(SnapshotReader reader, boolean reusable) {
     synchronized (this) {
       lent--;
-      if (reusable && !closed && unused.size() < PINS_MAX) {
+      if (reusable && !closed && unused.size() < PINS_MAX / 2) {
         reader.unusedSinceNanos = System.nanoTime();
         unused.push(reader);
         return;
@@ -69,19 +69,16 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   /**
-   * Whether transactions that have written or are idle should release their snapshots. True if too
-   * many snapshots are open, or if they keep SQLite from resetting a long write-ahead log.
+   * Whether transactions should release their snapshots. True if many snapshots are open, or if
+   * they keep SQLite from resetting a long write-ahead log.
    */
   boolean areScarce() {
-    return lent > PINS_MAX || replica.isWalLong();
+    return lent > PINS_MAX / 2 || replica.isWalLong();
   }
 
-  /**
-   * Whether even new transactions that only read must do without a snapshot between their requests,
-   * which exposes them to serialization failures.
-   */
+  /** Whether even readers of changing rows must release their snapshots. */
   boolean areExhausted() {
-    return lent > PINS_MAX || replica.isWalOversized();
+    return lent > PINS_MAX || replica.isResetOverdue();
   }
 
   /** Closes the pooled connections that have not been used for a while. */

@@ -38,8 +38,8 @@ final class TransactionCounters {
 
   /**
    * The label that monitoring shows while a transaction waits for this node to apply all committed
-   * log entries (a Raft read index). Only this label and {@link #LOG_HOLD} describe waits that are
-   * not for a lock.
+   * log entries (a Raft read index), or for the end of a reader gap. Only this label and {@link
+   * #LOG_HOLD} describe waits that are not for a lock.
    */
   static final String READ_INDEX = "snapshot";
 

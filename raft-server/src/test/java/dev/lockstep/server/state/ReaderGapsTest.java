@@ -71,15 +71,26 @@ final class ReaderGapsTest {
   }
 
   @Test
-  void gapEndsAlthoughItsCheckpointsStayBusy() throws SQLException {
-    gaps.attempt(
-        new SimulatedWal(900) {
+  void gapsThatTimeOutBecomeRarerUntilAReset() throws SQLException {
+    ReaderGaps.Wal stuckInGaps =
+        new SimulatedWal(0) {
           @Override
           public Progress checkpoint() throws SQLException {
             return gapMillis > 0 ? new Progress(-1, -1) : super.checkpoint();
           }
-        });
-    assertThat(gapMillis).isEqualTo(ReaderGaps.MILLIS_MAX);
+        };
+    for (long restMillis : new long[] {19_000, 38_000}) {
+      gapMillis = 0;
+      gaps.attempt(stuckInGaps);
+      assertThat(gapMillis).isEqualTo(ReaderGaps.MILLIS_MAX);
+      assertThat(gaps.hasFailed()).isTrue();
+      now += restMillis - 1;
+      assertThat(gaps.isDue()).isFalse();
+      now++;
+      assertThat(gaps.isDue()).isTrue();
+    }
+    gaps.noteReset();
+    assertThat(gaps.hasFailed()).isFalse();
   }
 
   @Test

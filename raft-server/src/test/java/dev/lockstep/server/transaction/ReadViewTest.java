@@ -67,8 +67,16 @@ final class ReadViewTest extends TransactionFixture {
     assertThat(reader.commit()).isFalse();
   }
 
+  private void changeRowsUnderAReader() throws Exception {
+    TestTransaction reader = begin(alice, balance(3));
+    given("UPDATE account SET balance = 0 WHERE id = 3");
+    reader.step(balance(3));
+    reader.commit();
+  }
+
   @Test
   void readerKeepsItsSnapshotWhileTheWalIsLong() throws Exception {
+    changeRowsUnderAReader();
     beginOptimistic(bob, "SELECT 1");
     given("INSERT INTO token DEFAULT VALUES");
     for (int i = 0; !cluster.leader.replica.isWalLong(); i++) {
@@ -82,9 +90,10 @@ final class ReadViewTest extends TransactionFixture {
   }
 
   @Test
-  void hundredReadersKeepTheirSnapshots() throws Exception {
+  void hundredthReaderOfChangingRowsKeepsItsSnapshot() throws Exception {
+    changeRowsUnderAReader();
     for (int i = 0; i < 99; i++) {
-      beginOptimistic(carol, "SELECT 1");
+      beginOptimistic(carol, "SELECT 1", "SELECT 2");
     }
     TestTransaction reader = begin(alice, balance(1));
     given(TRANSFER);
