@@ -30,7 +30,6 @@ final class OverlappingReadsIT extends ShopFixture {
 
   private final List<FutureTask<Void>> readers = new ArrayList<>();
   private CountDownLatch stop;
-  private int writes;
 
   @BeforeEach
   void prepareReaders() {
@@ -55,39 +54,38 @@ final class OverlappingReadsIT extends ShopFixture {
     Path wal = Path.of(cluster.stateFile(id) + "-wal");
     int salt = saltOf(wal);
     for (int i = 0; i < 450; i++) {
-      write("orders SET note", 250_000);
+      insert("orders", 250_000);
     }
-    writeUntilReset(wal, salt, "orders SET note", 1);
+    writeUntilReset(wal, salt, "orders", 1);
   }
 
   @Test
   void replicaResetsItsWal() throws Exception {
     for (int i = 0; i < READERS; i++) {
-      keepReading(readyReplica());
+      keepReading(readyReplica("readConsistency", "bounded"));
     }
     Path wal;
     try (Stream<Path> files = Files.walk(directory)) {
       wal = files.filter(file -> file.toString().endsWith("-wal")).findAny().orElseThrow();
     }
-    writeUntilReset(wal, saltOf(wal), "product SET name", 250_000);
+    writeUntilReset(wal, saltOf(wal), "product", 250_000);
   }
 
-  private void writeUntilReset(Path wal, int salt, String target, int bytes) {
+  private void writeUntilReset(Path wal, int salt, String table, int bytes) {
     await()
         .atMost(PATIENCE)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
         .until(
             () -> {
-              write(target, bytes);
+              insert(table, bytes);
               assertThat(Files.size(wal)).isLessThan(5 * WalLimit.BYTES_MAX);
               return saltOf(wal) != salt;
             });
   }
 
-  private void write(String target, int bytes) throws SQLException {
-    String text = "printf('%.*c', " + bytes + ", char(" + ('a' + writes++ % 26) + "))";
-    execute(node, "UPDATE " + target + " = " + text + " WHERE id = 1");
+  private void insert(String table, int bytes) throws SQLException {
+    execute(node, "INSERT INTO " + table + " VALUES (NULL, printf('%" + bytes + "d', 1))");
   }
 
   /** Returns the field of the WAL's header that changes at every reset. */

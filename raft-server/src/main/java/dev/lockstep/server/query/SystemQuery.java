@@ -21,6 +21,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.ResultColumns;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.system.SystemTable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -57,7 +58,8 @@ public final class SystemQuery {
       throws RefusedException, SQLException, TransactionLostException {
     Plan.Statement statement = plan.statements().get(0);
     if (plan.joinsSystemTables()) {
-      return transaction.onSnapshot(reader -> runOn(reader, statement, maxRows, transaction));
+      return transaction.onSnapshot(
+          reader -> runOnSnapshot(reader, statement, maxRows, transaction));
     }
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       start(reader);
@@ -69,6 +71,20 @@ public final class SystemQuery {
     } catch (SQLException e) {
       throw refusal(e);
     }
+  }
+
+  private ServerMessage.Executed runOnSnapshot(
+      SqliteReader reader, Plan.Statement statement, long maxRows, ActiveTransaction transaction)
+      throws RefusedException, SQLException {
+    ServerMessage.Executed executed;
+    try {
+      executed = runOn(reader, statement, maxRows, transaction);
+    } catch (RefusedException | RuntimeException e) {
+      reader.hideSystem();
+      throw e;
+    }
+    reader.hideSystem();
+    return executed;
   }
 
   private ServerMessage.Executed runOn(
@@ -96,7 +112,13 @@ public final class SystemQuery {
     }
     try {
       reader.begin();
-      reader.expireSystem();
+      for (SystemTable table : SystemTable.values()) {
+        if (read.content().stream().anyMatch(table.sqlName()::equalsIgnoreCase)) {
+          // Fail if the user's table is newer than the snapshot. Its name would find the system
+          // table.
+          reader.prepare("SELECT 1 FROM main." + table.sqlName());
+        }
+      }
       reader.showSystem(read.tables(), system);
     } catch (SQLException e) {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {

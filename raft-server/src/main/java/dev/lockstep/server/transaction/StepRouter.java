@@ -97,7 +97,10 @@ final class StepRouter {
       }
       throw e;
     } finally {
-      if (session.isLong() || view.isFrozen() || view.shouldDropSnapshot()) {
+      // A reader keeps a frozen snapshot: it may have run queries there that cannot be validated.
+      if (view.isFrozen()
+          ? !steps.onlyPlainReads()
+          : session.isLong() || view.shouldDropSnapshot()) {
         view.dropSnapshot();
       }
     }

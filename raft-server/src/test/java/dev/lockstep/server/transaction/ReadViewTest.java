@@ -1,13 +1,16 @@
 package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,21 @@ final class ReadViewTest extends TransactionFixture {
     TestTransaction reader = begin(alice, balance(1));
     given(TRANSFER);
     assertThat(rowsOf(reader.step(balance(2)))).containsExactly("100");
+  }
+
+  @Test
+  void connectionWithHalfOfTheSystemSchemaIsNotReused() throws Exception {
+    SnapshotReaders readers = cluster.registry().context().readers;
+    SnapshotReader spoiled = readers.take();
+    try (Statement statement = spoiled.connection().connection().createStatement()) {
+      statement.execute("ATTACH ':memory:' AS lockstep");
+    }
+    assertThatThrownBy(() -> spoiled.connection().showSystem(Set.of(), null))
+        .hasMessageContaining("already in use");
+    readers.giveBack(spoiled);
+    SnapshotReader next = readers.take();
+    readers.giveBack(next);
+    assertThat(next).isNotSameAs(spoiled);
   }
 
   @Test

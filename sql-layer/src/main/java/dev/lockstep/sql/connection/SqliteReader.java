@@ -74,6 +74,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** The attached system schema; null until a query needs it. */
   private SystemSchema system;
 
+  private boolean showsSystem;
+
   private SqliteReader(SQLiteConnection connection) {
     this.connection = connection;
   }
@@ -169,14 +171,16 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /**
    * Makes the given system tables available to queries: attaches the {@code lockstep} schema and
    * fills the tables that are not filled yet. A snapshot must be open. Even if this call fails, the
-   * reader must be closed after the request instead of being reused.
+   * reader must be closed after its snapshot instead of being reused.
    */
   public void showSystem(Set<SystemTable> tables, SystemContent content) throws SQLException {
+    showsSystem = true;
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA query_only = OFF");
       if (system == null) {
         system = SystemSchema.attach(connection, content);
       }
+      system.createTables();
       for (SystemTable table : tables) {
         system.fill(table, content);
       }
@@ -184,16 +188,21 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** Makes the next {@link #showSystem} fill its tables anew. */
-  public void expireSystem() {
+  /** Drops the system tables, so that other queries can use the snapshot. */
+  public void hideSystem() throws SQLException {
     if (system != null) {
-      system.expire();
+      resume();
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("PRAGMA query_only = OFF");
+        system.dropTables();
+        statement.execute("PRAGMA query_only = ON");
+      }
     }
   }
 
-  /** Whether the {@code lockstep} schema is attached to this reader. */
+  /** Whether {@link #showSystem} was ever called on this reader, even without success. */
   public boolean showsSystem() {
-    return system != null;
+    return showsSystem;
   }
 
   /**

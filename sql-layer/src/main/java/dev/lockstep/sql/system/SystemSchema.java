@@ -10,8 +10,8 @@ import java.util.Set;
 /**
  * Makes the system tables available on a SQLite connection, by attaching an in-memory database
  * named {@code lockstep}. That database stays attached until the connection closes. Do not reuse
- * the connection for other queries: a table name without a schema could then refer to a system
- * table.
+ * the connection for other queries before {@link #dropTables}: a table name without a schema could
+ * then refer to a system table.
  */
 public final class SystemSchema {
   /**
@@ -22,6 +22,7 @@ public final class SystemSchema {
       "ATTACH 'file:lockstep?mode=memory' AS " + SystemTable.SCHEMA;
 
   private final Connection connection;
+  private final EnumSet<SystemTable> created = EnumSet.noneOf(SystemTable.class);
   private final Set<SystemTable> filled = EnumSet.noneOf(SystemTable.class);
 
   private SystemSchema(Connection connection) {
@@ -40,25 +41,37 @@ public final class SystemSchema {
     CancelFunction.register(connection, content);
     try (Statement statement = connection.createStatement()) {
       statement.execute(ATTACH);
-      for (SystemTable table : SystemTable.values()) {
-        statement.execute(table.definition());
-      }
     }
-    return new SystemSchema(connection);
+    SystemSchema schema = new SystemSchema(connection);
+    schema.createTables();
+    return schema;
   }
 
-  /** Makes {@link #fill} read each table anew. */
-  public void expire() {
+  /** Creates the empty system tables, unless they exist. */
+  public void createTables() throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (SystemTable table : EnumSet.complementOf(created)) {
+        statement.execute(table.definition());
+        created.add(table);
+      }
+    }
+  }
+
+  /** Drops the system tables. SQLite cannot detach their database during a transaction. */
+  public void dropTables() throws SQLException {
     filled.clear();
+    try (Statement statement = connection.createStatement()) {
+      for (SystemTable table : EnumSet.copyOf(created)) {
+        statement.execute("DROP TABLE " + SystemTable.SCHEMA + "." + table.sqlName());
+        created.remove(table);
+      }
+    }
   }
 
   /** Fills a system table unless it is already filled. */
   public void fill(SystemTable table, SystemContent content) throws SQLException {
     if (!filled.add(table)) {
       return;
-    }
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("DELETE FROM " + SystemTable.SCHEMA + "." + table.sqlName());
     }
     try (PreparedStatement insertion = connection.prepareStatement(table.insertion())) {
       content.read(

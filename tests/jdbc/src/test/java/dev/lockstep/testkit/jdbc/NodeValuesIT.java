@@ -169,6 +169,32 @@ final class NodeValuesIT {
   }
 
   @Test
+  void namesDoNotFindSystemTablesAfterAJoin() throws SQLException {
+    first(SYSTEM_JOIN);
+    asAnother("CREATE TABLE connections(a)");
+    try {
+      for (String tables : List.of("users", "connections", "connections, lockstep.databases")) {
+        assertThatThrownBy(() -> first("SELECT count(*) FROM " + tables))
+            .hasFieldOrPropertyWithValue("SQLState", "42P01");
+      }
+      connection.commit();
+    } finally {
+      asAnother("DROP TABLE connections");
+    }
+  }
+
+  @Test
+  void snapshotOfAJoinOutlastsAQueryOfADroppedTable() throws SQLException {
+    asAnother("CREATE TABLE gone(a)");
+    first(SYSTEM_JOIN);
+    asAnother("DROP TABLE gone;" + WRITE);
+    assertThatThrownBy(() -> first("SELECT * FROM gone"))
+        .hasFieldOrPropertyWithValue("SQLState", "42P01");
+    assertThat(first("SELECT balance FROM account")).isEqualTo(100);
+    assertThatThrownBy(connection::commit).hasFieldOrPropertyWithValue("SQLState", "40001");
+  }
+
+  @Test
   void joinedSystemTableStaysCurrent() throws SQLException {
     String writers =
         "SELECT count(*) FROM account, lockstep.transactions WHERE mode = 'optimistic'";
