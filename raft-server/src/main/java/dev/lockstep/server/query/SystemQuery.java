@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a query of system tables, or of other values that differ between nodes, on behalf of a
  * read-write transaction. A query that also reads the user's tables runs on the transaction's
- * snapshot, and any other on a separate read-only connection. Any thread may call {@link
- * #interrupt}.
+ * snapshot, and any other on a separate read-only connection. Any thread may {@link #interrupt} the
+ * latter; the transaction interrupts the former.
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);

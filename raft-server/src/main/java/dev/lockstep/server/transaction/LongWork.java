@@ -86,13 +86,13 @@ final class LongWork implements WriterLock.Interruptible {
     return budget;
   }
 
-  /** Starts a transaction that is expected to take this long at the last stage. */
+  /** Lets the transaction hold the log at once; {@code nanos} is its expected processor time. */
   void prioritize(long nanos) {
     expectedNanos = nanos;
     budget.skipInterruptions();
   }
 
-  /** Whether a transaction whose replay takes this long has reached the last stage. */
+  /** Whether a transaction whose replay takes this long should hold the log. */
   boolean deservesHold(long replayNanos) {
     return budget.isStarved() && Math.max(replayNanos, expectedNanos) > BlockingBudget.SHORT_NANOS;
   }

@@ -80,8 +80,8 @@ final class ReadView {
   }
 
   /**
-   * Keeps the transaction on its current snapshot from now on, and releases its read locks. For a
-   * transaction that is unlikely to write.
+   * Keeps the transaction on its current snapshot from now on, and releases its revocable locks.
+   * For a transaction that can no longer write.
    */
   void freeze() {
     if (!frozen) {

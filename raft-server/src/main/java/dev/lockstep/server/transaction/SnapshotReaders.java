@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 
 /** The pool of connections on which transactions read. Safe for use by several threads. */
 final class SnapshotReaders implements AutoCloseable {
-  /** The maximum number of transactions that may keep a snapshot open between requests. */
+  /**
+   * The maximum number of transactions that may keep a snapshot open between requests. The second
+   * half is reserved for readers of changing rows.
+   */
   static final int PINS_MAX = 128;
 
   private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
