@@ -238,6 +238,7 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   StatementCompiler compiler(ModeWarnings warnings) throws SQLException {
+    list();
     return new StatementCompiler(connection, warnings);
   }
 

@@ -11,6 +11,7 @@ import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.inlining.InliningLimit;
 import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
@@ -68,6 +69,7 @@ public final class StatementCompiler {
   private final Set<Integer> statisticsRoots = new HashSet<>();
   private final StatementCosts costs;
   private final ModeCompiler mode;
+  private final InliningLimit inlining;
   private final VirtualTables virtualTables;
   private final Set<Integer> shadowRoots = new HashSet<>();
   private final Set<String> shadowNames = new HashSet<>();
@@ -85,6 +87,7 @@ public final class StatementCompiler {
     this.connection = connection;
     this.costs = new StatementCosts(connection);
     this.mode = new ModeCompiler(connection, this::compile, warnings);
+    this.inlining = new InliningLimit(connection);
     this.virtualTables = new VirtualTables(connection);
     try (Statement statement = connection.createStatement();
         ResultSet rows =
@@ -151,6 +154,13 @@ public final class StatementCompiler {
     }
     String name = SqlNames.lower(TextRules.definedName(definition));
     return !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
+  }
+
+  /** Takes note of DDL that has run since this compiler was created. */
+  void noteExecuted(StatementShape definition) {
+    if (definition.word(0).equals("CREATE") && definition.word(1).equals("VIEW")) {
+      inlining.addView(TextRules.definedName(definition), definition.sql());
+    }
   }
 
   /**
@@ -294,6 +304,7 @@ public final class StatementCompiler {
         return compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
       }
       ValuesRules.check(shape, connection);
+      inlining.check(shape);
       Program program = Program.explain(connection, shape.sql());
       SystemStatements.check(shape.kind(), program);
       AnalyzedStatement analyzed = compile(shape);
@@ -415,6 +426,7 @@ public final class StatementCompiler {
 
   private AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
     ValuesRules.check(shape, connection);
+    inlining.check(shape);
     return switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
       case QUERY, DML, DDL -> program(shape);

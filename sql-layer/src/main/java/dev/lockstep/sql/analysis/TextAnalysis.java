@@ -128,6 +128,7 @@ public final class TextAnalysis {
       StatementShape shape = StatementShape.of(statement.sql());
       if (statement.access() == null) {
         execute(copy, shape);
+        compiler.noteExecuted(shape);
       }
       known &= compiler.knows(shape);
     }

@@ -17,6 +17,7 @@ import java.util.Set;
 /** Parses queries (sqlite.org/lang_select.html). */
 final class QueryParser {
   private static final Set<String> QUERY_STARTS = Set.of("SELECT", "VALUES", "WITH");
+  private static final Set<String> SET_OPERATORS = Set.of("UNION", "INTERSECT", "EXCEPT");
   private static final Set<String> JOIN_WORDS =
       Set.of("NATURAL", "LEFT", "RIGHT", "FULL", "OUTER", "INNER", "CROSS");
 
@@ -31,7 +32,11 @@ final class QueryParser {
   private final TokenCursor tokens;
   private final Set<String> sources = new HashSet<>();
 
-  QueryParser(TokenCursor tokens) {
+  /** Whether to refuse queries that PostgreSQL would group differently. */
+  private final boolean standard;
+
+  QueryParser(TokenCursor tokens, boolean standard) {
+    this.standard = standard;
     this.tokens = tokens;
     this.expressions = new ExpressionParser(tokens, this);
   }
@@ -64,6 +69,7 @@ final class QueryParser {
   QueryTree query(int start, List<CommonTable> with) throws StatementException {
     List<Select> selects = new ArrayList<>();
     boolean afterUnionOrExcept = false;
+    boolean hasSetOperator = false;
     do {
       if (tokens.accept("VALUES")) {
         do {
@@ -74,16 +80,17 @@ final class QueryParser {
       } else {
         selects.add(select());
       }
-      if (afterUnionOrExcept && tokens.at("INTERSECT")) {
+      if (standard && afterUnionOrExcept && tokens.at("INTERSECT")) {
         throw Refusal.unsupported(
             "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
                 + " use a subquery");
       }
+      hasSetOperator |= SET_OPERATORS.contains(tokens.peek()) && !tokens.at("UNION", "ALL");
       afterUnionOrExcept |= tokens.at("UNION") || tokens.at("EXCEPT");
     } while (tokens.accept("UNION", "ALL") || tokens.acceptAny("UNION", "INTERSECT", "EXCEPT"));
     List<Expression> orderBy = expressions.orderBy();
     List<Expression> limits = limits();
-    return new QueryTree(tokens.since(start), with, selects, orderBy, limits);
+    return new QueryTree(tokens.since(start), with, selects, hasSetOperator, orderBy, limits);
   }
 
   List<Expression> limits() throws StatementException {
@@ -103,7 +110,7 @@ final class QueryParser {
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
     Select select =
         new Select(false, false, List.of(star), List.of(table), null, List.of(), List.of());
-    return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
+    return new QueryTree(span, List.of(), List.of(select), false, List.of(), List.of());
   }
 
   List<CommonTable> with() throws StatementException {
@@ -114,9 +121,9 @@ final class QueryParser {
         String name = tokens.next();
         List<String> columns = tokens.names();
         tokens.expect("AS");
-        tokens.accept("NOT");
-        tokens.accept("MATERIALIZED");
-        with.add(new CommonTable(name, columns, subquery()));
+        tokens.accept("NOT", "MATERIALIZED");
+        boolean materialized = tokens.accept("MATERIALIZED");
+        with.add(new CommonTable(name, columns, materialized, subquery()));
       } while (tokens.accept(","));
     }
     return with;

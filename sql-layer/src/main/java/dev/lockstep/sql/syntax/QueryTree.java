@@ -8,17 +8,20 @@ import java.util.Set;
  *
  * @param selects the query's SELECT, or several if they are combined with UNION, INTERSECT or
  *     EXCEPT. Each row of a VALUES clause counts as one SELECT
+ * @param hasSetOperator whether the selects are combined by anything but UNION ALL
  * @param limits the expressions of LIMIT and OFFSET
  */
 public record QueryTree(
     Span span,
     List<CommonTable> with,
     List<Select> selects,
+    boolean hasSetOperator,
     List<Expression> orderBy,
     List<Expression> limits) {
 
   /** A common table expression. {@code columns} is empty if there is no explicit column list. */
-  public record CommonTable(String name, List<String> columns, QueryTree query) {}
+  public record CommonTable(
+      String name, List<String> columns, boolean materialized, QueryTree query) {}
 
   /**
    * One SELECT, or one row of VALUES.

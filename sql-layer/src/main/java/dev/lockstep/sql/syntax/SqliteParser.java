@@ -19,8 +19,12 @@ public final class SqliteParser {
   private final ExpressionParser expressions;
 
   public SqliteParser(String sql) {
+    this(sql, true);
+  }
+
+  private SqliteParser(String sql, boolean standard) {
     tokens = new TokenCursor(sql);
-    queries = new QueryParser(tokens);
+    queries = new QueryParser(tokens, standard);
     expressions = queries.expressions;
   }
 
@@ -36,6 +40,18 @@ public final class SqliteParser {
       expectEnd();
     }
     return statement;
+  }
+
+  /**
+   * Parses a statement of either SQL mode that SQLite has not checked yet. Returns null if it
+   * cannot be read or has no tree. A tree does not prove that the statement is valid.
+   */
+  public static StatementTree tryParse(String sql) {
+    try {
+      return new SqliteParser(sql, false).parseStatement();
+    } catch (StatementException | NumberFormatException e) {
+      return null;
+    }
   }
 
   /** Reads the whole text as one expression. */
@@ -132,9 +148,9 @@ public final class SqliteParser {
       case "TABLE" ->
           tokens.accept("AS") ? new StatementTree.CreateTableAs(name, queries.query()) : null;
       case "VIEW" -> {
-        tokens.names();
+        List<String> columns = tokens.names();
         tokens.expect("AS");
-        yield new StatementTree.CreateView(name, queries.query());
+        yield new StatementTree.CreateView(name, columns, queries.query());
       }
       case "INDEX" -> {
         tokens.expect("ON");

@@ -37,8 +37,8 @@ public sealed interface StatementTree {
       List<QueryTree.Output> returning)
       implements StatementTree {}
 
-  /** CREATE VIEW. */
-  record CreateView(String name, QueryTree query) implements StatementTree {}
+  /** CREATE VIEW. {@code columns} is empty if there is no explicit column list. */
+  record CreateView(String name, List<String> columns, QueryTree query) implements StatementTree {}
 
   /** CREATE TABLE … AS. */
   record CreateTableAs(String name, QueryTree query) implements StatementTree {}

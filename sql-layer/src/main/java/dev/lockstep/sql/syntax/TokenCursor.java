@@ -84,7 +84,7 @@ final class TokenCursor {
   }
 
   void skip(int count) {
-    position += count;
+    position = Math.min(position + count, tokens.size());
   }
 
   /** Reads a token, and returns it without quotes. */

@@ -1,0 +1,72 @@
+package dev.lockstep.sql.inlining;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.StatementTree.Assignment;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Adds up the queries and expressions of one statement. */
+final class StatementEstimator {
+  private final QueryEstimator queries;
+
+  StatementEstimator(StoredSources stored) {
+    this.queries = new QueryEstimator(stored);
+  }
+
+  /** Returns the size of the statement, or that of the view or trigger that it creates. */
+  Size statement(StatementTree tree) throws StatementException, SQLException {
+    if (tree instanceof StatementTree.Read read) {
+      return queries.query(read.query(), new Scope()).total();
+    } else if (tree instanceof StatementTree.CreateView view) {
+      return queries.query(view.query(), new Scope()).total();
+    } else if (tree instanceof StatementTree.CreateTableAs table) {
+      return queries.query(table.query(), new Scope()).total();
+    } else if (tree instanceof StatementTree.Insert insert) {
+      return insert(insert);
+    } else if (tree instanceof StatementTree.Update update) {
+      return update(update);
+    } else if (tree instanceof StatementTree.CreateTrigger trigger) {
+      return trigger(trigger);
+    }
+    return Size.NONE;
+  }
+
+  private Size insert(StatementTree.Insert insert) throws StatementException, SQLException {
+    Scope scope = new Scope().with(insert.target().with());
+    Size size = insert.rows() == null ? Size.NONE : queries.query(insert.rows(), scope).total();
+    for (StatementTree.Upsert upsert : insert.upserts()) {
+      size = size.plus(assignments(upsert.assignments(), scope));
+      size = size.plus(queries.expressions(upsert.clauses(), scope));
+    }
+    return size.plus(queries.outputs(insert.returning(), scope).total());
+  }
+
+  private Size update(StatementTree.Update update) throws StatementException, SQLException {
+    Scope common = new Scope().with(update.target().with());
+    Scope scope = new Scope(common);
+    SourceSize target = queries.tableOrView(update.target().table());
+    scope.add(update.target().alias(), target);
+    return target
+        .total()
+        .plus(queries.from(update.from(), scope, common))
+        .plus(assignments(update.assignments(), scope))
+        .plus(queries.expressions(update.clauses(), scope).asCondition())
+        .plus(queries.outputs(update.returning(), common).total());
+  }
+
+  private Size assignments(List<Assignment> assignments, Scope scope)
+      throws StatementException, SQLException {
+    return queries.expressions(assignments.stream().map(Assignment::value).toList(), scope);
+  }
+
+  private Size trigger(StatementTree.CreateTrigger trigger)
+      throws StatementException, SQLException {
+    Size size =
+        trigger.when() == null ? Size.NONE : queries.expression(trigger.when(), new Scope());
+    for (StatementTree step : trigger.body()) {
+      size = size.plus(statement(step));
+    }
+    return size;
+  }
+}

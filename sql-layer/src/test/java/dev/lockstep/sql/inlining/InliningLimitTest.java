@@ -1,0 +1,177 @@
+package dev.lockstep.sql.inlining;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In these templates, # stands for a level of a chain, and @ for the previous level. */
+final class InliningLimitTest {
+  /** Beyond the limit, but few enough that SQLite survives if the limit does not work. */
+  private static final int LEVELS = 13;
+
+  private static final String TRIPLING = "# AS (SELECT iif(x > 0, x, -x) AS x FROM @)";
+  private static final String VIEW = "CREATE VIEW #(x) AS SELECT iif(x > 0, x, -x) FROM @";
+  private static final String COLUMN = "# AS (iif(@ > 0, @, -@))";
+
+  private SqliteWriter writer;
+  private StatementAnalyzer analyzer;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws Exception {
+    writer = SqliteWriter.open(directory.resolve("db"));
+    writer.execute("CREATE TABLE c0 (x UNIQUE)");
+    analyzer = StatementAnalyzer.open(directory.resolve("db"));
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    analyzer.close();
+    writer.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        TRIPLING,
+        "#(X) AS NOT MATERIALIZED (SELECT max(p.x, -p.x, 2 * P.x) FROM @ p)",
+        "# AS (SELECT * FROM (SELECT iif(x > 0, x, -x) x FROM @))",
+        "# AS (SELECT (SELECT iif(x > 0, x, -x)) x FROM @)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT +x FROM c0)"
+      })
+  void repeatedColumnsGrowExponentially(String level) throws Exception {
+    assertAccepted(chain(level, 6));
+    assertRefused(chain(level, LEVELS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "# AS MATERIALIZED (SELECT iif(x > 0, x, -x) x FROM @)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ LIMIT -1 OFFSET 0)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ LIMIT 5)",
+        "# AS (SELECT DISTINCT iif(x > 0, x, -x) x FROM @)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION SELECT x FROM c0)",
+        "# AS (SELECT min(x) + max(x) + sum(x) x FROM @ WHERE x > 0)",
+        "# AS (SELECT iif(x > 0, x, lag(x) OVER ()) x FROM @)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT x FROM # WHERE 0)",
+        "# AS (SELECT x + (SELECT sum(x * x) FROM c0 WHERE x > 0) x FROM @)",
+        "# AS (SELECT *, iif(x > 0, x, -x) AS # FROM @)"
+      })
+  void chainsThatDoNotGrowAreAccepted(String level) throws Exception {
+    assertAccepted(chain(level, 20));
+  }
+
+  @Test
+  void conditionsAreInlinedWithoutFlattening() {
+    assertRefused(chain(TRIPLING.replace("SELECT", "SELECT DISTINCT"), LEVELS) + " WHERE x = 1");
+  }
+
+  @Test
+  void unusedColumnsDoNotCount() throws Exception {
+    assertAccepted("SELECT count(*) FROM (" + chain(TRIPLING, LEVELS) + ")");
+  }
+
+  @Test
+  void depthsAddUp() {
+    assertRefused(chain("# AS (SELECT x" + "+1".repeat(300) + " AS x FROM @)", 70));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "EXPLAIN %s",
+        "%s UNION SELECT 1 INTERSECT SELECT 1",
+        "INSERT INTO c0 %s",
+        "INSERT INTO c0 VALUES (1) ON CONFLICT DO UPDATE SET x = (%s)",
+        "UPDATE c0 SET x = p.x FROM (%s) p",
+        "DELETE FROM c0 WHERE x IN (%s)",
+        "DELETE FROM c0 RETURNING (%s)",
+        "CREATE TABLE t AS %s",
+        "CREATE VIEW v AS %s",
+        "CREATE TRIGGER g INSERT ON c0 BEGIN SELECT (%s); END"
+      })
+  void everyKindOfStatementIsChecked(String statement) throws Exception {
+    assertAccepted(statement.formatted(chain(TRIPLING, 3)));
+    assertRefused(statement.formatted(chain(TRIPLING, LEVELS)));
+  }
+
+  @Test
+  void storedViewsCountAndCanBeDropped() throws Exception {
+    for (String view : levels(VIEW, LEVELS)) {
+      writer.execute(view);
+    }
+    assertAccepted("SELECT * FROM c6");
+    assertRefused("SELECT * FROM main.C" + LEVELS);
+    assertAccepted("DROP VIEW c" + LEVELS);
+  }
+
+  @Test
+  void viewsOfTheSameScriptCount() {
+    assertRefused(String.join(";", levels(VIEW, LEVELS)));
+  }
+
+  @Test
+  void virtualColumnsAreInlinedButStoredOnesAreNot() throws Exception {
+    assertRefused(table(COLUMN, LEVELS));
+    assertAccepted(table(COLUMN + " STORED", LEVELS));
+  }
+
+  @Test
+  void addedColumnCountsWithTheExistingOnes() throws Exception {
+    writer.execute(table(COLUMN, 9));
+    assertAccepted("ALTER TABLE t ADD d AS (c9 + 1)");
+    assertRefused("ALTER TABLE main.t ADD COLUMN d AS (c9" + " + c9".repeat(80) + ")");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT (SELECT",
+        "SELECT (SELECT 1) ORDER BY 1 NULLS",
+        "CREATE TABLE t (a AS (",
+        "SELECT (SELECT ?99999999999)",
+        "WITH a AS (SELECT * FROM b), b AS (SELECT * FROM a) SELECT * FROM a"
+      })
+  void sqliteReportsInvalidStatements(String sql) {
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyzer.analyze(sql))
+        .withMessageNotContaining("inlined");
+  }
+
+  private static List<String> levels(String template, int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(i -> template.replace("#", "c" + i).replace("@", "c" + (i - 1)))
+        .toList();
+  }
+
+  private static String chain(String level, int count) {
+    return "WITH " + String.join(", ", levels(level, count)) + " SELECT x FROM c" + count;
+  }
+
+  private static String table(String column, int count) {
+    return "CREATE TABLE t (c0, " + String.join(", ", levels(column, count)) + ")";
+  }
+
+  private void assertAccepted(String sql) throws Exception {
+    assertThat(analyzer.analyze(sql).statements()).isNotEmpty();
+  }
+
+  private void assertRefused(String sql) {
+    assertThatExceptionOfType(StatementException.class)
+        .isThrownBy(() -> analyzer.analyze(sql))
+        .withMessageContaining("inlined")
+        .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
+  }
+}
