@@ -48,15 +48,17 @@ final class LockingWriteSteps {
     StatementCall subquery =
         call(lock.query(Map.of()), Arrays.copyOf(given, lock.write().queryParameterCount()));
     StepResult locked =
-        transaction.stepLocking(
-            new StatementCommand(
-                subquery,
-                StatementCommand.Kind.QUERY,
-                StatementCommand.Rows.RESULT,
-                0,
-                write.zone()),
-            lock,
-            choice);
+        transaction
+            .statements()
+            .stepLocking(
+                new StatementCommand(
+                    subquery,
+                    StatementCommand.Kind.QUERY,
+                    StatementCommand.Rows.RESULT,
+                    0,
+                    write.zone()),
+                lock,
+                choice);
     if (locked.seen() == null || !(locked.result() instanceof CommandResult.Executed executed)) {
       return locked;
     }
@@ -75,7 +77,7 @@ final class LockingWriteSteps {
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
     }
-    return transaction.step(List.of(write.withCall(call(sql, parameters.toArray()))));
+    return transaction.statements().step(List.of(write.withCall(call(sql, parameters.toArray()))));
   }
 
   private static StatementCall call(String sql, Object[] parameters) {

@@ -50,7 +50,7 @@ final class NodeValueRule {
     if (!confines && !transaction.isConfinedToSnapshot()) {
       return;
     }
-    if (plan.rowLock() != null || !transaction.mayGoToSnapshot(step)) {
+    if (plan.rowLock() != null || !transaction.statements().mayGoToSnapshot(step)) {
       throw new RefusedException(
           Failures.statement(
               SqlState.NOT_SUPPORTED,

@@ -402,7 +402,7 @@ public final class Steps {
           "nextval() is available when all members run a version that has it");
     }
     if (plan.isOfTheNode()) {
-      return answer(index, provisional.ask(commands));
+      return answer(index, provisional.statements().ask(commands));
     }
     provisional.allow(execute.timeoutMillis());
     if (plan.rowLock() == null) {
@@ -451,7 +451,7 @@ public final class Steps {
     if (!plan.joinsSystemTables()) {
       return executed;
     }
-    StepResult placeholder = provisional.step(NodeValueRule.PLACEHOLDER);
+    StepResult placeholder = provisional.statements().step(NodeValueRule.PLACEHOLDER);
     if (placeholder.result() == ActiveTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
@@ -475,8 +475,9 @@ public final class Steps {
       return null;
     }
     StepResult result =
-        provisional.stepIfFailing(
-            List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)));
+        provisional
+            .statements()
+            .stepIfFailing(List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)));
     return result.result() instanceof CommandResult.Executed ? null : result;
   }
 
@@ -488,14 +489,17 @@ public final class Steps {
       ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
-    provisional.expect(plan.cost(database.queries()));
+    provisional.statements().expect(plan.cost(database.queries()));
     RowLock lock = plan.rowLock();
     StepResult result;
     try {
       if (lock == null) {
-        result = keyed == null ? provisional.step(commands) : provisional.step(keyed);
+        result =
+            keyed == null
+                ? provisional.statements().step(commands)
+                : provisional.statements().step(keyed);
       } else if (lock.write() == null) {
-        result = provisional.stepLocking(commands.get(0), lock, choice);
+        result = provisional.statements().stepLocking(commands.get(0), lock, choice);
       } else {
         result = LockingWriteSteps.take(commands.get(0), lock, choice, provisional);
       }
@@ -503,7 +507,7 @@ public final class Steps {
       throw OpenTransaction.refusal(e);
     }
     if (plan.nodeValues() == NodeValues.RANK && result.seen() != null) {
-      provisional.keepLastStepFromReplicas();
+      provisional.statements().keepLastStepFromReplicas();
     }
     return result;
   }

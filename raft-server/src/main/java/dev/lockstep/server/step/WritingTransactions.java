@@ -156,7 +156,7 @@ public final class WritingTransactions {
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
-      provisional.allowAnySize(results::sinkOf);
+      provisional.statements().allowAnySize(results::sinkOf);
     }
     latest = new OpenTransaction(number, start, provisional, results);
   }

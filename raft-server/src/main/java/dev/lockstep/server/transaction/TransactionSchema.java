@@ -70,16 +70,18 @@ public final class TransactionSchema {
     T answer;
     try {
       answer =
-          transaction.inOwnState(
-              List.of(),
-              () -> {
-                try {
-                  return question.ask(access.connection().writer());
-                } catch (StatementException e) {
-                  refused[0] = e;
-                  return null;
-                }
-              });
+          transaction
+              .statements()
+              .inOwnState(
+                  List.of(),
+                  () -> {
+                    try {
+                      return question.ask(access.connection().writer());
+                    } catch (StatementException e) {
+                      refused[0] = e;
+                      return null;
+                    }
+                  });
     } catch (Interrupted e) {
       throw new StatementException(
           new SqlError(SqlState.QUERY_CANCELED, 0, "the statement was cancelled"));

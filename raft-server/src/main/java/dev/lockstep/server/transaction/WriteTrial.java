@@ -60,7 +60,7 @@ public final class WriteTrial implements AutoCloseable {
             LIMITS,
             BlockingBudget.DEFAULT_MILLIS);
     transaction.beginRequest();
-    transaction.expect(cost);
+    transaction.statements().expect(cost);
     transaction.allow(timeoutMillis);
   }
 
@@ -100,12 +100,14 @@ public final class WriteTrial implements AutoCloseable {
     ExecuteCommand original = command;
     while (true) {
       try {
-        return transaction.tryOut(
-            original.statements(),
-            () -> {
-              command = finish.apply(original);
-              return command.statements();
-            });
+        return transaction
+            .statements()
+            .tryOut(
+                original.statements(),
+                () -> {
+                  command = finish.apply(original);
+                  return command.statements();
+                });
       } catch (LockWaitException wait) {
         wait.outcome().join();
         transaction.state().check();

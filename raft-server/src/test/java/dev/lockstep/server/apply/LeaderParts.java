@@ -37,7 +37,7 @@ public final class LeaderParts implements ReplicaListener, AutoCloseable {
     try {
       transaction.beginRequest();
       transaction.refresh(statements, () -> false);
-      return transaction.step(statements);
+      return transaction.statements().step(statements);
     } finally {
       transaction.endRequest();
     }

@@ -527,10 +527,10 @@ final class LogGenerator implements AutoCloseable {
       List<StatementCommand> commands = commands(analyzed, rowsOf(call));
       if (commands != null && analyzed.size() == 1 && analyzed.get(0).ofTheNode()) {
         counts.add("queries of the node");
-        transaction.ask(commands);
+        transaction.statements().ask(commands);
       } else if (commands != null) {
         transaction.refresh(commands, () -> false);
-        counts.step(transaction.step(commands).result());
+        counts.step(transaction.statements().step(commands).result());
       }
     } catch (StatementException e) {
       counts.refused(e, List.of(sql));

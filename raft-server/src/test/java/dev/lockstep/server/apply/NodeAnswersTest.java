@@ -45,9 +45,12 @@ final class NodeAnswersTest {
     transaction.step("INSERT INTO t VALUES (random())");
     transaction.provisional.beginRequest();
     assertThat(
-            transaction.provisional.ask(List.of(statement("SELECT rootpage FROM sqlite_schema"))))
+            transaction
+                .provisional
+                .statements()
+                .ask(List.of(statement("SELECT rootpage FROM sqlite_schema"))))
         .isInstanceOf(Executed.class);
-    assertThat(transaction.provisional.ask(List.of(statement("SELECT x FROM t"))))
+    assertThat(transaction.provisional.statements().ask(List.of(statement("SELECT x FROM t"))))
         .isInstanceOf(Failed.class);
     transaction.provisional.endRequest();
     transaction.step("INSERT INTO t VALUES (random())");

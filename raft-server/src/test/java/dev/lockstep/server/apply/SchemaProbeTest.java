@@ -39,10 +39,13 @@ final class SchemaProbeTest {
   private static StepResult probe(TestTransaction transaction, String sql) throws Exception {
     transaction.provisional.beginRequest();
     try {
-      return transaction.provisional.stepIfFailing(
-          List.of(
-              new StatementCommand(
-                  new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)));
+      return transaction
+          .provisional
+          .statements()
+          .stepIfFailing(
+              List.of(
+                  new StatementCommand(
+                      new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)));
     } finally {
       transaction.provisional.endRequest();
     }

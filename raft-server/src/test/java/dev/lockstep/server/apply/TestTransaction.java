@@ -73,7 +73,7 @@ public final class TestTransaction {
     StatementCommand query =
         new StatementCommand(
             new StatementCall(sql), StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, 0);
-    return send(() -> provisional.ask(List.of(query))).answer();
+    return send(() -> provisional.statements().ask(List.of(query))).answer();
   }
 
   /** Commits, and returns whether something was proposed. */
@@ -104,7 +104,9 @@ public final class TestTransaction {
         () ->
             note(
                 List.of(query),
-                provisional.stepLocking(query, locking.lock(), new RowChoice(List.of()))));
+                provisional
+                    .statements()
+                    .stepLocking(query, locking.lock(), new RowChoice(List.of()))));
   }
 
   public TestTransaction sendCommit() {
@@ -199,7 +201,7 @@ public final class TestTransaction {
   public CommandResult take(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
     provisional.refresh(statements, () -> false);
-    return note(statements, provisional.step(statements));
+    return note(statements, provisional.statements().step(statements));
   }
 
   private CommandResult note(List<StatementCommand> statements, StepResult result) {

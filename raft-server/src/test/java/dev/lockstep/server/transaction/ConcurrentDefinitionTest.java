@@ -70,18 +70,21 @@ final class ConcurrentDefinitionTest extends TransactionFixture {
                 .send(
                     () -> {
                       try {
-                        return transaction.provisional.inOwnState(
-                            List.of(),
-                            () -> {
-                              cluster
-                                  .leader
-                                  .replica
-                                  .access()
-                                  .connection()
-                                  .writer()
-                                  .prepare("SELECT gone FROM job");
-                              return null;
-                            });
+                        return transaction
+                            .provisional
+                            .statements()
+                            .inOwnState(
+                                List.of(),
+                                () -> {
+                                  cluster
+                                      .leader
+                                      .replica
+                                      .access()
+                                      .connection()
+                                      .writer()
+                                      .prepare("SELECT gone FROM job");
+                                  return null;
+                                });
                       } catch (Interrupted e) {
                         throw new AssertionError(e);
                       }

@@ -67,7 +67,7 @@ final class ExactStateTest extends TransactionFixture {
     transaction
         .send(
             () -> {
-              transaction.provisional.expect(RECURSIVE);
+              transaction.provisional.statements().expect(RECURSIVE);
               return transaction.take(List.of(TestReplica.statement(COUNT)));
             })
         .answer();

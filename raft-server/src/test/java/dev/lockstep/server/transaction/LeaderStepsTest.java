@@ -67,7 +67,7 @@ final class LeaderStepsTest {
     cluster.execute(other, "CREATE TABLE note (body)", "CREATE TABLE visit (token)");
     transaction = cluster.begin(cluster.openSession(2));
     transaction.step("SELECT count(*) FROM note");
-    transaction.provisional.keepLastStepFromReplicas();
+    transaction.provisional.statements().keepLastStepFromReplicas();
     transaction.step("INSERT INTO visit VALUES (random()) RETURNING token");
   }
 

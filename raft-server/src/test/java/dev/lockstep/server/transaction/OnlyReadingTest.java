@@ -157,7 +157,7 @@ final class OnlyReadingTest extends TransactionFixture {
         transaction.send(sql);
       } else if (sql.startsWith("EXPLAIN")) {
         transaction.provisional.refresh(query, () -> false);
-        transaction.send(() -> transaction.provisional.stepIfFailing(query).result());
+        transaction.send(() -> transaction.provisional.statements().stepIfFailing(query).result());
       } else {
         transaction.send(() -> transaction.take(query));
       }

@@ -210,7 +210,10 @@ final class PartialReplayTest extends TransactionFixture {
         cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
     KeyedStep step = new KeyedStep(TestReplica.statement(sql, name), insert, 0);
     assertThat(
-            countOf(transaction.send(() -> transaction.provisional.step(step).result()).answer()))
+            countOf(
+                transaction
+                    .send(() -> transaction.provisional.statements().step(step).result())
+                    .answer()))
         .isEqualTo(1);
     return step.firstKey();
   }

@@ -179,7 +179,13 @@ final class ReadViewTest extends TransactionFixture {
   @Test
   void queryWithoutAReadIndexMustHoldAtTheCommit() throws Exception {
     TestTransaction reader = begin(alice);
-    reader.send(() -> reader.provisional.step(List.of(TestReplica.statement(balance(1)))).result());
+    reader.send(
+        () ->
+            reader
+                .provisional
+                .statements()
+                .step(List.of(TestReplica.statement(balance(1))))
+                .result());
     given(TRANSFER);
 
     assertThat(reader.provisional.commitsAtOnce()).isFalse();

@@ -200,7 +200,11 @@ final class StepMemoryTest {
     StatementCall call = new StatementCall(INSERT, new RowsWithoutMemory());
     transaction.provisional.beginRequest();
     assertThatThrownBy(
-            () -> transaction.provisional.step(List.of(new StatementCommand(call, Kind.CHANGE))))
+            () ->
+                transaction
+                    .provisional
+                    .statements()
+                    .step(List.of(new StatementCommand(call, Kind.CHANGE))))
         .isInstanceOfSatisfying(
             TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
     transaction.provisional.endRequest();

@@ -279,7 +279,7 @@ final class TransactionClient {
       Operation next = plan.get(done);
       request(
           () -> {
-            StepResult result = provisional.step(List.of(next.statement()));
+            StepResult result = provisional.statements().step(List.of(next.statement()));
             script.add(new Step(List.of(next.statement()), result.seen()));
             seen.addAll(next.seenIn(result.result()));
             done++;
@@ -292,9 +292,9 @@ final class TransactionClient {
       request(
           () -> {
             if (request.isStep()) {
-              script.add(new Step(query, provisional.step(query).seen()));
+              script.add(new Step(query, provisional.statements().step(query).seen()));
             } else {
-              provisional.ask(query);
+              provisional.statements().ask(query);
             }
             sideRequests.removeFirst();
             later(this::ifCurrent);
@@ -352,7 +352,7 @@ final class TransactionClient {
           () -> {
             provisional.resume();
             for (Step step : script) {
-              if (!step.seen().equals(provisional.step(step.statements()).seen())) {
+              if (!step.seen().equals(provisional.statements().step(step.statements()).seen())) {
                 provisional.rollback();
                 conflicted();
                 return;
