@@ -158,6 +158,47 @@ final class LongWriteIT {
     }
   }
 
+  /** Without priority, the counter would change during the query of every attempt. */
+  @Test
+  void retriedWriteAfterASlowQueryOfAHotRowCommits() throws Exception {
+    try (LocalCluster cluster = start();
+        Connection other = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement counting = other.createStatement();
+        Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      counting.execute("CREATE TABLE counter AS SELECT 0 AS n");
+      counting.execute(
+          "CREATE TABLE number AS WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM i"
+              + " LIMIT 2000) SELECT x FROM i");
+      connection.setAutoCommit(false);
+      CompletableFuture<Void> retrying =
+          CompletableFuture.runAsync(
+              () -> await().atMost(PATIENCE).until(() -> incrementsSlowly(statement)));
+      long increments = 0;
+      while (!retrying.isDone()) {
+        increments += counting.executeUpdate("UPDATE counter SET n = n + 1");
+      }
+      retrying.join();
+
+      assertThat(sum(counting, "SELECT n FROM counter")).isEqualTo(increments + 1);
+    }
+  }
+
+  /** Returns false after a serialization failure. */
+  private static boolean incrementsSlowly(Statement statement) throws SQLException {
+    try {
+      long next =
+          sum(statement, "SELECT n + (SELECT min(a.x * b.x) FROM number a, number b) FROM counter");
+      statement.execute("UPDATE counter SET n = " + next);
+      statement.getConnection().commit();
+      return true;
+    } catch (SQLException e) {
+      assertThat(e.getSQLState()).isEqualTo("40001");
+      statement.getConnection().rollback();
+      return false;
+    }
+  }
+
   private LocalCluster start() throws Exception {
     LocalCluster cluster = LocalCluster.start(directory, 3);
     cluster.awaitLeader(PATIENCE);
