@@ -5,7 +5,6 @@ import dev.lockstep.sql.syntax.SqliteParser;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.stream.IntStream;
 
 /**
  * Refuses statements that would exhaust the memory or the stack of SQLite's compiler.
@@ -34,7 +33,7 @@ public final class InliningLimit {
       if (shape.word(1).equals("TABLE")) {
         GeneratedColumns.sizeAfter(shape, stored).checkLimits();
       }
-      if (IntStream.range(1, shape.tokens().size()).anyMatch(i -> isSubqueryOrView(shape, i))) {
+      if (mayHaveChain(shape)) {
         new StatementEstimator(stored).statement(SqliteParser.tryParse(shape.sql())).checkLimits();
       }
     } catch (StackOverflowError e) {
@@ -42,9 +41,18 @@ public final class InliningLimit {
     }
   }
 
-  private boolean isSubqueryOrView(StatementShape shape, int index) {
-    return (shape.isSymbol(index - 1, '(') && shape.word(index).equals("SELECT"))
-        || shape.word(index - 1).equals("WITH")
-        || stored.viewDefinition(shape.text(index)) != null;
+  /** Whether the statement has a view or several subqueries. Others are not worth parsing. */
+  private boolean mayHaveChain(StatementShape shape) {
+    int subqueries = 0;
+    for (int i = 1; i < shape.tokens().size(); i++) {
+      if (shape.isSymbol(i - 1, '(')
+          && (shape.word(i).equals("SELECT") || shape.word(i).equals("WITH"))) {
+        subqueries++;
+      }
+      if (subqueries > 1 || stored.viewDefinition(shape.text(i)) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -11,7 +11,6 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.SqliteParser;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,9 +20,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Estimates the size of one statement's queries after SQLite's subquery flattening and predicate
- * push-down (sqlite.org/optoverview.html). Each view and common table is visited once. Where
- * flattening depends on the outer query, the estimate assumes that it happens.
+ * Estimates the size of one statement's queries after {@link Inlining}. Each view and common table
+ * is visited once. In doubt the estimate is low, so that a cheap statement is not refused.
  */
 final class QueryEstimator {
   private final StoredSources stored;
@@ -43,34 +41,22 @@ final class QueryEstimator {
     Scope common = outer.with(query.with());
     Scope first = new Scope(common);
     SourceSize result = select(query.selects().get(0), first, common);
+    Size rest = expressions(query.orderBy(), first).plus(expressions(query.limits(), common));
     for (Select term : query.selects().subList(1, query.selects().size())) {
-      result = result.union(select(term, new Scope(common), common));
+      if (term.isValues()) {
+        for (Output value : term.outputs()) {
+          rest = rest.plus(expression(value.expression(), common));
+        }
+      } else {
+        result = result.union(select(term, new Scope(common), common));
+      }
     }
-    result =
-        result.plus(expressions(query.orderBy(), first).plus(expressions(query.limits(), common)));
-    if (!query.limits().isEmpty() || query.selects().stream().anyMatch(Select::isValues)) {
-      return result.materialized();
-    }
-    return isFlattened(query) ? result : result.withoutFlattening();
+    return result.plus(rest);
   }
 
-  private static boolean isFlattened(QueryTree query) {
-    return !query.hasSetOperator()
-        && query.selects().stream().allMatch(QueryEstimator::isFlattened);
-  }
-
-  private static boolean isFlattened(Select select) {
-    return !select.mergesRows()
-        && !select.from().isEmpty()
-        && select.outputs().stream()
-            .noneMatch(output -> output.expression().contains(QueryEstimator::isAggregateOrWindow));
-  }
-
-  private static boolean isAggregateOrWindow(Expression call) {
-    boolean isScalar = (call.isCallOf("min") || call.isCallOf("max")) && call.operands().size() > 1;
-    return call.form() == Form.CALL
-        && !isScalar
-        && (!call.clauses().isEmpty() || AggregateNames.ALL.contains(call.name()));
+  private SourceSize subquery(QueryTree query, Scope outer)
+      throws StatementException, SQLException {
+    return query(query, outer).inlined(Inlining.of(query));
   }
 
   private SourceSize select(Select select, Scope scope, Scope outer)
@@ -79,10 +65,31 @@ final class QueryEstimator {
     SourceSize outputs = outputs(select.outputs(), scope);
     scope.add(null, outputs);
     for (Expression clause : select.clauses()) {
-      Size size = expression(clause, scope);
-      fixed = fixed.plus(clause.equals(select.where()) ? size.asCondition() : size);
+      fixed =
+          fixed.plus(
+              clause.equals(select.where()) ? condition(clause, scope) : expression(clause, scope));
     }
     return outputs.plus(fixed);
+  }
+
+  /** Returns the size of a WHERE or ON clause, whose terms SQLite pushes down one by one. */
+  Size condition(Expression grouped, Scope scope) throws StatementException, SQLException {
+    Expression clause = grouped.ungrouped();
+    if (clause.form() == Form.PREDICATE && clause.name().equals("AND")) {
+      return condition(clause.operand(0), scope)
+          .plus(condition(clause.operand(1), scope))
+          .withOperator();
+    }
+    return term(clause, scope).asCondition();
+  }
+
+  /** Returns the size of an expression that can only be pushed down as a whole. */
+  private Size term(Expression term, Scope scope) throws StatementException, SQLException {
+    Size size = expression(term, scope);
+    boolean isPushed =
+        !scope.spansSources(term)
+            && !term.contains(part -> part.query() != null || Inlining.isAggregate(part));
+    return isPushed ? size : size.withoutPushDown();
   }
 
   SourceSize outputs(List<Output> outputs, Scope scope) throws StatementException, SQLException {
@@ -97,7 +104,7 @@ final class QueryEstimator {
       } else {
         String label = value.bare().form() == Form.COLUMN ? value.bare().name() : "";
         columns.add(
-            new Column(output.alias() == null ? label : output.alias(), expression(value, scope)));
+            new Column(output.alias() == null ? label : output.alias(), term(value, scope)));
       }
     }
     return new SourceSize(columns, Size.of(columns.size()));
@@ -106,26 +113,30 @@ final class QueryEstimator {
   /** Adds the sources of a FROM clause to {@code scope}, and returns the size of the clause. */
   Size from(List<Join> joins, Scope scope, Scope outer) throws StatementException, SQLException {
     Size size = Size.NONE;
+    boolean hasRightJoin = joins.stream().anyMatch(Join::isRightOuter);
     for (Join join : joins) {
-      size = size.plus(addSource(join, scope, outer));
+      Inlining inlining =
+          hasRightJoin || join.isLeftOuter() ? Inlining.NOWHERE : Inlining.EVERYWHERE;
+      size = size.plus(addSource(join, inlining, scope, outer));
       if (join.on() != null) {
-        size = size.plus(expression(join.on(), scope).asCondition());
+        size = size.plus(condition(join.on(), scope));
       }
     }
     return size;
   }
 
-  private Size addSource(Join join, Scope scope, Scope outer)
+  private Size addSource(Join join, Inlining inlining, Scope scope, Scope outer)
       throws StatementException, SQLException {
     if (join.source() instanceof QueryTree.Nested nested) {
       return from(nested.joins(), scope, outer);
     }
     if (join.source() instanceof QueryTree.Named named) {
-      SourceSize source = named(named, outer);
+      SourceSize source = named(named, outer).inlined(inlining);
       scope.add(join.alias() == null ? named.name() : join.alias(), source);
       return source.fixed.plus(expressions(named.arguments(), scope));
     }
-    SourceSize source = query(((QueryTree.Derived) join.source()).query(), outer);
+    SourceSize source =
+        subquery(((QueryTree.Derived) join.source()).query(), outer).inlined(inlining);
     scope.add(join.alias(), source);
     return source.fixed;
   }
@@ -141,12 +152,15 @@ final class QueryEstimator {
 
   private SourceSize commonTable(CommonTable table, Scope scope)
       throws StatementException, SQLException {
-    if (commonTables.putIfAbsent(table, SourceSize.UNKNOWN) == null) {
-      SourceSize size = query(table.query(), scope).renamed(table.columns());
-      commonTables.put(
-          table, table.materialized() || isRecursive(table) ? size.materialized() : size);
+    SourceSize known = commonTables.putIfAbsent(table, SourceSize.UNKNOWN);
+    if (known != null) {
+      return known;
     }
-    return commonTables.get(table);
+    Inlining inlining =
+        table.materialized() || isRecursive(table) ? Inlining.NOWHERE : Inlining.of(table.query());
+    SourceSize size = query(table.query(), scope).renamed(table.columns()).inlined(inlining);
+    commonTables.put(table, inlining == Inlining.EVERYWHERE ? size : size.reused());
+    return size;
   }
 
   private static boolean isRecursive(CommonTable table) {
@@ -167,7 +181,7 @@ final class QueryEstimator {
     String key = SqlNames.lower(name);
     if (views.putIfAbsent(key, SourceSize.UNKNOWN) == null
         && SqliteParser.tryParse(definition) instanceof StatementTree.CreateView view) {
-      views.put(key, query(view.query(), new Scope()).renamed(view.columns()));
+      views.put(key, subquery(view.query(), new Scope()).renamed(view.columns()));
     }
     return views.get(key);
   }
@@ -187,10 +201,13 @@ final class QueryEstimator {
       return scope.column(expression.qualifier(), expression.name());
     }
     if (expression.query() != null) {
-      return query(expression.query(), scope).total().withoutPushDown().withOperator();
+      return query(expression.query(), scope).total().withOperator();
+    }
+    if (expression.form() == Form.STRING || expression.form() == Form.BLOB) {
+      return Size.ofLiteral(expression.span().end() - expression.span().start());
     }
     Size operands =
         expressions(expression.operands(), scope).plus(expressions(expression.clauses(), scope));
-    return (isAggregateOrWindow(expression) ? operands.withoutPushDown() : operands).withOperator();
+    return operands.withOperator();
   }
 }

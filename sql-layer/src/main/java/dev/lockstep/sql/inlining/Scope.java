@@ -1,12 +1,15 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.inlining.SourceSize.Column;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The names that are visible in one part of a statement. */
 final class Scope {
@@ -59,13 +62,30 @@ final class Scope {
 
   /** Returns the size of a column reference. The qualifier may be null. */
   Size column(String qualifier, String name) {
-    for (Source source : sources) {
-      Size size = source.matches(qualifier) ? source.size().column(name) : null;
-      if (size != null) {
-        return size;
-      }
+    Source source = sourceOf(qualifier, name);
+    if (source != null) {
+      return source.size().column(name);
     }
     return outer == null ? Size.LEAF : outer.column(qualifier, name);
+  }
+
+  /** Whether the expression names columns of several sources. Outer queries count as one. */
+  boolean spansSources(Expression expression) {
+    Set<Source> named = new HashSet<>();
+    return expression.contains(
+        part ->
+            part.form() == Expression.Form.COLUMN
+                && named.add(sourceOf(part.qualifier(), part.name()))
+                && named.size() > 1);
+  }
+
+  private Source sourceOf(String qualifier, String name) {
+    for (Source source : sources) {
+      if (source.matches(qualifier) && source.size().column(name) != null) {
+        return source;
+      }
+    }
+    return null;
   }
 
   /** Returns the columns of {@code qualifier.*}, or those of {@code *} for null. */

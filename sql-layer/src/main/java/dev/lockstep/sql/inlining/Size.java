@@ -16,14 +16,21 @@ record Size(double nodes, double nodesInCondition, int depth) {
   static final Size NONE = of(0);
   static final Size LEAF = of(1);
 
-  /** One node for each byte of the longest statement. SQLite takes about 170 bytes a node. */
+  /** One node for each byte of the longest statement. */
   private static final int NODES_MAX = 1 << 20;
+
+  /** About how much memory SQLite takes for a node. */
+  private static final int NODE_BYTES = 170;
 
   /** Leaves most of a 16 MiB stack for nested queries and triggers, which SQLite limits itself. */
   private static final int DEPTH_MAX = 20_000;
 
   static Size of(int nodes) {
     return new Size(nodes, nodes, 0);
+  }
+
+  static Size ofLiteral(int length) {
+    return of(1 + length / NODE_BYTES);
   }
 
   static StatementException tooDeep() {
@@ -53,6 +60,13 @@ record Size(double nodes, double nodesInCondition, int depth) {
     return new Size(
         nodes + other.nodes,
         nodesInCondition + other.nodesInCondition,
+        Math.max(depth, other.depth));
+  }
+
+  Size max(Size other) {
+    return new Size(
+        Math.max(nodes, other.nodes),
+        Math.max(nodesInCondition, other.nodesInCondition),
         Math.max(depth, other.depth));
   }
 

@@ -37,6 +37,11 @@ final class SourceSize {
     return columns.stream().map(Column::size).reduce(fixed, Size::plus);
   }
 
+  /** Returns the size if only one column is used. SQLite can leave out the others. */
+  Size withLargestColumn() {
+    return fixed.plus(columns.stream().map(Column::size).reduce(Size.NONE, Size::max));
+  }
+
   SourceSize plus(Size clauses) {
     return new SourceSize(columns, fixed.plus(clauses));
   }
@@ -60,14 +65,18 @@ final class SourceSize {
     return new SourceSize(both, fixed.plus(term.fixed));
   }
 
-  /** Returns this source as a separate query, into which conditions are still pushed down. */
-  SourceSize withoutFlattening() {
-    return separately(Size::withoutFlattening);
+  /** Returns this query as a source of another one. */
+  SourceSize inlined(Inlining inlining) {
+    return switch (inlining) {
+      case EVERYWHERE -> this;
+      case IN_CONDITIONS -> separately(Size::withoutFlattening);
+      case NOWHERE -> separately(size -> Size.LEAF);
+    };
   }
 
-  /** Returns this source as a separate query whose columns are never inlined. */
-  SourceSize materialized() {
-    return separately(size -> Size.LEAF);
+  /** Returns this source for a further use of its stored rows. */
+  SourceSize reused() {
+    return new SourceSize(inlined(Inlining.NOWHERE).columns, Size.NONE);
   }
 
   private SourceSize separately(UnaryOperator<Size> reference) {
@@ -75,6 +84,6 @@ final class SourceSize {
         columns.stream()
             .map(each -> new Column(each.name(), reference.apply(each.size())))
             .toList(),
-        total());
+        withLargestColumn());
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ final class StatementEstimator {
     if (tree instanceof StatementTree.Read read) {
       return queries.query(read.query(), new Scope()).total();
     } else if (tree instanceof StatementTree.CreateView view) {
-      return queries.query(view.query(), new Scope()).total();
+      return queries.query(view.query(), new Scope()).withLargestColumn();
     } else if (tree instanceof StatementTree.CreateTableAs table) {
       return queries.query(table.query(), new Scope()).total();
     } else if (tree instanceof StatementTree.Insert insert) {
@@ -47,11 +48,11 @@ final class StatementEstimator {
     Scope scope = new Scope(common);
     SourceSize target = queries.tableOrView(update.target().table());
     scope.add(update.target().alias(), target);
-    return target
-        .total()
-        .plus(queries.from(update.from(), scope, common))
-        .plus(assignments(update.assignments(), scope))
-        .plus(queries.expressions(update.clauses(), scope).asCondition())
+    Size size = target.total().plus(queries.from(update.from(), scope, common));
+    for (Expression clause : update.clauses()) {
+      size = size.plus(queries.condition(clause, scope));
+    }
+    return size.plus(assignments(update.assignments(), scope))
         .plus(queries.outputs(update.returning(), common).total());
   }
 

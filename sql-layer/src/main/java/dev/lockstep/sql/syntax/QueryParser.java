@@ -17,7 +17,6 @@ import java.util.Set;
 /** Parses queries (sqlite.org/lang_select.html). */
 final class QueryParser {
   private static final Set<String> QUERY_STARTS = Set.of("SELECT", "VALUES", "WITH");
-  private static final Set<String> SET_OPERATORS = Set.of("UNION", "INTERSECT", "EXCEPT");
   private static final Set<String> JOIN_WORDS =
       Set.of("NATURAL", "LEFT", "RIGHT", "FULL", "OUTER", "INNER", "CROSS");
 
@@ -69,7 +68,6 @@ final class QueryParser {
   QueryTree query(int start, List<CommonTable> with) throws StatementException {
     List<Select> selects = new ArrayList<>();
     boolean afterUnionOrExcept = false;
-    boolean hasSetOperator = false;
     do {
       if (tokens.accept("VALUES")) {
         do {
@@ -85,12 +83,11 @@ final class QueryParser {
             "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
                 + " use a subquery");
       }
-      hasSetOperator |= SET_OPERATORS.contains(tokens.peek()) && !tokens.at("UNION", "ALL");
       afterUnionOrExcept |= tokens.at("UNION") || tokens.at("EXCEPT");
     } while (tokens.accept("UNION", "ALL") || tokens.acceptAny("UNION", "INTERSECT", "EXCEPT"));
     List<Expression> orderBy = expressions.orderBy();
     List<Expression> limits = limits();
-    return new QueryTree(tokens.since(start), with, selects, hasSetOperator, orderBy, limits);
+    return new QueryTree(tokens.since(start), with, selects, orderBy, limits);
   }
 
   List<Expression> limits() throws StatementException {
@@ -110,7 +107,7 @@ final class QueryParser {
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
     Select select =
         new Select(false, false, List.of(star), List.of(table), null, List.of(), List.of());
-    return new QueryTree(span, List.of(), List.of(select), false, List.of(), List.of());
+    return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
   }
 
   List<CommonTable> with() throws StatementException {

@@ -8,14 +8,12 @@ import java.util.Set;
  *
  * @param selects the query's SELECT, or several if they are combined with UNION, INTERSECT or
  *     EXCEPT. Each row of a VALUES clause counts as one SELECT
- * @param hasSetOperator whether the selects are combined by anything but UNION ALL
  * @param limits the expressions of LIMIT and OFFSET
  */
 public record QueryTree(
     Span span,
     List<CommonTable> with,
     List<Select> selects,
-    boolean hasSetOperator,
     List<Expression> orderBy,
     List<Expression> limits) {
 

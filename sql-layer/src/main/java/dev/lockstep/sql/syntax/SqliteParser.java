@@ -33,9 +33,7 @@ public final class SqliteParser {
    * type for the statement.
    */
   public StatementTree parseStatement() throws StatementException {
-    tokens.accept("EXPLAIN");
-    tokens.accept("QUERY", "PLAN");
-    StatementTree statement = tokens.accept("CREATE") ? definition() : queryOrChange();
+    StatementTree statement = statement();
     if (statement != null) {
       expectEnd();
     }
@@ -44,11 +42,12 @@ public final class SqliteParser {
 
   /**
    * Parses a statement of either SQL mode that SQLite has not checked yet. Returns null if it
-   * cannot be read or has no tree. A tree does not prove that the statement is valid.
+   * cannot be read or has no tree. Ignores what follows a complete statement: SQLite compiles that
+   * statement before it reports the syntax error.
    */
   public static StatementTree tryParse(String sql) {
     try {
-      return new SqliteParser(sql, false).parseStatement();
+      return new SqliteParser(sql, false).statement();
     } catch (StatementException | NumberFormatException e) {
       return null;
     }
@@ -70,6 +69,12 @@ public final class SqliteParser {
     if (!tokens.atEnd() && !tokens.at(";")) {
       throw tokens.unexpected();
     }
+  }
+
+  private StatementTree statement() throws StatementException {
+    tokens.accept("EXPLAIN");
+    tokens.accept("QUERY", "PLAN");
+    return tokens.accept("CREATE") ? definition() : queryOrChange();
   }
 
   private StatementTree queryOrChange() throws StatementException {

@@ -47,8 +47,7 @@ final class InliningLimitTest {
         TRIPLING,
         "#(X) AS NOT MATERIALIZED (SELECT max(p.x, -p.x, 2 * P.x) FROM @ p)",
         "# AS (SELECT * FROM (SELECT iif(x > 0, x, -x) x FROM @))",
-        "# AS (SELECT (SELECT iif(x > 0, x, -x)) x FROM @)",
-        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT +x FROM c0)"
+        "# AS (SELECT (SELECT iif(x > 0, x, -x)) x FROM @)"
       })
   void repeatedColumnsGrowExponentially(String level) throws Exception {
     assertAccepted(chain(level, 6));
@@ -63,6 +62,11 @@ final class InliningLimitTest {
         "# AS (SELECT iif(x > 0, x, -x) x FROM @ LIMIT 5)",
         "# AS (SELECT DISTINCT iif(x > 0, x, -x) x FROM @)",
         "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION SELECT x FROM c0)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT x FROM c0)",
+        "# AS (SELECT iif(p.x > 0, p.x, -p.x) x FROM c0 b LEFT JOIN @ p)",
+        "# AS (SELECT iif(x > 0, x, -x) x, rank() OVER () FROM @ WHERE x > 0)",
+        "# AS (SELECT iif(x > 0, x, -x) x, rank() OVER w FROM @ WHERE x > 0 WINDOW w AS ())",
+        "# AS (SELECT DISTINCT iif(p.x > 0, p.x, -p.x) x FROM @ p JOIN c0 b ON p.x = b.x)",
         "# AS (SELECT min(x) + max(x) + sum(x) x FROM @ WHERE x > 0)",
         "# AS (SELECT iif(x > 0, x, lag(x) OVER ()) x FROM @)",
         "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT x FROM # WHERE 0)",
@@ -81,6 +85,40 @@ final class InliningLimitTest {
   @Test
   void unusedColumnsDoNotCount() throws Exception {
     assertAccepted("SELECT count(*) FROM (" + chain(TRIPLING, LEVELS) + ")");
+  }
+
+  @Test
+  void termsOfAConditionArePushedDownSeparately() {
+    String distinct = chain(TRIPLING.replace("SELECT", "SELECT DISTINCT"), LEVELS);
+    assertRefused("SELECT 1 FROM (" + distinct + ") p JOIN c0 ON p.x > c0.x AND p.x = 1");
+  }
+
+  @Test
+  void wideQueryIsRefusedOnlyIfAllColumnsAreRead() throws Exception {
+    String wide = "SELECT x" + ", x".repeat(200) + " FROM (" + chain(TRIPLING, 8) + ") LIMIT 1";
+    assertAccepted("CREATE VIEW v AS " + wide);
+    assertAccepted("SELECT x FROM (" + wide + ")");
+    assertRefused(wide);
+  }
+
+  @Test
+  void materializedTableCountsOnce() throws Exception {
+    assertAccepted(
+        "WITH m AS MATERIALIZED ("
+            + chain(TRIPLING, 9)
+            + ") SELECT 1"
+            + ", (SELECT x FROM m)".repeat(40));
+  }
+
+  @Test
+  void literalsCountByLength() {
+    assertRefused(
+        chain(TRIPLING, 9).replace("c0", "(SELECT x || '" + "a".repeat(10_000) + "' x FROM c0)"));
+  }
+
+  @Test
+  void statementBeforeASyntaxErrorCounts() {
+    assertRefused(chain(TRIPLING, LEVELS) + " WHER x = 1");
   }
 
   @Test
