@@ -124,7 +124,7 @@ final class SystemStatementsTest {
   void connectionsAreEndedByQueriesOnly() throws Exception {
     AnalyzedStatement alone = analyze("SELECT lockstep_cancel('n1/7')");
     assertThat(alone.writes()).isFalse();
-    assertThat(alone.systemRead()).isEqualTo(new SystemRead(Set.of(), List.of(), true));
+    assertThat(alone.systemRead()).isEqualTo(new SystemRead(Set.of(), List.of(), Set.of(), true));
     // Also in a statement that reads nothing but what everybody may.
     for (String sql :
         List.of(
@@ -151,11 +151,11 @@ final class SystemStatementsTest {
   @Test
   void besideThemTablesThatTellOfAnyRowsAreForAdministrators() throws Exception {
     assertThat(analyze("SELECT * FROM lockstep.nodes, pragma_foreign_key_check").systemRead())
-        .isEqualTo(new SystemRead(Set.of(SystemTable.NODES), List.of(), true));
+        .isEqualTo(new SystemRead(Set.of(SystemTable.NODES), List.of(), Set.of(), true));
     assertThat(
             analyze("SELECT * FROM lockstep.nodes, json_each('[]'), pragma_table_info('t')")
                 .systemRead())
-        .isEqualTo(new SystemRead(Set.of(SystemTable.NODES), List.of(), false));
+        .isEqualTo(new SystemRead(Set.of(SystemTable.NODES), List.of(), Set.of(), false));
   }
 
   @Test

@@ -112,12 +112,10 @@ public final class SystemQuery {
     }
     try {
       reader.begin();
-      for (SystemTable table : SystemTable.values()) {
-        if (read.content().stream().anyMatch(table.sqlName()::equalsIgnoreCase)) {
-          // Fail if the user's table is newer than the snapshot. Its name would find the system
-          // table.
-          reader.prepare("SELECT 1 FROM main." + table.sqlName());
-        }
+      for (SystemTable table : read.shadowed()) {
+        // Fail if the user's table or view is newer than the snapshot. Its name would find the
+        // system table.
+        reader.prepare("SELECT 1 FROM main." + table.sqlName());
       }
       reader.showSystem(read.tables(), system);
     } catch (SQLException e) {

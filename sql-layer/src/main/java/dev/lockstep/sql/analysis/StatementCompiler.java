@@ -312,7 +312,7 @@ public final class StatementCompiler {
         throw SystemStatements.stored();
       }
       List<String> virtual = virtualTables.named(program.virtualTables());
-      SystemRead read = SystemStatements.read(program, connection, virtual);
+      SystemRead read = SystemStatements.read(shape, program, connection, virtual);
       // If the query reads only system tables, do not rewrite it for the database's SQL mode. Tools
       // that inspect the database then get the same results in every mode.
       return (read.content().isEmpty() ? analyzed : mode.finish(shape, analyzed).get(0))

@@ -14,12 +14,14 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Analyses statements that use system tables, which are in the schema {@code lockstep}. Such a
@@ -83,11 +85,13 @@ final class SystemStatements {
    * @param connection the connection on which the query was compiled
    * @param virtual the names of the virtual tables that the query reads
    */
-  static SystemRead read(Program program, Connection connection, List<String> virtual)
+  static SystemRead read(
+      StatementShape shape, Program program, Connection connection, List<String> virtual)
       throws SQLException {
     return new SystemRead(
         tables(connection, program.attachedRoots()),
         TableNames.of(connection, program.roots(), virtual),
+        shadowed(shape, connection),
         program.calls(CancelFunction.CANCEL)
             || program.calls(CancelFunction.TERMINATE)
             || AccessSchema.revealsFilePath(connection, program)
@@ -95,6 +99,30 @@ final class SystemStatements {
                 && !AccessSchema.findVirtualTables(connection)
                     .keySet()
                     .containsAll(program.virtualTables())));
+  }
+
+  private static Set<SystemTable> shadowed(StatementShape shape, Connection connection)
+      throws SQLException {
+    Set<SystemTable> shadowed = EnumSet.noneOf(SystemTable.class);
+    try (PreparedStatement lookup =
+        connection.prepareStatement(
+            "SELECT 1 FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE"
+                + " NOCASE")) {
+      for (SystemTable table : SystemTable.values()) {
+        lookup.setString(1, table.sqlName());
+        try (ResultSet row = lookup.executeQuery()) {
+          if (row.next() && hasUnqualified(shape, table.sqlName())) {
+            shadowed.add(table);
+          }
+        }
+      }
+    }
+    return shadowed;
+  }
+
+  private static boolean hasUnqualified(StatementShape shape, String name) {
+    return IntStream.range(1, shape.tokens().size())
+        .anyMatch(i -> !shape.isSymbol(i - 1, '.') && SqlNames.same(shape.text(i), name));
   }
 
   private static Set<SystemTable> tables(Connection connection, Set<Integer> roots)

@@ -184,6 +184,21 @@ final class NodeValuesIT {
   }
 
   @Test
+  void viewNewerThanTheSnapshotIsNotTakenForASystemTable() throws SQLException {
+    String join = "SELECT (SELECT count(*) FROM users) FROM lockstep.databases";
+    first(SYSTEM_JOIN);
+    asAnother("CREATE VIEW users AS SELECT * FROM account LIMIT 1");
+    try {
+      assertThatThrownBy(() -> first(join)).hasFieldOrPropertyWithValue("SQLState", "42P01");
+      connection.rollback();
+      assertThat(first(join)).isEqualTo(1);
+      connection.rollback();
+    } finally {
+      asAnother("DROP VIEW users");
+    }
+  }
+
+  @Test
   void snapshotOfAJoinOutlastsAQueryOfADroppedTable() throws SQLException {
     asAnother("CREATE TABLE gone(a)");
     first(SYSTEM_JOIN);
