@@ -21,11 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes and replicas reset their WAL although some transaction is always reading. */
 final class OverlappingReadsIT extends ShopFixture {
   private static final int READERS = 8;
   private static final String PRICES = "SELECT cents FROM price";
+  private static final String SYSTEM_JOIN = PRICES + ", lockstep.databases";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final List<FutureTask<Void>> readers = new ArrayList<>();
@@ -45,11 +48,12 @@ final class OverlappingReadsIT extends ShopFixture {
     }
   }
 
-  @Test
-  void nodeResetsItsWal() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {PRICES, SYSTEM_JOIN})
+  void nodeResetsItsWal(String query) throws Exception {
     String id = cluster.awaitLeader(PATIENCE);
     for (int i = 0; i < READERS; i++) {
-      keepReading(connect(plainUrl()));
+      keepReading(connect(plainUrl()), query);
     }
     Path wal = Path.of(cluster.stateFile(id) + "-wal");
     int salt = saltOf(wal);
@@ -62,7 +66,7 @@ final class OverlappingReadsIT extends ShopFixture {
   @Test
   void replicaResetsItsWal() throws Exception {
     for (int i = 0; i < READERS; i++) {
-      keepReading(readyReplica("readConsistency", "bounded"));
+      keepReading(readyReplica("readConsistency", "bounded"), PRICES);
     }
     Path wal;
     try (Stream<Path> files = Files.walk(directory)) {
@@ -96,10 +100,10 @@ final class OverlappingReadsIT extends ShopFixture {
     }
   }
 
-  private void keepReading(Connection connection) throws SQLException {
-    connection.setReadOnly(true);
+  private void keepReading(Connection connection, String query) throws SQLException {
+    connection.setReadOnly(query.equals(PRICES));
     connection.setAutoCommit(false);
-    execute(connection, PRICES);
+    execute(connection, query);
     long holdMillis = 50 + 7L * readers.size();
     FutureTask<Void> reader =
         new FutureTask<>(
@@ -107,7 +111,7 @@ final class OverlappingReadsIT extends ShopFixture {
               try (connection) {
                 while (!stop.await(holdMillis, TimeUnit.MILLISECONDS)) {
                   connection.commit();
-                  execute(connection, PRICES);
+                  execute(connection, query);
                 }
               }
               return null;

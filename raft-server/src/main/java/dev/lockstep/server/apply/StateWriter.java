@@ -93,7 +93,8 @@ final class StateWriter {
     this.health = health;
     this.listeners = listeners;
     use(file);
-    this.checkpoints = new WalCheckpoints(options.database(), health::checkpointFailed);
+    this.checkpoints =
+        new WalCheckpoints(options.database(), this::currentFile, health::checkpointFailed);
     this.contents = new ContentSnapshots(options.database(), health::condemn);
     this.toldSchemaVersion = applier.schemaVersion();
     this.toldMembers = members;
@@ -222,7 +223,7 @@ final class StateWriter {
         seeApplied();
       }
       releasedLocks = sessions.locks().takeReleased();
-      checkpoints.committed(access.connection(), currentFile);
+      checkpoints.committed(access.connection());
     } catch (SQLException e) {
       throw unfinished(ReplicaFault.of(e));
     } catch (ReplicaFault e) {

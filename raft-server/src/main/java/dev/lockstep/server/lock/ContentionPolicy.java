@@ -138,8 +138,8 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether rows have changed under one of the profile's transactions while it had only read.
-     * Such readers commit only if they keep their snapshot.
+     * Whether one of the profile's readers could not do without its snapshot, because its rows had
+     * changed, or its queries could not be rerun.
      */
     public boolean needsSnapshot() {
       return needsSnapshot;

@@ -28,6 +28,9 @@ public final class ReaderGaps {
 
   private static final long POLL_MILLIS = 5;
 
+  /** How long a gap waits for a commit that was under way during its last checkpoint. */
+  static final long SETTLE_MILLIS = 20;
+
   private final LongSupplier nanoTime;
   private final AtomicLong count = new AtomicLong();
   private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
@@ -127,7 +130,7 @@ public final class ReaderGaps {
         // Under steady commits only the apply thread can catch up with the WAL. But commits may
         // also stop, because their clients wait to read.
         boolean quiet = wal.pages() == pages;
-        if ((quiet || !wal.isNearlyCopied()) && copiesAll(wal)) {
+        if ((quiet || !wal.isNearlyCopied()) && copiesAll(wal) && staysCopied(wal)) {
           return;
         }
         pages = wal.pages();
@@ -145,6 +148,13 @@ public final class ReaderGaps {
   private static boolean copiesAll(Wal wal) throws SQLException {
     Progress progress = wal.checkpoint();
     return progress.pagesLeft() == 0 && progress.walPages() >= wal.pages();
+  }
+
+  /**
+   * A write that began before the checkpoint ended cannot reset the WAL, and extends it instead.
+   */
+  private static boolean staysCopied(Wal wal) throws SQLException {
+    return !wal.pause(SETTLE_MILLIS) || copiesAll(wal);
   }
 
   private void restFor(long millis) {

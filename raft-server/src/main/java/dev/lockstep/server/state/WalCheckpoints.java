@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,10 +65,11 @@ public final class WalCheckpoints implements AutoCloseable {
   private static final long WAIT_MILLIS_MAX = 50;
 
   private final Consumer<ReplicaFault> onFault;
+  private final Supplier<Path> currentFile;
   private final Thread thread;
   private final Object monitor = new Object();
   private final ReaderGaps gaps = new ReaderGaps(System::nanoTime);
-  private Path requested;
+  private boolean requested;
   private boolean running;
   private boolean closed;
   private int commits;
@@ -82,10 +84,13 @@ public final class WalCheckpoints implements AutoCloseable {
   /**
    * Starts the checkpoint thread.
    *
+   * @param currentFile the database file, which changes when a snapshot is installed
    * @param onFault called at most once, on that thread, if a checkpoint fails in a way that makes
    *     the written data unreliable
    */
-  public WalCheckpoints(String database, Consumer<ReplicaFault> onFault) {
+  public WalCheckpoints(
+      String database, Supplier<Path> currentFile, Consumer<ReplicaFault> onFault) {
+    this.currentFile = currentFile;
     this.onFault = onFault;
     thread = DaemonThreads.create("lockstep-checkpoint-" + database, this::run);
     thread.start();
@@ -116,7 +121,7 @@ public final class WalCheckpoints implements AutoCloseable {
    * Counts a commit, and triggers a checkpoint if one is due. The thread that owns the writing
    * connection calls this method after each commit.
    */
-  public void committed(StateConnection connection, Path file) throws SQLException {
+  public void committed(StateConnection connection) throws SQLException {
     if (++commits % COMMITS_BETWEEN != 0 && !gaps.isInGap()) {
       return;
     }
@@ -132,7 +137,7 @@ public final class WalCheckpoints implements AutoCloseable {
       try {
         SqliteCheckpoint.run(connection.writer());
       } catch (SQLException e) {
-        tolerate(e, file);
+        tolerate(e, currentFile.get());
       }
     }
     if (progress.walPages() < requestedAt) {
@@ -144,7 +149,7 @@ public final class WalCheckpoints implements AutoCloseable {
     synchronized (monitor) {
       if (((due && !finishes) || needsGap()) && !running) {
         requestedAt = progress.walPages();
-        requested = file;
+        requested = true;
         monitor.notifyAll();
       } else if (left > BEHIND_PAGES && running) {
         awaitWhile(() -> running, WAIT_MILLIS_MAX);
@@ -171,9 +176,8 @@ public final class WalCheckpoints implements AutoCloseable {
 
   private void run() {
     while (true) {
-      Path file;
       synchronized (monitor) {
-        while (requested == null && !closed) {
+        while (!requested && !closed) {
           try {
             monitor.wait();
           } catch (InterruptedException e) {
@@ -183,9 +187,9 @@ public final class WalCheckpoints implements AutoCloseable {
         if (closed) {
           return;
         }
-        file = requested;
-        requested = null;
+        requested = false;
       }
+      Path file = currentFile.get();
       try (Connection connection = Connections.checkpointer(file)) {
         BackgroundWal wal = new BackgroundWal(connection);
         if (needsGap()) {

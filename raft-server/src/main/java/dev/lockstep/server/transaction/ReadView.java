@@ -351,8 +351,16 @@ final class ReadView {
       }
       if (state.isOver() || shouldDropSnapshot()) {
         dropSnapshot();
+      } else if (locks.profile() != null && isBoundToSnapshot() && lacksRoom()) {
+        // Similar readers must wait for reader gaps, or together they keep the WAL from a reset.
+        locks.profile().requireSnapshot();
       }
     }
+  }
+
+  /** Whether this is a reader that keeps its snapshot however scarce snapshots are. */
+  private boolean isBoundToSnapshot() {
+    return steps.onlyPlainReads() && (frozen || isTooSlowToMove(steps.onlySelects()));
   }
 
   /** Whether the node needs this transaction to release its snapshot after each request. */
@@ -361,9 +369,8 @@ final class ReadView {
       return context.readers.areScarce();
     }
     // A transaction that has read without locks would probably get a conflict on a newer snapshot.
-    return !frozen
-        && lacksRoom()
-        && !isTooSlowToMove(steps.onlySelects())
+    return lacksRoom()
+        && !isBoundToSnapshot()
         && !(steps.dataSteps() > 1 && steps.ranOnSameSnapshot());
   }
 

@@ -50,17 +50,31 @@ final class ReaderGapsTest {
   @Test
   void gapLastsAsLongAsTheRunningReads() throws SQLException {
     gaps.attempt(new SimulatedWal(200));
-    assertThat(gapMillis).isEqualTo(200);
+    assertThat(gapMillis).isEqualTo(200 + ReaderGaps.SETTLE_MILLIS);
     assertThat(gaps.isInGap()).isFalse();
   }
 
   @Test
   void gapsTakeATwentiethOfTheTimeAtMost() throws SQLException {
     gaps.attempt(new SimulatedWal(200));
-    now += 19 * 200 - 1;
+    now += 19 * gapMillis - 1;
     assertThat(gaps.isDue()).isFalse();
     now++;
     assertThat(gaps.isDue()).isTrue();
+  }
+
+  @Test
+  void gapGoesOnIfACommitFollowsItsCheckpoint() throws SQLException {
+    gaps.attempt(
+        new SimulatedWal(200) {
+          @Override
+          public Progress checkpoint() throws SQLException {
+            return gapMillis > 200 && gapMillis < 300
+                ? new Progress(now, now - 1)
+                : super.checkpoint();
+          }
+        });
+    assertThat(gapMillis).isEqualTo(300 + ReaderGaps.SETTLE_MILLIS);
   }
 
   @Test

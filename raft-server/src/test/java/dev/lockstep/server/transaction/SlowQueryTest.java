@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.lock.ContentionPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,18 @@ final class SlowQueryTest extends TransactionFixture {
     next.provisional.follow(previous.provisional);
     next.step(query);
     return next;
+  }
+
+  @Test
+  void slowReadersWaitForGapsOnceSnapshotsAreScarce() throws Exception {
+    ContentionPolicy policy = cluster.registry().context().policy;
+    begin(alice, SLOW_READ).rollback();
+    assertThat(policy.needsSnapshot(SLOW_READ)).isFalse();
+    for (int i = 0; i < SnapshotReaders.PINS_MAX; i++) {
+      beginOptimistic(carol, "SELECT 1", "SELECT 2");
+    }
+    begin(alice, SLOW_READ).rollback();
+    assertThat(policy.needsSnapshot(SLOW_READ)).isTrue();
   }
 
   @Test
