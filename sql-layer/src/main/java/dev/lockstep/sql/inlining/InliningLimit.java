@@ -34,7 +34,7 @@ public final class InliningLimit {
         GeneratedColumns.sizeAfter(shape, stored).checkLimits();
       }
       if (mayHaveChain(shape)) {
-        new StatementEstimator(stored).statement(SqliteParser.tryParse(shape.sql())).checkLimits();
+        new StatementEstimator(stored).estimate(SqliteParser.tryParse(shape.sql())).checkLimits();
       }
     } catch (StackOverflowError e) {
       throw Size.tooDeep();

@@ -14,14 +14,17 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Estimates the size of one statement's queries after {@link Inlining}. Each view and common table
- * is visited once. In doubt the estimate is low, so that a cheap statement is not refused.
+ * is visited once in a pass. In doubt the estimate is low, so that a cheap statement is not
+ * refused.
  */
 final class QueryEstimator {
   private final StoredSources stored;
@@ -30,11 +33,26 @@ final class QueryEstimator {
   private final Map<String, SourceSize> views = new HashMap<>();
   private final Map<CommonTable, SourceSize> commonTables = new IdentityHashMap<>();
 
+  /** The common tables seen to have several uses. SQLite pushes no conditions into them. */
+  private final Set<CommonTable> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Map<String, StatementTree> parsedViews = new HashMap<>();
+
   /** Bounds this class's own memory: {@code *} can double the number of columns at each level. */
   private int columnsOfStars;
 
   QueryEstimator(StoredSources stored) {
     this.stored = stored;
+  }
+
+  /**
+   * Prepares a second pass if the first has found shared common tables, and returns whether it has.
+   */
+  boolean restartIfShared() {
+    views.clear();
+    commonTables.clear();
+    columnsOfStars = 0;
+    return !shared.isEmpty();
   }
 
   SourceSize query(QueryTree query, Scope outer) throws StatementException, SQLException {
@@ -119,7 +137,11 @@ final class QueryEstimator {
           hasRightJoin || join.isLeftOuter() ? Inlining.NOWHERE : Inlining.EVERYWHERE;
       size = size.plus(addSource(join, inlining, scope, outer));
       if (join.on() != null) {
-        size = size.plus(condition(join.on(), scope));
+        size =
+            size.plus(
+                inlining == Inlining.NOWHERE
+                    ? expression(join.on(), scope)
+                    : condition(join.on(), scope));
       }
     }
     return size;
@@ -154,10 +176,14 @@ final class QueryEstimator {
       throws StatementException, SQLException {
     SourceSize known = commonTables.putIfAbsent(table, SourceSize.UNKNOWN);
     if (known != null) {
+      shared.add(table);
       return known;
     }
     Inlining inlining =
         table.materialized() || isRecursive(table) ? Inlining.NOWHERE : Inlining.of(table.query());
+    if (inlining == Inlining.IN_CONDITIONS && shared.contains(table)) {
+      inlining = Inlining.NOWHERE;
+    }
     SourceSize size = query(table.query(), scope).renamed(table.columns()).inlined(inlining);
     commonTables.put(table, inlining == Inlining.EVERYWHERE ? size : size.reused());
     return size;
@@ -180,7 +206,8 @@ final class QueryEstimator {
     }
     String key = SqlNames.lower(name);
     if (views.putIfAbsent(key, SourceSize.UNKNOWN) == null
-        && SqliteParser.tryParse(definition) instanceof StatementTree.CreateView view) {
+        && parsedViews.computeIfAbsent(definition, SqliteParser::tryParse)
+            instanceof StatementTree.CreateView view) {
       views.put(key, subquery(view.query(), new Scope()).renamed(view.columns()));
     }
     return views.get(key);

@@ -16,7 +16,12 @@ final class StatementEstimator {
   }
 
   /** Returns the size of the statement, or that of the view or trigger that it creates. */
-  Size statement(StatementTree tree) throws StatementException, SQLException {
+  Size estimate(StatementTree tree) throws StatementException, SQLException {
+    Size size = statement(tree);
+    return queries.restartIfShared() ? statement(tree) : size;
+  }
+
+  private Size statement(StatementTree tree) throws StatementException, SQLException {
     if (tree instanceof StatementTree.Read read) {
       return queries.query(read.query(), new Scope()).total();
     } else if (tree instanceof StatementTree.CreateView view) {

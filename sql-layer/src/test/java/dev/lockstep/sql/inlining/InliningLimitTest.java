@@ -93,6 +93,16 @@ final class InliningLimitTest {
     assertRefused("SELECT 1 FROM (" + distinct + ") p JOIN c0 ON p.x > c0.x AND p.x = 1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "%s WHERE x = 1 UNION ALL SELECT x FROM c" + LEVELS,
+        "SELECT 1 FROM (%s) p LEFT JOIN c0 ON p.x = 1"
+      })
+  void conditionsStayOutOfSharedTablesAndOuterJoins(String query) throws Exception {
+    assertAccepted(query.formatted(chain(TRIPLING.replace("SELECT", "SELECT DISTINCT"), LEVELS)));
+  }
+
   @Test
   void wideQueryIsRefusedOnlyIfAllColumnsAreRead() throws Exception {
     String wide = "SELECT x" + ", x".repeat(200) + " FROM (" + chain(TRIPLING, 8) + ") LIMIT 1";
