@@ -299,39 +299,6 @@ final class TransactionFailoverIT {
   }
 
   @Test
-  void theFirstWriteOpensTheSession() throws SQLException {
-    cluster.lay("SELECT 1", rows(1));
-    try (Connection connection = connect("")) {
-      connection.setAutoCommit(false);
-      read(connection, "SELECT 1");
-      connection.setSavepoint();
-      assertThat(cluster.openSessions()).isZero();
-      write(connection, "INSERT 1");
-      assertThat(cluster.openSessions()).isOne();
-      write(connection, "INSERT 2");
-      connection.commit();
-    }
-    assertThat(cluster.received(OpenSession.class)).hasSize(1);
-    assertThat(cluster.received(Commit.class)).hasSize(1);
-  }
-
-  @Test
-  void aTransactionIsResumedAfterTheNextLeaderFailedToOpenItsSession() throws SQLException {
-    cluster.lay("SELECT 1", rows(1));
-    try (Connection connection = connect("")) {
-      connection.setAutoCommit(false);
-      read(connection, "SELECT 1");
-      killLeader(0, 1);
-      cluster.next(OpenSession.class, Reaction.fail(FailureKind.STATEMENT, "57014"));
-      assertState(() -> write(connection, "INSERT 1"), "57014");
-      write(connection, "INSERT 2");
-      connection.commit();
-    }
-    assertThat(cluster.applied()).containsExactly("INSERT 2");
-    assertThat(cluster.received(Resume.class)).hasSize(1);
-  }
-
-  @Test
   void aSessionThatIsGoneBeforeTheCommitWasSentIsReplaced() throws SQLException {
     try (Connection connection = inTransaction("")) {
       write(connection, "INSERT 1");

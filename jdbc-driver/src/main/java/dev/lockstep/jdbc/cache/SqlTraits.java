@@ -12,10 +12,6 @@ public final class SqlTraits {
   /** The keywords that distinguish a write from a query in a statement that starts with WITH. */
   private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
-  private static final Pattern WRITE_START =
-      Pattern.compile(
-          "(INSERT|REPLACE|UPDATE|DELETE|MERGE|CREATE|ALTER|DROP)\\b", Pattern.CASE_INSENSITIVE);
-
   /**
    * Matches SQL that locks rows (such as FOR UPDATE) or uses a sequence (such as NEXTVAL). A
    * read-only transaction can do neither.
@@ -56,11 +52,6 @@ public final class SqlTraits {
       select = isSingleQuery(sql);
     }
     return select;
-  }
-
-  /** Returns whether the SQL's first word shows that it writes. Other SQL may write too. */
-  public boolean beginsWithWrite() {
-    return WRITE_START.matcher(withoutLeadingComments(sql)).lookingAt();
   }
 
   /** Returns whether the SQL needs a read-write transaction even if it is a query. */

@@ -57,7 +57,6 @@ final class Exchange {
     this.operation = operation;
     this.retry = retry;
     this.follower = follower;
-    this.opens = state.session.isNone() && operation.wantsSession();
   }
 
   /** Stops further retries. {@link Links#cancel} cancels a request that is running on a node. */

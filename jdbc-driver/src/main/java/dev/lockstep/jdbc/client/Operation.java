@@ -21,13 +21,6 @@ abstract class Operation {
   }
 
   /**
-   * Returns whether to open a session before this operation, although no node has asked for one.
-   */
-  boolean wantsSession() {
-    return false;
-  }
-
-  /**
    * Returns the next message to send over the given node connection.
    *
    * @param timeoutMillis the remaining statement timeout, or 0 for none

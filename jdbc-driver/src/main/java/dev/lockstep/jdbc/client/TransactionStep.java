@@ -1,6 +1,5 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.ClientOptions;
@@ -31,9 +30,6 @@ final class TransactionStep extends Operation {
 
   private boolean resuming;
 
-  /** The connection that got the last step or replay; null before the first. */
-  private Link sentTo;
-
   TransactionStep(
       ClientState state,
       Transaction transaction,
@@ -47,20 +43,8 @@ final class TransactionStep extends Operation {
     this.seen = seen;
   }
 
-  /**
-   * Only the commit needs a session. But opening one is a log entry, which would make the leader
-   * roll back and rerun the transaction's earlier writes.
-   */
-  @Override
-  boolean wantsSession() {
-    return !transaction.isReadOnly()
-        && !request.readOnly()
-        && SqlTraits.of(request.text()).beginsWithWrite();
-  }
-
   @Override
   ClientMessage message(Link link, int timeoutMillis) throws SQLException {
-    sentTo = link;
     int version = link.welcome().version();
     resuming = !transaction.livesAt(link) && transaction.needsResume(version);
     if (!resuming) {
@@ -117,7 +101,7 @@ final class TransactionStep extends Operation {
       } else {
         transaction.endedBy(error);
       }
-    } else if (!resuming && link == sentTo) {
+    } else if (!resuming) {
       // The node rejected only this statement. The transaction is still open on that node.
       transaction.livesAtNow(link);
     }
