@@ -36,6 +36,7 @@ final class QueryEstimator {
   /** The common tables seen to have several uses. SQLite pushes no conditions into them. */
   private final Set<CommonTable> shared = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** Gives both passes the same trees, because {@link #shared} compares by identity. */
   private final Map<String, StatementTree> parsedViews = new HashMap<>();
 
   /** Bounds this class's own memory: {@code *} can double the number of columns at each level. */
