@@ -1,0 +1,128 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.query.BatchText;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.KeyedStep;
+import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.RowidAllocator;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.statement.Analysis;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Plans the requests of read-write transactions, and decides who generates their keys. Thread-safe.
+ */
+final class StepPlanner {
+  private final ServedDatabase database;
+  private final Permissions permissions;
+
+  StepPlanner(ServedDatabase database, Permissions permissions) {
+    this.database = database;
+    this.permissions = permissions;
+  }
+
+  /** Plans a request under the schema that the transaction sees, and checks its permissions. */
+  Plan plan(Execute execute, ActiveTransaction provisional)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    List<Analysis> analyses = new ArrayList<>(execute.calls().size());
+    for (StatementCall call : execute.calls()) {
+      try {
+        if (database.analyzer().cached(call.sql()) == null) {
+          permissions.checkMayDefine(call.sql(), analyses.size());
+        }
+        analyses.add(provisional.schema().analyze(database.analyzer(), call.sql()));
+      } catch (StatementException e) {
+        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
+      }
+    }
+    String together = BatchText.isNeededFor(analyses) ? BatchText.of(execute.calls()) : null;
+    if (together != null) {
+      try {
+        analyses =
+            BatchText.divide(
+                provisional.schema().analyze(database.analyzer(), together), analyses.size());
+      } catch (StatementException e) {
+        throw new RefusedException(Failures.ofAnalysis(e, 0));
+      }
+    }
+    permissions.check(analyses);
+    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
+  }
+
+  /**
+   * The result of planning a single-statement request before it runs, which shows whether sequence
+   * values must be reserved for it. The plan is based on the committed schema.
+   */
+  record EarlyPlan(Analysis analysis, Plan plan) {}
+
+  /**
+   * Plans a simple single-statement request before it runs. Returns null for any other request, and
+   * on an error, which is reported later when the request runs.
+   */
+  EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction provisional) {
+    String text = execute.calls().get(0).sql();
+    StatementAnalyzer analyzer = database.analyzer();
+    if (execute.calls().size() > 1
+        || text.length() > RowAccesses.CHARACTERS_MAX
+        || provisional.definesSchema()
+        || (analyzer.cached(text) == null && StatementAnalyzer.defines(text))) {
+      return null;
+    }
+    try {
+      Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
+      return analysis.statements().size() != 1 || analysis.statements().get(0).access() != null
+          ? null
+          : new EarlyPlan(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
+    } catch (StatementException | RefusedException | SQLException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Whether the leader, rather than SQLite, should generate the primary keys for this INSERT. That
+   * is needed if the INSERT returns its key, or if the leader is already generating keys for the
+   * same table.
+   */
+  boolean drawsKeys(Plan plan) throws SQLException {
+    Plan.Statement only = plan.soleInsert();
+    RowidAllocator keys = database.transactions().keys();
+    if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
+      return false;
+    }
+    KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
+  }
+
+  /**
+   * Wraps an INSERT so that the leader generates its primary keys. Returns null if the statement or
+   * schema does not allow that.
+   *
+   * @param given the first key if a previous leader already allocated the keys, otherwise 0
+   */
+  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given) throws SQLException {
+    Plan.Statement only = plan.soleInsert();
+    KeyedInsert insert =
+        only == null ? null : database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    if (insert == null) {
+      return null;
+    }
+    StatementCommand command =
+        commands.get(0).withKeyDigest(insert.keyDigest(), database.replica().format());
+    return new KeyedStep(command, insert, given);
+  }
+}
