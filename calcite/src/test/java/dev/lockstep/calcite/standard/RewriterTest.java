@@ -33,6 +33,16 @@ final class RewriterTest {
         "SELECT " + "lpad(".repeat(7) + "'" + "x".repeat(100_000) + "'" + ", 3)".repeat(7));
   }
 
+  @Test
+  void translatedChainIsCheckedForInlining() throws Exception {
+    StringBuilder chain = new StringBuilder("WITH c0 AS (SELECT a::int AS a FROM t)");
+    for (int i = 1; i <= 13; i++) {
+      chain.append(", c%d AS (SELECT a + a * a AS a FROM c%d)".formatted(i, i - 1));
+    }
+
+    assertTooComplex(chain + " SELECT a FROM c13");
+  }
+
   private void assertTooComplex(String sql) throws Exception {
     Path file = directory.resolve("data.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {

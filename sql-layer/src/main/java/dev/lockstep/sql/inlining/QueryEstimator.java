@@ -107,7 +107,9 @@ final class QueryEstimator {
     Size size = expression(term, scope);
     boolean isPushed =
         !scope.spansSources(term)
-            && !term.contains(part -> part.query() != null || Inlining.isAggregate(part));
+            && !term.contains(
+                part ->
+                    part.query() != null || part.isVolatileCall() || Inlining.isAggregate(part));
     return isPushed ? size : size.withoutPushDown();
   }
 

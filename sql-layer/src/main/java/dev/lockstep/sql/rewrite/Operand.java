@@ -3,7 +3,6 @@ package dev.lockstep.sql.rewrite;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import java.math.BigDecimal;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -31,8 +30,6 @@ record Operand(
    */
   static final int REPEATED_CHARACTERS_MAX = 1000;
 
-  private static final Set<String> VOLATILE =
-      Set.of("random", "randomblob", "nextval", "gen_random_uuid", "raise");
   private static final Pattern DECIMAL =
       Pattern.compile("-?(?=\\.?\\d)\\d{0,100}+\\.?\\d{0,100}+(?:[eE][+-]?\\d{1,2})?");
 
@@ -120,9 +117,6 @@ record Operand(
   }
 
   private static boolean prohibitsRepetition(Expression part) {
-    return part.form() == Form.PARAMETER
-        || part.query() != null
-        || (part.form() == Form.CALL
-            && (VOLATILE.contains(part.name()) || part.name().endsWith("lock")));
+    return part.form() == Form.PARAMETER || part.query() != null || part.isVolatileCall();
   }
 }

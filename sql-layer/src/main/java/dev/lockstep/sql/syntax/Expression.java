@@ -133,6 +133,15 @@ public record Expression(
     return form == Form.CALL && name.equals(function);
   }
 
+  /** Whether this calls a function that has side effects, or another result each time. */
+  public boolean isVolatileCall() {
+    return form == Form.CALL
+        && switch (name) {
+          case "random", "randomblob", "nextval", "gen_random_uuid", "raise" -> true;
+          default -> name.endsWith("lock");
+        };
+  }
+
   /** Whether this node or one below it passes a test. Does not look into subqueries. */
   public boolean contains(Predicate<Expression> test) {
     for (List<Expression> children : List.of(operands, clauses)) {

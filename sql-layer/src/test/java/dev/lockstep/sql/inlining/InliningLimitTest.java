@@ -104,6 +104,14 @@ final class InliningLimitTest {
   }
 
   @Test
+  void volatileConditionStaysOutOfSubqueries() throws Exception {
+    String distinct = chain(TRIPLING.replace("SELECT", "SELECT DISTINCT"), LEVELS);
+
+    assertAccepted(distinct + " WHERE x > abs(random())");
+    assertRefused(distinct + " WHERE x > 0 AND random() > 0");
+  }
+
+  @Test
   void wideQueryIsRefusedOnlyIfAllColumnsAreRead() throws Exception {
     String wide = "SELECT x" + ", x".repeat(200) + " FROM (" + chain(TRIPLING, 8) + ") LIMIT 1";
     assertAccepted("CREATE VIEW v AS " + wide);
