@@ -113,9 +113,7 @@ public final class SystemQuery {
     try {
       reader.begin();
       for (SystemTable table : read.shadowed()) {
-        // Fail if the user's table or view is newer than the snapshot. Its name would find the
-        // system table.
-        reader.prepare("SELECT 1 FROM main." + table.sqlName());
+        requireInSnapshot(reader, table.sqlName());
       }
       reader.showSystem(read.tables(), system);
     } catch (SQLException e) {
@@ -124,6 +122,24 @@ public final class SystemQuery {
         throw e;
       }
       throw refusal(e);
+    }
+  }
+
+  /**
+   * Fails if the user's table or view is newer than the snapshot. Its name would find the system
+   * table instead.
+   */
+  private static void requireInSnapshot(SqliteReader reader, String name)
+      throws RefusedException, SQLException {
+    PreparedStatement lookup =
+        reader.prepare(
+            "SELECT 1 FROM main.sqlite_schema"
+                + " WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE");
+    boolean exists = Stepping.start(lookup, name);
+    Stepping.reset(lookup);
+    if (!exists) {
+      throw new RefusedException(
+          Failures.statement(SqlState.UNDEFINED_TABLE, "no such table: main." + name));
     }
   }
 

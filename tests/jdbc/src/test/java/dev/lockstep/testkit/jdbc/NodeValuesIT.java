@@ -199,6 +199,19 @@ final class NodeValuesIT {
   }
 
   @Test
+  void brokenViewDoesNotFailAQueryThatOnlyMentionsItsName() throws SQLException {
+    asAnother("CREATE TABLE former(a)");
+    asAnother("CREATE VIEW users AS SELECT a FROM former");
+    try {
+      asAnother("DROP TABLE former");
+      assertThat(first("SELECT count(*) AS users FROM lockstep.databases")).isEqualTo(1);
+    } finally {
+      connection.rollback();
+      asAnother("DROP VIEW users");
+    }
+  }
+
+  @Test
   void snapshotOfAJoinOutlastsAQueryOfADroppedTable() throws SQLException {
     asAnother("CREATE TABLE gone(a)");
     first(SYSTEM_JOIN);
