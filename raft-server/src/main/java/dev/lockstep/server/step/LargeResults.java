@@ -33,8 +33,8 @@ final class LargeResults {
   private final Supplier<RowSpool> spools;
 
   /**
-   * The temporary files that hold newly written large results. The key is the request's position in
-   * the transaction.
+   * The temporary files that hold newly written large results. The key is the {@link #position} of
+   * the request.
    */
   private final Map<Integer, RowSpool> written = new HashMap<>(2);
 
@@ -43,6 +43,9 @@ final class LargeResults {
    * null.
    */
   private List<ScriptStep> replayed;
+
+  /** The index in {@link #replayed} of the request that is running. */
+  private int position;
 
   /**
    * If true, a result of the current request that is too large for one response fails instead of
@@ -72,20 +75,19 @@ final class LargeResults {
    * Decides where to write a result that is too large for one response; normally that is a
    * temporary file.
    *
-   * @param step the position, within the transaction, of the request that produces the result
    * @return the destination, or null if the request should fail because of the result's size
    */
-  RowSink sinkOf(int step) {
+  RowSink sink() {
     if (fitsAnswer) {
       return null;
     }
-    if (replayed != null && !isOpen(replayed.get(step))) {
+    if (replayed != null && !isOpen(replayed.get(position))) {
       return RowSink.NOWHERE;
     }
     if (results.room() <= written.size()) {
       return RowSink.TOO_MANY;
     }
-    return written.computeIfAbsent(step, number -> spools.get());
+    return written.computeIfAbsent(position, number -> spools.get());
   }
 
   private static boolean isOpen(ScriptStep step) {
@@ -146,6 +148,14 @@ final class LargeResults {
       replayed = null;
       dropWritten();
     }
+  }
+
+  /**
+   * Names the request that a {@link #replay} runs next. The transaction's count of steps would not
+   * do, because {@link LockingWriteSteps} makes two of one request.
+   */
+  void setPosition(int next) {
+    position = next;
   }
 
   private long open(int step, String sql) {

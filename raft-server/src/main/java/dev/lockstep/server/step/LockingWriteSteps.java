@@ -26,8 +26,9 @@ import java.util.stream.IntStream;
 /**
  * Runs a write that picks its rows with a FOR UPDATE subquery (a {@link
  * dev.lockstep.sql.statement.LockingWrite}). The subquery runs first and locks the rows, and then
- * the write changes them. If the write has to wait for a lock, both are run again. The subquery's
- * first run then stays recorded in the transaction, which is harmless because it only read.
+ * the write changes them. If the write waits for a lock or is refused, the subquery is taken back:
+ * the next leader would not repeat it, and {@code random()} depends on the number of earlier
+ * statements.
  */
 final class LockingWriteSteps {
   private LockingWriteSteps() {}
@@ -62,14 +63,30 @@ final class LockingWriteSteps {
     if (locked.seen() == null || !(locked.result() instanceof CommandResult.Executed executed)) {
       return locked;
     }
-    StatementResult.RowSet found = executed.results().get(0).rows();
+    StepResult result = null;
+    try {
+      result =
+          transaction
+              .statements()
+              .step(List.of(withRows(write, lock, executed.results().get(0).rows())));
+      return result;
+    } finally {
+      if (result == null || result.seen() == null) {
+        transaction.statements().forgetLastQuery();
+      }
+    }
+  }
+
+  /** Returns the write with the rows that its subquery has found in place of the subquery. */
+  private static StatementCommand withRows(
+      StatementCommand write, RowLock lock, StatementResult.RowSet found) throws RefusedException {
     List<String> labels = found.columns().stream().map(Column::label).toList();
     List<Object[]> rows = new ArrayList<>();
     RowReader row = new RowReader(found.batch(), labels.size());
     while (row.next()) {
       rows.add(IntStream.range(0, labels.size()).mapToObj(row::value).toArray());
     }
-    List<Object> parameters = new ArrayList<>(Arrays.asList(given));
+    List<Object> parameters = new ArrayList<>(Arrays.asList(write.call().parameterRows().get(0)));
     String sql = lock.write().withRows(labels, rows, parameters);
     if (parameters.size() > Limits.PARAMETERS_MAX) {
       throw new RefusedException(
@@ -77,7 +94,7 @@ final class LockingWriteSteps {
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
     }
-    return transaction.statements().step(List.of(write.withCall(call(sql, parameters.toArray()))));
+    return write.withCall(call(sql, parameters.toArray()));
   }
 
   private static StatementCall call(String sql, Object[] parameters) {

@@ -213,7 +213,9 @@ public final class Steps {
           provisional.allow(resume.timeoutMillis());
           provisional.resume();
           runner.refresh(request, provisional::cancel, NodeValueRule.PLACEHOLDER, provisional);
-          for (ScriptStep step : resume.steps()) {
+          for (int i = 0; i < resume.steps().size(); i++) {
+            ScriptStep step = resume.steps().get(i);
+            transaction.results().setPosition(i);
             if (request.isOver()
                 || !runner.replaysIdentically(executeOf(resume, step), step, transaction)) {
               transaction.rollback();

@@ -156,7 +156,7 @@ public final class WritingTransactions {
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
-      provisional.statements().allowAnySize(results::sinkOf);
+      provisional.statements().allowAnySize(results::sink);
     }
     latest = new OpenTransaction(number, start, provisional, results);
   }

@@ -57,6 +57,7 @@ final class ExecutedSteps {
   private int emptySavepoints;
   private boolean onlySelects = true;
   private int bytes;
+  private int lastStepBytes;
 
   /**
    * How many bytes of encoded statements the transaction may hold before it must reserve more
@@ -132,6 +133,7 @@ final class ExecutedSteps {
     steps.add(taken);
     count = steps.size();
     bytes += stepBytes;
+    lastStepBytes = stepBytes;
     nextStatement = statementsRun;
     processorNanos += cpuNanos;
     operations += taken.operations;
@@ -143,6 +145,16 @@ final class ExecutedSteps {
       wrote = true;
       appendedTables.addAll(taken.ranges.appendedTables());
     }
+  }
+
+  /** Undoes the latest {@link #add}, which must have added a query. */
+  void removeLastQuery() {
+    ExecutedStep query = steps.remove(steps.size() - 1);
+    count = steps.size();
+    bytes -= lastStepBytes;
+    nextStatement = query.firstStatement;
+    operations -= query.operations;
+    onlyPlainReads |= dataSteps() == 0;
   }
 
   /**
@@ -202,19 +214,33 @@ final class ExecutedSteps {
 
   /**
    * Finds this transaction's requests that inserted rows with SQLite-assigned rowids inside the key
-   * ranges {@code reads}. Returns all ranges of rowids that SQLite assigned in those requests.
+   * ranges {@code reads}. Returns the ranges in which others must not insert: the ends of those
+   * tables if the rowids can show in the result, and otherwise only their parts within {@code
+   * reads}.
    *
    * @param needs the positions of the requests to consider, or null for all
    */
-  List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
+  List<KeyRange> tableEnds(BitSet needs, StepRanges reader, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
     for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
       if ((needs == null || needs.get(i))
           && RangeIndex.anyMayOverlap(steps.get(i).tableEnds, reads)) {
-        ends.addAll(steps.get(i).tableEnds);
+        for (KeyRange end : steps.get(i).tableEnds) {
+          if (needs == null
+              || reader.seesRowidsOf(end.table())
+              || anySeesRowidsOf(end.table(), needs)) {
+            ends.add(end);
+          } else {
+            reads.stream().filter(end::overlaps).map(end::withKeysOf).forEach(ends::add);
+          }
+        }
       }
     }
     return ends;
+  }
+
+  private boolean anySeesRowidsOf(String table, BitSet positions) {
+    return positions.stream().anyMatch(i -> steps.get(i).ranges.seesRowidsOf(table));
   }
 
   /**

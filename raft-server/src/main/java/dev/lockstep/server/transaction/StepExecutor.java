@@ -14,6 +14,7 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
@@ -125,7 +126,9 @@ final class StepExecutor {
     List<KeyRange> reads = ranges.reads();
     BitSet needs = prepare(ranges, reads);
     List<KeyRange> observed =
-        ranges.returnsRows() ? steps.tableEnds(session.isLong() ? null : needs, reads) : List.of();
+        ranges.returnsRows()
+            ? steps.tableEnds(session.isLong() ? null : needs, ranges, reads)
+            : List.of();
     if (!session.isLong() && ranges.canCapture()) {
       return runAndLock(step, reads, needs, observed);
     }
@@ -138,15 +141,57 @@ final class StepExecutor {
       locks.lockReads(ContentionPolicy.shapeOf(step.sql()), reads);
       locks.lockWrite(List.of(), List.of(), observed);
     }
-    Run run = execute(step, ranges, concat(reads, observed));
+    Run run = runAndPin(step, concat(reads, observed), changes);
     if (run.taken == null) {
       return run.toResult();
     }
     run.taken.changes = changes;
-    if (run.hasCountedRows()) {
-      locks.pinChanges(changes, ranges.appendedTables());
-    }
     return add(run, needs, step, true);
+  }
+
+  /**
+   * Runs a step whose coarse changes are locked, and pins the rows that it changes. A pin is never
+   * revoked, so a write that searches for its rows pins only those that it finds.
+   */
+  private Run runAndPin(NewStep step, List<KeyRange> reads, List<KeyRange> changes)
+      throws SQLException, TransactionAbortedException, Interrupted {
+    StepRanges ranges = step.ranges();
+    Set<String> appended = ranges.appendedTables();
+    boolean searches =
+        ranges.canCapture()
+            && ranges.parameterRows().size() == 1
+            && changes.stream()
+                .anyMatch(change -> !change.isOneRow() && !appended.contains(change.table()));
+    ChangeCapture capture = context.writer.connection().capture();
+    try {
+      boolean captures =
+          searches && succeeds(() -> capture.begin(ranges.ranges().get(0), ranges.parameterRows()));
+      Run run = execute(step, ranges, reads);
+      if (run.taken != null && run.hasCountedRows()) {
+        boolean exact = captures && succeeds(capture::afterRun);
+        locks.pinChanges(exact ? capture.finish(false).changes() : changes, appended);
+      }
+      return run;
+    } finally {
+      capture.abort();
+    }
+  }
+
+  private interface Lookup {
+    void run() throws SQLException;
+  }
+
+  /** Runs queries for row keys, which fail if the schema has changed since the step's analysis. */
+  private static boolean succeeds(Lookup lookup) throws SQLException {
+    try {
+      lookup.run();
+      return true;
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   private StepResult runAndLock(
@@ -191,7 +236,8 @@ final class StepExecutor {
           session.noteCostly();
         }
       }
-      lock(taken, ranges.returnsRows() ? concat(observed, taken.tableEnds) : observed);
+      boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
+      lock(taken, returnsRowids ? concat(observed, taken.tableEnds) : observed);
       taken.reads = concat(taken.reads, observed);
       return add(run, needs, step, inPlace);
     } finally {

@@ -176,8 +176,13 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
    * copied to another table by a trigger.
    */
   boolean exposesRowids() {
-    return returnsRows()
-        || new HashSet<>(Lists.transform(coarseChanges(), KeyRange::table)).size() > 1;
+    return Iterables.any(appendedTables(), this::seesRowidsOf)
+        && (returnsRows()
+            || new HashSet<>(Lists.transform(coarseChanges(), KeyRange::table)).size() > 1);
+  }
+
+  boolean seesRowidsOf(String table) {
+    return Iterables.any(ranges, each -> each.seesRowidsOf(table));
   }
 
   /** Returns the tables in which SQLite may assign rowids to rows that these statements insert. */

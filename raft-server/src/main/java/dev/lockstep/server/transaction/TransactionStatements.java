@@ -17,7 +17,6 @@ import dev.lockstep.sql.statement.RowLock;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -95,12 +94,12 @@ public final class TransactionStatements {
    * returned. Has no effect if the transaction's result size limit is below the maximum. Call
    * before the first request.
    *
-   * @param sinkOfStep given a request's position in the transaction, returns the sink for its rows;
-   *     called once per oversized result. If it returns null, the request fails as too large
+   * @param sinks returns the sink for the current request's rows; called once per oversized result.
+   *     If it returns null, the request fails as too large
    */
-  public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
+  public void allowAnySize(Supplier<RowSink> sinks) {
     if (steps.limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
-      sinks = () -> sinkOfStep.apply(steps.count());
+      this.sinks = sinks;
     }
   }
 
@@ -189,6 +188,15 @@ public final class TransactionStatements {
    */
   public void keepLastStepFromReplicas() {
     committer.leaderSteps().add(steps.count() - 1);
+  }
+
+  /**
+   * Takes back the query that has just run, whose result the client must not have seen. Its locks
+   * stay.
+   */
+  public void forgetLastQuery() {
+    steps.removeLastQuery();
+    session.invalidate();
   }
 
   private interface Runner {

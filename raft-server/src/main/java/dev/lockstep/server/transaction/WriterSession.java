@@ -76,6 +76,9 @@ final class WriterSession {
    */
   private final BitSet ran = new BitSet();
 
+  /** Whether the open SQLite transaction has run a step that was taken back. */
+  private boolean invalid;
+
   private ScriptContext script;
   private boolean isLong;
 
@@ -162,7 +165,16 @@ final class WriterSession {
    * and nothing else.
    */
   boolean holdsAllSteps() {
-    return access.isOpenFor(this) && ran.cardinality() == steps.count();
+    return isOpen() && ran.cardinality() == steps.count();
+  }
+
+  private boolean isOpen() {
+    return !invalid && access.isOpenFor(this);
+  }
+
+  /** Makes the next work begin a new SQLite transaction. */
+  void invalidate() {
+    invalid = true;
   }
 
   boolean holdsAnyStep() {
@@ -317,6 +329,7 @@ final class WriterSession {
   void restart() throws SQLException {
     access.begin(this, start.foreignKeys());
     ran.clear();
+    invalid = false;
     replayNanos = 0;
     script = context.newScript(start);
   }
@@ -334,7 +347,7 @@ final class WriterSession {
       // be wrong. Classify the transaction as long, so that all its statements are replayed.
       becomeLong();
     }
-    if (!access.isOpenFor(this)) {
+    if (!isOpen()) {
       restart();
     }
     if (isLong) {

@@ -64,6 +64,21 @@ final class LockingStepTest extends TransactionFixture {
     assertThat(stored("SELECT id FROM job")).containsExactly("2", "3");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE job SET state = 'done' WHERE id + 0 = 1",
+        "DELETE FROM job WHERE id + 0 = 1"
+      })
+  void longTransactionLocksOnlyTheRowsThatItsScanHasChanged(String write) throws Exception {
+    TestTransaction writer = begin(alice, "SAVEPOINT a", write);
+    cluster.pass(10_000);
+
+    assertThat(isTaken(1)).isTrue();
+    assertThat(isTaken(2)).isFalse();
+    commit(writer);
+  }
+
   @Test
   void changedRowCountsAsLockedHoweverLongItsWriterPauses() throws Exception {
     TestTransaction writer = begin(alice, "UPDATE job SET state = 'done' WHERE rowid = 1");

@@ -23,4 +23,31 @@ final class RefusedLockingStepTest extends TransactionFixture {
 
     assertThat(transaction.commit()).as("an entry is proposed").isFalse();
   }
+
+  @Test
+  void queryThatIsTakenBackLeavesNothingToCommit() throws Exception {
+    given("CREATE TABLE job(id INTEGER PRIMARY KEY)", "INSERT INTO job VALUES (1)");
+    TestTransaction transaction = begin(alice, "SELECT id FROM job FOR UPDATE");
+
+    transaction.provisional.statements().forgetLastQuery();
+
+    assertThat(transaction.commit()).as("an entry is proposed").isFalse();
+  }
+
+  @Test
+  void replicasAgreeAfterAQueryIsTakenBack() throws Exception {
+    given("CREATE TABLE job(id INTEGER PRIMARY KEY, token)", "INSERT INTO job VALUES (1, 0)");
+    TestTransaction transaction =
+        begin(
+            alice,
+            "SAVEPOINT a",
+            "INSERT INTO job VALUES (2, random())",
+            "SELECT id FROM job FOR UPDATE");
+
+    transaction.provisional.statements().forgetLastQuery();
+    transaction.step("UPDATE job SET token = random() WHERE id = 1");
+
+    commit(transaction);
+    assertThat(cluster.counter("committedInPlace")).isOne();
+  }
 }

@@ -247,6 +247,19 @@ public final class KeyRange {
   }
 
   /**
+   * Narrows this range of rowids to the rows that {@code other} selects by its other indexed
+   * columns.
+   */
+  public KeyRange withKeysOf(KeyRange other) {
+    if (!hasAxesOf(other)) {
+      return this;
+    }
+    Interval[] narrower = other.intervals.clone();
+    narrower[0] = intervals[0];
+    return of(layout, narrower, columns, open);
+  }
+
+  /**
    * Describes the range for users: {@code person [7]}, {@code person (mail) [a]} or just the table.
    */
   public String describe() {

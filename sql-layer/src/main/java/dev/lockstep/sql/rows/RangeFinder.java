@@ -30,6 +30,9 @@ final class RangeFinder {
    */
   private static final int UPDATES = 0x04;
 
+  private static final Set<String> ROWID_SOURCES =
+      Set.of("Rowid", "IdxRowid", "Column", "NewRowid");
+
   private final List<Instruction> code;
   private final Schema schema;
   private final ControlFlow control;
@@ -85,7 +88,48 @@ final class RangeFinder {
         write.rows().conditions.removeIf(c -> write.table().isAmong(c.axis(), set));
       }
     }
-    return new StatementRanges(List.copyOf(scans.scans.values()), writes, sources(), updated);
+    return new StatementRanges(
+        List.copyOf(scans.scans.values()), writes, sources(), updated, visibleRowids());
+  }
+
+  /** Returns the tables whose rowids the statement may return, store or test. */
+  private Set<String> visibleRowids() throws SQLException {
+    Set<String> tables = new HashSet<>();
+    for (Scan scan : scans.scans.values()) {
+      if (!scan.checksUniqueness
+          && scan.conditions.stream().anyMatch(each -> scan.table.isRowid(each.axis()))) {
+        tables.add(scan.table.name);
+      }
+    }
+    for (Instruction op : code) {
+      Tree tree = ROWID_SOURCES.contains(op.opcode()) ? treeOf(op) : null;
+      if (tree != null && showsRowid(op, tree)) {
+        tables.add(tree.table().name);
+      }
+    }
+    return tables;
+  }
+
+  private boolean showsRowid(Instruction op, Tree tree) {
+    return switch (op.opcode()) {
+      case "Column" -> tree.fields().get(op.p2()).column() == Table.ROWID;
+      case "NewRowid" -> passesOn(op, tree.table());
+      default -> true;
+    };
+  }
+
+  /** Whether a new rowid may reach a generated column, a RETURNING clause or a trigger. */
+  private boolean passesOn(Instruction newRowid, Table table) {
+    // A trigger's arguments are the old rowid, the old columns, and then the new rowid.
+    int argument = 1 + table.columns.size();
+    return table.hasGeneratedColumns
+        || isInProgramOf(newRowid, "ResultRow")
+        || (isInProgramOf(newRowid, "Program")
+            && code.stream().anyMatch(op -> op.is("Param") && op.p1() == argument));
+  }
+
+  private boolean isInProgramOf(Instruction other, String opcode) {
+    return code.stream().anyMatch(op -> op.start() == other.start() && op.is(opcode));
   }
 
   /**

@@ -120,6 +120,7 @@ public final class Schema {
         table.rowidName = row.text(0);
         column = Table.ROWID;
       }
+      table.hasGeneratedColumns |= row.number(2) != 0;
       if (row.number(2) == VIRTUAL) {
         table.virtual |= Table.bit(column);
       } else {

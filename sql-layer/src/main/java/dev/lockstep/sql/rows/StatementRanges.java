@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class StatementRanges {
   /** The ranges of a statement that may read and change anything. */
   public static final StatementRanges OPAQUE =
-      new StatementRanges(List.of(), List.of(), Map.of(), Map.of());
+      new StatementRanges(List.of(), List.of(), Map.of(), Map.of(), Set.of());
 
   /**
    * The table in which SQLite stores AUTOINCREMENT counters. When an INSERT uses its counter, that
@@ -63,6 +63,7 @@ public final class StatementRanges {
   private final Set<Scan> resolvable;
 
   private final Set<String> appendedTables;
+  private final Set<String> visibleRowids;
 
   /** The ranges that apply if each of their {@link #patterns} has a prefix, or null. Set once. */
   private StatementRanges withPrefixes;
@@ -74,11 +75,13 @@ public final class StatementRanges {
       List<Scan> scans,
       List<RowWrite> writes,
       Map<Integer, List<Scan>> sources,
-      Map<Table, Long> updated) {
+      Map<Table, Long> updated,
+      Set<String> visibleRowids) {
     this.scans = scans;
     this.writes = List.copyOf(writes);
     this.sources = Map.copyOf(sources);
     this.updated = Map.copyOf(updated);
+    this.visibleRowids = Set.copyOf(visibleRowids);
     patterns = scans.stream().flatMap(Scan::patterns).distinct().toList();
     resolvable =
         scans.stream()
@@ -236,7 +239,11 @@ public final class StatementRanges {
       }
     }
     return new StatementRanges(
-        List.copyOf(scans.values()), List.copyOf(writes.values()), Map.of(), Map.of());
+        List.copyOf(scans.values()),
+        List.copyOf(writes.values()),
+        Map.of(),
+        Map.of(),
+        scans.keySet());
   }
 
   /**
@@ -333,6 +340,11 @@ public final class StatementRanges {
     return isOpaque()
         || scans.stream().anyMatch(scan -> scan.table.name.equals(table))
         || writes.stream().anyMatch(write -> write.table().name.equals(table));
+  }
+
+  /** Whether the statement may return, store or test a rowid of the table. */
+  public boolean seesRowidsOf(String table) {
+    return isOpaque() || visibleRowids.contains(table);
   }
 
   /** Returns the tables in which the statement may generate a rowid, for any parameter values. */

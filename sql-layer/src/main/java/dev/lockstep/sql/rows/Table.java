@@ -53,6 +53,7 @@ final class Table {
 
   boolean hasRowid;
   boolean rowidIsDeclared;
+  boolean hasGeneratedColumns;
 
   /** The bit set of the columns that at least one of the table's indexes depends on. */
   long indexed;

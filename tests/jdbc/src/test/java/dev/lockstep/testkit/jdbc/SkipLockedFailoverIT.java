@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +100,59 @@ final class SkipLockedFailoverIT {
     assertThatThrownBy(() -> run(slow, "SELECT 1"))
         .hasFieldOrPropertyWithValue("SQLState", "40001");
     fast.commit();
+  }
+
+  @Test
+  void largeResultAfterAClaimGoesOnAtTheNextLeader() throws Exception {
+    createQueue("export");
+    Connection worker = clients.begin();
+    run(worker, claim("export", "'taken'"));
+    try (Statement statement = worker.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 200)"
+                    + " SELECT i, zeroblob(100000) FROM n")) {
+      replaceLeader();
+
+      for (int i = 1; i <= 200; i++) {
+        assertThat(rows.next()).isTrue();
+        assertThat(rows.getInt(1)).isEqualTo(i);
+      }
+    }
+    worker.commit();
+
+    assertThat(clients.autocommit("SELECT state FROM export")).containsExactly("taken");
+  }
+
+  @Test
+  void claimThatHasWaitedKeepsItsRandomValue() throws Exception {
+    createQueue("lease");
+    clients.autocommit(
+        "CREATE TABLE tally (n); INSERT INTO tally VALUES (0);"
+            + "CREATE TRIGGER counted AFTER UPDATE ON lease BEGIN UPDATE tally SET n = n + 1; END");
+    Connection blocker = clients.begin();
+    // The second transaction with this SQL keeps its lock for a second, so the claim must wait.
+    run(blocker, "UPDATE tally SET n = n + 1");
+    blocker.rollback();
+    run(blocker, "UPDATE tally SET n = n + 1");
+    Connection worker = clients.begin();
+    List<String> token = run(worker, claim("lease", "hex(randomblob(8))"));
+    blocker.rollback();
+
+    replaceLeader();
+    worker.commit();
+
+    assertThat(clients.autocommit("SELECT state FROM lease")).isEqualTo(token);
+  }
+
+  private void createQueue(String name) throws SQLException {
+    clients.autocommit("CREATE TABLE " + name + " (id INTEGER PRIMARY KEY, state TEXT)");
+    clients.autocommit("INSERT INTO " + name + " VALUES (1, 'new')");
+  }
+
+  private static String claim(String queue, String state) {
+    return "UPDATE %s SET state = %s WHERE id IN (%s) RETURNING state"
+        .formatted(queue, state, take(queue));
   }
 
   private static String take(String queue) {

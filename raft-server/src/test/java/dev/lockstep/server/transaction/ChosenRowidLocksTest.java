@@ -1,0 +1,127 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.apply.TestTransaction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Transactions that let SQLite choose rowids take turns only if they can see them. */
+final class ChosenRowidLocksTest extends TransactionFixture {
+  @BeforeEach
+  void createTables() {
+    given(
+        "CREATE TABLE cart(id INTEGER PRIMARY KEY, v)",
+        "CREATE TABLE line(id INTEGER PRIMARY KEY, cart INT REFERENCES cart, v)",
+        "CREATE INDEX by_cart ON line(cart)",
+        "INSERT INTO cart VALUES (1, 0), (2, 0)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " RETURNING id, v"})
+  void auditedUpdatesRunSideBySide(String returning) throws Exception {
+    given(
+        "CREATE TRIGGER audit AFTER UPDATE ON cart"
+            + " BEGIN INSERT INTO line(cart, v) VALUES (new.id, new.v); END");
+    TestTransaction first = begin(alice, "UPDATE cart SET v = 5 WHERE id = 1" + returning);
+
+    commit(begin(bob, "UPDATE cart SET v = 5 WHERE id = 2" + returning));
+    commit(first);
+
+    assertThat(stored("SELECT cart FROM line ORDER BY id")).containsExactly("2", "1");
+  }
+
+  @Test
+  void countedInsertsRunSideBySide() throws Exception {
+    onInsertSetCartTo("v + new.v");
+    TestTransaction first = begin(alice, insert(1));
+
+    commit(begin(bob, insert(2)));
+    commit(first);
+
+    assertThat(stored("SELECT v FROM cart")).containsExactly("5", "5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"new.id", "new.rowid + 0", "(SELECT max(id) FROM line WHERE cart = new.cart)"})
+  void insertsTakeTurnsIfATriggerCopiesTheirKey(String value) throws Exception {
+    onInsertSetCartTo(value);
+
+    assertNextInsertWaitsFor(begin(alice, insert(1)));
+
+    assertThat(stored("SELECT v FROM cart")).containsExactly("1", "2");
+  }
+
+  @Test
+  void sumsOfSeparateCartsRunSideBySide() throws Exception {
+    TestTransaction first = begin(alice, insert(1), sum(1));
+
+    commit(begin(bob, insert(2), sum(2)));
+
+    assertThat(rowsOf(first.step(sum(1)))).containsExactly("5");
+    commit(first);
+  }
+
+  @Test
+  void sumsOfTheSameCartTakeTurns() throws Exception {
+    // Go past the transactions in which every new query takes update locks.
+    for (int i = 0; i < 20; i++) {
+      commit(begin(alice, insert(2), sum(2)));
+    }
+
+    assertNextInsertWaitsFor(begin(alice, insert(2), sum(2)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM line WHERE cart = 1",
+        "SELECT max(id) FROM line WHERE cart = 1",
+        "SELECT v FROM line WHERE cart = 1 AND id < 2",
+        "SELECT last_insert_rowid()"
+      })
+  void queryThatDependsOnTheKeyKeepsOtherInsertsOut(String query) throws Exception {
+    assertNextInsertWaitsFor(begin(alice, insert(1), query));
+  }
+
+  @Test
+  void keyCanShowThroughAnUpdate() throws Exception {
+    assertNextInsertWaitsFor(
+        begin(alice, insert(1), "UPDATE line SET v = id WHERE cart = 1", sum(1)));
+  }
+
+  @Test
+  void keyCanShowThroughAGeneratedColumn() throws Exception {
+    given(
+        "DROP TABLE line",
+        "CREATE TABLE line(id INTEGER PRIMARY KEY, cart INT UNIQUE, v, code AS (-id) STORED)");
+
+    assertNextInsertWaitsFor(begin(alice, insert(1), "SELECT code FROM line WHERE cart = 1"));
+  }
+
+  private void assertNextInsertWaitsFor(TestTransaction first) throws Exception {
+    TestTransaction second = begin(bob).send(insert(2));
+    assertThat(second.waits()).isTrue();
+    commit(first);
+    second.answer();
+    commit(second);
+  }
+
+  private void onInsertSetCartTo(String value) {
+    given(
+        "CREATE TRIGGER noted AFTER INSERT ON line BEGIN UPDATE cart SET v = "
+            + value
+            + " WHERE id = new.cart; END");
+  }
+
+  private static String insert(int cart) {
+    return "INSERT INTO line(cart, v) VALUES (" + cart + ", 5)";
+  }
+
+  private static String sum(int cart) {
+    return "SELECT sum(v) FROM line WHERE cart = " + cart;
+  }
+}
