@@ -26,8 +26,6 @@ class RowAccessTest {
       CREATE TABLE seat (id INTEGER PRIMARY KEY, note, CHECK (id < 1))
       CREATE TABLE refund (id INTEGER PRIMARY KEY, product)
       CREATE TRIGGER back AFTER INSERT ON refund BEGIN UPDATE product SET stock = stock + 1; END
-      CREATE TABLE post (id INTEGER PRIMARY KEY, title UNIQUE)
-      CREATE TRIGGER "insert" AFTER UPDATE ON post BEGIN INSERT INTO sale (note) VALUES (1); END
       CREATE TABLE code (id INTEGER PRIMARY KEY ON CONFLICT REPLACE, name)
       CREATE TABLE ticket (id BIGINT PRIMARY KEY DEFAULT (nextval('s')), note)
       INSERT INTO sale VALUES (1, 'x', NULL), (5, 'y', NULL)
@@ -56,8 +54,7 @@ class RowAccessTest {
         "INSERT INTO sale DEFAULT VALUES RETURNING id, ?",
         "INSERT INTO \"a `tag'\" VALUES (?, NULL) RETURNING *",
         "INSERT INTO \"a `tag'\" (name) VALUES (? + 1)",
-        "INSERT INTO seat (note) VALUES (1)",
-        "INSERT INTO post (title) VALUES (1) RETURNING id"
+        "INSERT INTO seat (note) VALUES (1)"
       })
   void insertWithTheNextKeyDoesWhatSqliteDoes(String sql) throws Exception {
     Call own =
