@@ -143,15 +143,13 @@ final class AnalysisConnection implements AutoCloseable {
   }
 
   /**
-   * Determines how a statement uses row keys and sequences. Returns null if the current schema
-   * version differs from the given version.
+   * Determines how a statement uses row keys and sequences under the current schema. The cache may
+   * still be of an older one, but a resumed INSERT must get its key even then.
    */
-  RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
+  RowAccess rowAccess(AnalyzedStatement statement) throws SQLException {
     begin.execute();
     try {
-      if (readSchema() != schemaVersion) {
-        return null;
-      }
+      readSchema();
       // Check that the statement compiles, because RowAccesses assumes valid SQL.
       connection.prepareStatement(statement.sql()).close();
       return RowAccesses.of(statement.sql(), schema());
@@ -168,15 +166,13 @@ final class AnalysisConnection implements AutoCloseable {
   }
 
   /**
-   * Rewrites an INSERT to take a floor for its generated keys. Returns null if that is impossible,
-   * or if the current schema version differs from the given version.
+   * Rewrites an INSERT to take a floor for its generated keys. Returns null if the current schema
+   * does not allow that.
    */
-  FlooredInsert floored(AnalyzedStatement statement, int schemaVersion) throws SQLException {
+  FlooredInsert floored(AnalyzedStatement statement) throws SQLException {
     begin.execute();
     try {
-      if (readSchema() != schemaVersion) {
-        return null;
-      }
+      readSchema();
       connection.prepareStatement(statement.sql()).close();
       boolean readsSession = statement.usesLastInsertRowid() || statement.usesChanges();
       return FlooredInsert.of(statement.sql(), readsSession, schema());

@@ -164,11 +164,8 @@ public final class StatementAnalyzer implements AutoCloseable {
           pool.use(
               statement.sql().length(),
               Cancellation.ENDLESS,
-              connection -> connection.rowAccess(statement, present.schemaVersion()));
+              connection -> connection.rowAccess(statement));
     } catch (StatementException tooMuchToAnalyse) {
-      return RowAccess.UNKNOWN;
-    }
-    if (access == null) {
       return RowAccess.UNKNOWN;
     }
     present.putRowAccess(statement.sql(), access);
@@ -199,7 +196,7 @@ public final class StatementAnalyzer implements AutoCloseable {
           pool.use(
               statement.sql().length(),
               Cancellation.ENDLESS,
-              connection -> connection.floored(statement, present.schemaVersion()));
+              connection -> connection.floored(statement));
     } catch (StatementException tooMuchToAnalyse) {
       return null;
     }

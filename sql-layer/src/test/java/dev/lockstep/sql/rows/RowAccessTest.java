@@ -131,6 +131,19 @@ class RowAccessTest {
     return database.analyzer.floored(database.analyzer.analyze(sql).statements().get(0), true);
   }
 
+  @Test
+  void insertTakesKeysBeforeTheAnalyzerHearsOfANewSchema(@TempDir Path directory) throws Exception {
+    try (Database changing = new Database(directory.resolve("db"), SCHEMA.lines().toList())) {
+      var insert =
+          changing.analyzer.analyze("INSERT INTO sale (note) VALUES (1)").statements().get(0);
+      changing.writer.execute("CREATE TABLE other (a)");
+      changing.writer.execute("COMMIT");
+
+      assertThat(changing.analyzer.rowAccess(insert).keyedInsert()).isNotNull();
+      assertThat(changing.analyzer.floored(insert, true)).isNotNull();
+    }
+  }
+
   private static RowAccess access(String sql) throws Exception {
     return database.analyzer.rowAccess(database.analyzer.analyze(sql).statements().get(0));
   }
