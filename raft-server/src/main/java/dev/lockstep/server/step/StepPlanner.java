@@ -15,6 +15,7 @@ import dev.lockstep.server.transaction.KeyedStep;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionSchema;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.KeyedInsert;
@@ -39,29 +40,42 @@ final class StepPlanner {
   /** Plans a request under the schema that the transaction sees, and checks its permissions. */
   Plan plan(Execute execute, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    List<Analysis> analyses = new ArrayList<>(execute.calls().size());
-    for (StatementCall call : execute.calls()) {
-      try {
+    List<Analysis> analyses = analyze(execute.calls(), provisional.schema());
+    permissions.check(analyses);
+    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
+  }
+
+  private List<Analysis> analyze(List<StatementCall> calls, TransactionSchema schema)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    List<Analysis> analyses = new ArrayList<>(calls.size());
+    RefusedException refusal = null;
+    try {
+      for (StatementCall call : calls) {
         if (database.analyzer().cached(call.sql()) == null) {
           permissions.checkMayDefine(call.sql(), analyses.size());
         }
-        analyses.add(provisional.schema().analyze(database.analyzer(), call.sql()));
-      } catch (StatementException e) {
-        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
+        analyses.add(schema.analyze(database.analyzer(), call.sql()));
+      }
+    } catch (StatementException e) {
+      refusal = new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
+      if (e.isGivenUp()) {
+        throw refusal;
       }
     }
-    String together = BatchText.isNeededFor(analyses) ? BatchText.of(execute.calls()) : null;
+    // A statement of a batch may depend on the DDL before it.
+    String together =
+        refusal != null || BatchText.isNeededFor(analyses) ? BatchText.of(calls) : null;
     if (together != null) {
       try {
-        analyses =
-            BatchText.divide(
-                provisional.schema().analyze(database.analyzer(), together), analyses.size());
+        return BatchText.divide(schema.analyze(database.analyzer(), together), calls.size());
       } catch (StatementException e) {
-        throw new RefusedException(Failures.ofAnalysis(e, 0));
+        throw refusal != null ? refusal : new RefusedException(Failures.ofAnalysis(e, 0));
       }
     }
-    permissions.check(analyses);
-    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
+    if (refusal != null) {
+      throw refusal;
+    }
+    return analyses;
   }
 
   /**

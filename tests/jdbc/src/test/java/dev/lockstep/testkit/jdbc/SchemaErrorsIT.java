@@ -87,6 +87,21 @@ final class SchemaErrorsIT {
   }
 
   @Test
+  void aBatchUsesTheTableThatItCreates() throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.addBatch("CREATE TABLE absent(x)");
+      statement.addBatch("INSERT INTO absent VALUES (1), (2)");
+      statement.addBatch("INSERT INTO log SELECT x FROM absent");
+
+      assertThat(statement.executeBatch()).containsExactly(0, 2, 2);
+      connection.commit();
+    }
+    assertThat(entries()).isEqualTo(2);
+  }
+
+  @Test
   void aTransactionCommitsIfTheTableIsStillMissing() throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
