@@ -115,11 +115,16 @@ public record RowLock(
    */
   private static boolean countsRows(String sql) {
     boolean limited = false;
+    int depth = 0;
     for (SqlToken token : SqlTokens.of(sql)) {
-      limited |= token.isWord(sql, "LIMIT");
-      if (token.isWord(sql, "OVER")
-          || token.isWord(sql, "OFFSET")
-          || (limited && token.isSymbol(sql, ','))) {
+      if (token.isSymbol(sql, '(')) {
+        depth++;
+      } else if (token.isSymbol(sql, ')')) {
+        depth--;
+      }
+      limited |= depth == 0 && token.isWord(sql, "LIMIT");
+      boolean isOffset = token.isWord(sql, "OFFSET") || token.isSymbol(sql, ',');
+      if (token.isWord(sql, "OVER") || (limited && depth == 0 && isOffset)) {
         return true;
       }
     }

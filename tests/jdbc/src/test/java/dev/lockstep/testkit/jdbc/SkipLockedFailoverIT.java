@@ -145,6 +145,23 @@ final class SkipLockedFailoverIT {
     assertThat(clients.autocommit("SELECT state FROM lease")).isEqualTo(token);
   }
 
+  @Test
+  void limitInASubqueryDoesNotCostTheJob() throws Exception {
+    createQueue("nested");
+    clients.autocommit("INSERT INTO nested VALUES (2, 'new')");
+    Connection other = clients.begin();
+    run(other, take("nested"));
+    Connection worker = clients.begin();
+    run(worker, take("nested").replace("SELECT id", "SELECT (SELECT 1 LIMIT 1), id"));
+    other.rollback();
+
+    replaceLeader();
+    run(worker, "DELETE FROM nested WHERE id = 2");
+    worker.commit();
+
+    assertThat(clients.autocommit("SELECT id FROM nested")).containsExactly("1");
+  }
+
   private void createQueue(String name) throws SQLException {
     clients.autocommit("CREATE TABLE " + name + " (id INTEGER PRIMARY KEY, state TEXT)");
     clients.autocommit("INSERT INTO " + name + " VALUES (1, 'new')");
