@@ -213,34 +213,44 @@ final class ExecutedSteps {
   }
 
   /**
-   * Finds this transaction's requests that inserted rows with SQLite-assigned rowids inside the key
-   * ranges {@code reads}. Returns the ranges in which others must not insert: the ends of those
-   * tables if the rowids can show in the result, and otherwise only their parts within {@code
-   * reads}.
+   * Returns the ranges in which others must not insert, because a request's result depends on rows
+   * whose rowids SQLite has chosen. That is a table's whole end if the rowids can show in the
+   * result, and otherwise only its part within {@code reads}.
    *
-   * @param needs the positions of the requests to consider, or null for all
+   * @param needs the positions of the requests that the reader needs, or null for all
    */
   List<KeyRange> tableEnds(BitSet needs, StepRanges reader, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
     for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
-      if ((needs == null || needs.get(i))
-          && RangeIndex.anyMayOverlap(steps.get(i).tableEnds, reads)) {
-        for (KeyRange end : steps.get(i).tableEnds) {
-          if (needs == null
-              || reader.seesRowidsOf(end.table())
-              || anySeesRowidsOf(end.table(), needs)) {
-            ends.add(end);
-          } else {
-            reads.stream().filter(end::overlaps).map(end::withKeysOf).forEach(ends::add);
-          }
+      if (needs != null && !needs.get(i)) {
+        continue;
+      }
+      ExecutedStep insert = steps.get(i);
+      for (KeyRange end : insert.tableEnds) {
+        List<KeyRange> within = reads.stream().filter(end::overlaps).toList();
+        boolean shows =
+            needs == null
+                || reader.seesRowidsOf(end.table())
+                || insert.ranges.seesRowidsOf(end.table());
+        if ((shows && !within.isEmpty()) || (needs != null && mayCopyRowids(needs, i, end))) {
+          ends.add(end);
+        } else {
+          within.forEach(read -> ends.add(end.withKeysOf(read)));
         }
       }
     }
     return ends;
   }
 
-  private boolean anySeesRowidsOf(String table, BitSet positions) {
-    return positions.stream().anyMatch(i -> steps.get(i).ranges.seesRowidsOf(table));
+  /** Whether a needed write may have stored the rowids of the insert at this position elsewhere. */
+  private boolean mayCopyRowids(BitSet needs, int insert, KeyRange end) {
+    return needs.stream()
+        .filter(i -> i > insert)
+        .mapToObj(steps::get)
+        .anyMatch(
+            write ->
+                write.ranges.seesRowidsOf(end.table())
+                    && Iterables.any(write.reads, end::overlaps));
   }
 
   /**

@@ -14,12 +14,12 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -141,57 +141,40 @@ final class StepExecutor {
       locks.lockReads(ContentionPolicy.shapeOf(step.sql()), reads);
       locks.lockWrite(List.of(), List.of(), observed);
     }
-    Run run = runAndPin(step, concat(reads, observed), changes);
+    List<KeyRange> pins = pinsOf(ranges, changes);
+    Run run = execute(step, ranges, concat(reads, observed));
     if (run.taken == null) {
       return run.toResult();
     }
     run.taken.changes = changes;
+    if (run.hasCountedRows()) {
+      locks.pinChanges(pins, ranges.appendedTables());
+    }
     return add(run, needs, step, true);
   }
 
   /**
-   * Runs a step whose coarse changes are locked, and pins the rows that it changes. A pin is never
-   * revoked, so a write that searches for its rows pins only those that it finds.
+   * Returns the stored rows that a write is about to change, given its coarse form. A pin is never
+   * revoked, so keys that come from other rows are looked up.
    */
-  private Run runAndPin(NewStep step, List<KeyRange> reads, List<KeyRange> changes)
-      throws SQLException, TransactionAbortedException, Interrupted {
-    StepRanges ranges = step.ranges();
+  private List<KeyRange> pinsOf(StepRanges ranges, List<KeyRange> changes) throws SQLException {
+    if (!ranges.needsLookups()) {
+      return changes;
+    }
     Set<String> appended = ranges.appendedTables();
-    boolean searches =
-        ranges.canCapture()
-            && ranges.parameterRows().size() == 1
-            && changes.stream()
-                .anyMatch(change -> !change.isOneRow() && !appended.contains(change.table()));
-    ChangeCapture capture = context.writer.connection().capture();
-    try {
-      boolean captures =
-          searches && succeeds(() -> capture.begin(ranges.ranges().get(0), ranges.parameterRows()));
-      Run run = execute(step, ranges, reads);
-      if (run.taken != null && run.hasCountedRows()) {
-        boolean exact = captures && succeeds(capture::afterRun);
-        locks.pinChanges(exact ? capture.finish(false).changes() : changes, appended);
+    List<KeyRange> reads = null;
+    Set<KeyRange> pins = new LinkedHashSet<>();
+    for (KeyRange change : new LinkedHashSet<>(changes)) {
+      if (change.isOneRow() || appended.contains(change.table())) {
+        pins.add(change);
+        continue;
       }
-      return run;
-    } finally {
-      capture.abort();
+      reads = reads == null ? ranges.reads(session.writer()) : reads;
+      List<KeyRange> searched = reads.stream().filter(change::overlaps).toList();
+      boolean isExact = !searched.isEmpty() && searched.stream().allMatch(KeyRange::isOneRow);
+      pins.addAll(isExact ? searched : List.of(change));
     }
-  }
-
-  private interface Lookup {
-    void run() throws SQLException;
-  }
-
-  /** Runs queries for row keys, which fail if the schema has changed since the step's analysis. */
-  private static boolean succeeds(Lookup lookup) throws SQLException {
-    try {
-      lookup.run();
-      return true;
-    } catch (SQLException e) {
-      if (!SqlErrors.classify(e).isStatementError()) {
-        throw e;
-      }
-      return false;
-    }
+    return List.copyOf(pins);
   }
 
   private StepResult runAndLock(

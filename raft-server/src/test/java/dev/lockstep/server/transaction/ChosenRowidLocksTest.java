@@ -102,6 +102,23 @@ final class ChosenRowidLocksTest extends TransactionFixture {
     assertNextInsertWaitsFor(begin(alice, insert(1), "SELECT code FROM line WHERE cart = 1"));
   }
 
+  @Test
+  void keyCanShowThroughAnotherTable() throws Exception {
+    assertNextInsertWaitsFor(
+        begin(
+            alice,
+            insert(1),
+            "UPDATE cart SET v = (SELECT max(id) FROM line WHERE cart = 1) WHERE id = 1",
+            "SELECT v FROM cart WHERE id = 1"));
+  }
+
+  @Test
+  void keyCanShowThroughAnIndexedExpression() throws Exception {
+    given("DROP INDEX by_cart", "CREATE INDEX by_code ON line(cart, 'N' || id)");
+
+    assertNextInsertWaitsFor(begin(alice, insert(1), "SELECT 'N' || id FROM line WHERE cart = 1"));
+  }
+
   private void assertNextInsertWaitsFor(TestTransaction first) throws Exception {
     TestTransaction second = begin(bob).send(insert(2));
     assertThat(second.waits()).isTrue();

@@ -67,10 +67,13 @@ final class LockingStepTest extends TransactionFixture {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "UPDATE job SET state = 'done' WHERE id + 0 = 1",
-        "DELETE FROM job WHERE id + 0 = 1"
+        "UPDATE job SET state = 'done' WHERE id = (SELECT job FROM task WHERE id = 7)",
+        "DELETE FROM job WHERE id IN (SELECT job FROM task WHERE id < 8)"
       })
-  void longTransactionLocksOnlyTheRowsThatItsScanHasChanged(String write) throws Exception {
+  void longTransactionLocksOnlyTheRowsThatItsSubqueryNames(String write) throws Exception {
+    given(
+        "CREATE TABLE task(id INTEGER PRIMARY KEY, job INT)",
+        "INSERT INTO task VALUES (7, 1), (8, 2)");
     TestTransaction writer = begin(alice, "SAVEPOINT a", write);
     cluster.pass(10_000);
 

@@ -112,7 +112,8 @@ final class RangeFinder {
 
   private boolean showsRowid(Instruction op, Tree tree) {
     return switch (op.opcode()) {
-      case "Column" -> tree.fields().get(op.p2()).column() == Table.ROWID;
+      case "Column" ->
+          Set.of(Table.ROWID, Table.EXPRESSION).contains(tree.fields().get(op.p2()).column());
       case "NewRowid" -> passesOn(op, tree.table());
       default -> true;
     };
