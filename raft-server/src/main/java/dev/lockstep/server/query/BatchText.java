@@ -4,25 +4,37 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementSplitter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Joins the SQL strings of a batch for analysis, so that each statement sees the effect of earlier
  * DDL statements.
  */
 public final class BatchText {
+  /** Ends a statement, and first a comment of either kind that it has left open. */
+  private static final String END = "\n/**/;";
+
   private BatchText() {}
 
   /**
    * Joins the calls' SQL into one script. Returns null if there are fewer than two calls, or if any
-   * call has parameters.
+   * call has parameters or ends inside a quote or trigger, which would swallow the next call.
    */
   public static String of(List<StatementCall> calls) {
-    return calls.size() < 2 || calls.stream().anyMatch(call -> call.parameterCount() > 0)
-        ? null
-        : calls.stream().map(StatementCall::sql).collect(Collectors.joining("\n;\n"));
+    if (calls.size() < 2) {
+      return null;
+    }
+    StringBuilder script = new StringBuilder();
+    for (StatementCall call : calls) {
+      String ended = call.sql() + END;
+      if (call.parameterCount() > 0 || StatementSplitter.endedLength(ended) < ended.length()) {
+        return null;
+      }
+      script.append(ended).append('\n');
+    }
+    return script.toString();
   }
 
   /**

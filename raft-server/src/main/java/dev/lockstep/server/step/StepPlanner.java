@@ -69,7 +69,9 @@ final class StepPlanner {
       try {
         return BatchText.divide(schema.analyze(database.analyzer(), together), calls.size());
       } catch (StatementException e) {
-        throw refusal != null ? refusal : new RefusedException(Failures.ofAnalysis(e, 0));
+        throw refusal != null && !e.isGivenUp()
+            ? refusal
+            : new RefusedException(Failures.ofAnalysis(e, 0));
       }
     }
     if (refusal != null) {

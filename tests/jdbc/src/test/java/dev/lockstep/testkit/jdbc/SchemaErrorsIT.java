@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a transaction learns of the schema by an error holds at its commit, like what it reads. */
 final class SchemaErrorsIT {
@@ -99,6 +101,25 @@ final class SchemaErrorsIT {
       connection.commit();
     }
     assertThat(entries()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEntryOfABatchDoesNotSwallowTheNext(boolean autoCommit) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(autoCommit);
+      statement.addBatch("INSERT INTO log VALUES ('a)");
+      statement.addBatch("INSERT INTO log VALUES (b')");
+      assertState(statement::executeBatch, "42601");
+
+      statement.addBatch("CREATE TABLE absent(x) -- a line");
+      statement.addBatch("INSERT INTO absent VALUES (1) /* a block");
+      statement.addBatch("INSERT INTO log SELECT x FROM absent");
+      assertThat(statement.executeBatch()).containsExactly(0, 1, 1);
+      connection.setAutoCommit(true);
+    }
+    assertThat(entries()).isOne();
   }
 
   @Test
