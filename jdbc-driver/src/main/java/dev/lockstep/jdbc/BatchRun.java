@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.error.NodeFailure;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -115,9 +116,7 @@ final class BatchRun {
     if (!whole || !(failure.getCause() instanceof NodeFailure answer) || !answer.isOfAStatement()) {
       return "";
     }
-    boolean oneEach =
-        calls.size() == 1 || calls.stream().noneMatch(call -> call.sql().contains(";"));
-    if (!oneEach || answer.statement() >= calls.size()) {
+    if (answer.statement() >= calls.size() || !isOneStatementEach(calls, answer.statement())) {
       return "";
     }
     int entry = answer.row() + 1;
@@ -125,6 +124,32 @@ final class BatchRun {
       entry += call.parameterRows().size();
     }
     return " because of its entry " + entry;
+  }
+
+  /** Whether the statement with this index is certain to belong to the call with the same index. */
+  private static boolean isOneStatementEach(List<StatementCall> calls, int index) {
+    return !isBlank(calls.get(index))
+        && calls.subList(0, index).stream().noneMatch(call -> isBlank(call) || mayBeSeveral(call));
+  }
+
+  /** Whether the call has only comments and semicolons, and so gets no result. */
+  private static boolean isBlank(StatementCall call) {
+    String sql = call.sql();
+    return (sql.isEmpty() || !Character.isLetter(sql.charAt(0)))
+        && DriverSqlToken.of(sql).stream().allMatch(token -> token.is(";"));
+  }
+
+  /** Whether the call is a script, or DDL that a node may split into several statements. */
+  private static boolean mayBeSeveral(StatementCall call) {
+    List<DriverSqlToken> tokens = DriverSqlToken.of(call.sql());
+    boolean alters = tokens.get(0).keyword().equals("ALTER");
+    boolean replaces =
+        tokens.size() > 1
+            && tokens.get(0).keyword().equals("CREATE")
+            && tokens.get(1).keyword().equals("OR");
+    return replaces
+        || tokens.subList(0, tokens.size() - 1).stream()
+            .anyMatch(token -> token.is(";") || (alters && token.is(",")));
   }
 
   private void run(BatchParts parts) throws SQLException {
@@ -242,12 +267,14 @@ final class BatchRun {
   }
 
   private void count(List<StatementCall> calls, List<StatementResult> results) {
+    // Each statement has a result. If a call has several statements or none, the results cannot be
+    // matched to the calls.
+    boolean matched =
+        results.size() == calls.size()
+            && (calls.size() == 1 || calls.stream().noneMatch(BatchRun::isBlank));
     for (int i = 0; i < calls.size(); i++) {
       int rows = calls.get(i).parameterRows().size();
-      // An SQL string with several statements yields several results. Results then cannot be
-      // matched to batch entries, and the update counts are unknown.
-      boolean known =
-          results.size() == calls.size() && results.get(i).updateCounts().length == rows;
+      boolean known = matched && results.get(i).updateCounts().length == rows;
       for (int row = 0; row < rows; row++) {
         counts[counted++] = known ? results.get(i).updateCounts()[row] : Statement.SUCCESS_NO_INFO;
       }

@@ -48,7 +48,7 @@ public final class Statements {
       }
       analyses.add(analysis);
     }
-    if (!permissions.allowAtOnce(analyses) || BatchText.isNeededFor(analyses)) {
+    if (!permissions.allowAtOnce(analyses) || BatchAnalysis.needsScript(analyses)) {
       return null;
     }
     try {
@@ -143,48 +143,10 @@ public final class Statements {
    */
   public Plan analyze(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
-    List<StatementCall> calls = execute.calls();
-    List<Analysis> analyses = new ArrayList<>(calls.size());
-    for (StatementCall call : calls) {
-      try {
-        if (database.analyzer().cached(call.sql()) == null) {
-          permissions.checkMayDefine(call.sql(), analyses.size());
-        }
-        analyses.add(database.analyzer().analyze(call.sql(), patience));
-      } catch (StatementException e) {
-        Plan together = e.isGivenUp() ? null : analyzeTogether(execute, purpose, patience);
-        if (together != null) {
-          return together;
-        }
-        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
-      }
-    }
-    permissions.check(analyses);
-    Plan together =
-        BatchText.isNeededFor(analyses) ? analyzeTogether(execute, purpose, patience) : null;
-    return together != null ? together : Plan.of(execute, analyses, purpose);
-  }
-
-  /**
-   * Analyzes a batch as one script, because later statements may depend on earlier DDL.
-   *
-   * @return the plan, or null if the batch cannot be joined or its analysis fails
-   */
-  private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Cancellation patience)
-      throws RefusedException, SQLException {
-    List<StatementCall> calls = execute.calls();
-    String text = BatchText.of(calls);
-    if (text == null) {
-      return null;
-    }
-    try {
-      List<Analysis> analyses =
-          BatchText.divide(database.analyzer().analyze(text, patience), calls.size());
-      permissions.check(analyses);
-      return Plan.of(execute, analyses, purpose);
-    } catch (StatementException e) {
-      return null;
-    }
+    BatchAnalysis<RuntimeException, RuntimeException> batch =
+        new BatchAnalysis<>(
+            database, permissions, sql -> database.analyzer().analyze(sql, patience));
+    return Plan.of(execute, batch.of(execute.calls()), purpose);
   }
 
   /**

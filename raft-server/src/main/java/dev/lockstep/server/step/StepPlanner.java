@@ -1,12 +1,10 @@
 package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.query.BatchText;
+import dev.lockstep.server.query.BatchAnalysis;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
-import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -15,14 +13,12 @@ import dev.lockstep.server.transaction.KeyedStep;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionSchema;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.statement.Analysis;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,44 +36,11 @@ final class StepPlanner {
   /** Plans a request under the schema that the transaction sees, and checks its permissions. */
   Plan plan(Execute execute, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    List<Analysis> analyses = analyze(execute.calls(), provisional.schema());
-    permissions.check(analyses);
+    BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> analyzer =
+        sql -> provisional.schema().analyze(database.analyzer(), sql);
+    List<Analysis> analyses =
+        new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
     return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
-  }
-
-  private List<Analysis> analyze(List<StatementCall> calls, TransactionSchema schema)
-      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    List<Analysis> analyses = new ArrayList<>(calls.size());
-    RefusedException refusal = null;
-    try {
-      for (StatementCall call : calls) {
-        if (database.analyzer().cached(call.sql()) == null) {
-          permissions.checkMayDefine(call.sql(), analyses.size());
-        }
-        analyses.add(schema.analyze(database.analyzer(), call.sql()));
-      }
-    } catch (StatementException e) {
-      refusal = new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
-      if (e.isGivenUp()) {
-        throw refusal;
-      }
-    }
-    // A statement of a batch may depend on the DDL before it.
-    String together =
-        refusal != null || BatchText.isNeededFor(analyses) ? BatchText.of(calls) : null;
-    if (together != null) {
-      try {
-        return BatchText.divide(schema.analyze(database.analyzer(), together), calls.size());
-      } catch (StatementException e) {
-        throw refusal != null && !e.isGivenUp()
-            ? refusal
-            : new RefusedException(Failures.ofAnalysis(e, 0));
-      }
-    }
-    if (refusal != null) {
-      throw refusal;
-    }
-    return analyses;
   }
 
   /**

@@ -104,10 +104,12 @@ public final class TextAnalysis {
       StatementCompiler compiler = copy.compiler(warnings);
       while (true) {
         check(cancellation);
-        List<AnalyzedStatement> analyzed = byPiece.get(byPiece.size() - 1);
+        // A piece counts as done only once its DDL has run, so that an error names the right piece.
+        List<AnalyzedStatement> analyzed = byPiece.remove(byPiece.size() - 1);
         if (analyzed.get(0).kind() == StatementKind.DDL) {
           compiler = define(copy, analyzed, compiler);
         }
+        byPiece.add(analyzed);
         if (byPiece.size() == pieces.size()) {
           return;
         }

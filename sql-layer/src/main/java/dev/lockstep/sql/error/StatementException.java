@@ -6,9 +6,18 @@ import dev.lockstep.sql.text.StatementSplitter;
 public final class StatementException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  /**
+   * Where in a script an error arose.
+   *
+   * @param statement the failed statement's index
+   * @param failure its exception, whose message has no position yet
+   */
+  public record Origin(int statement, StatementException failure) {}
+
   private final transient SqlError error;
   private final transient String probe;
   private final transient ErrorLocation place;
+  private final transient Origin origin;
 
   public StatementException(SqlError error) {
     this(error, null);
@@ -23,10 +32,15 @@ public final class StatementException extends Exception {
    * place; {@link #located} returns a copy whose message does.
    */
   public StatementException(SqlError error, String probe, ErrorLocation place) {
+    this(error, probe, place, null);
+  }
+
+  private StatementException(SqlError error, String probe, ErrorLocation place, Origin origin) {
     super(error.message() + " [" + error.sqlState() + "]");
     this.error = error;
     this.probe = probe;
     this.place = place;
+    this.origin = origin;
   }
 
   /**
@@ -36,10 +50,14 @@ public final class StatementException extends Exception {
    * @param statement the failed statement's index in {@code text}
    */
   public StatementException located(String text, int statement) {
-    if (!place.isKnown() && place.meant().isEmpty()) {
-      return this;
-    }
-    return locatedAt(text, StatementSplitter.startOf(text, statement));
+    int base = place.isKnown() ? StatementSplitter.startOf(text, statement) : 0;
+    return new StatementException(
+        locatedAt(text, base).error, probe, ErrorLocation.UNKNOWN, new Origin(statement, this));
+  }
+
+  /** Returns the statement that was {@link #located}, or null if the text failed as a whole. */
+  public Origin origin() {
+    return origin;
   }
 
   /**

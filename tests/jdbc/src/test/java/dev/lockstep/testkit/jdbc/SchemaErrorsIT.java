@@ -122,6 +122,61 @@ final class SchemaErrorsIT {
     assertThat(entries()).isOne();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBatchWithDefinitionsNamesTheEntryThatFails(boolean autoCommit) throws SQLException {
+    String create = "CREATE TABLE absent(x)";
+    String insert = "INSERT INTO absent VALUES (1);";
+    try (Connection connection = connect()) {
+      connection.setAutoCommit(autoCommit);
+      assertThatThrownBy(() -> batch(connection, create, insert, "DELETE FROM lug", insert))
+          .hasMessageContaining("entry 3: no such table: lug (at \"lug\", line 1, column 13,");
+      assertThatThrownBy(
+              () ->
+                  batch(connection, create, insert, "CREATE VIRTUAL TABLE v USING fts5()", insert))
+          .hasMessageContaining("entry 3: ");
+      assertThatThrownBy(() -> batch(connection, create, insert, "DELETE FROM \"log", insert))
+          .hasMessageContaining("entry 3: the text ends inside a quote");
+      connection.setAutoCommit(true);
+    }
+    assertThat(entries()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-- nothing", "ALTER TABLE absent ADD y INT, ADD z INT"})
+  void aBatchNamesNoEntryIfStatementsAndEntriesDiffer(String entry) throws SQLException {
+    String insert = "INSERT INTO absent(x) VALUES (1)";
+    try (Connection connection = connect()) {
+      assertThatThrownBy(
+              () ->
+                  batch(
+                      connection,
+                      "CREATE TABLE absent(x UNIQUE)",
+                      entry,
+                      insert,
+                      insert,
+                      "DELETE FROM log"))
+          .hasMessageStartingWith("the batch was rolled back: UNIQUE");
+    }
+  }
+
+  @Test
+  void aCommentDoesNotGetTheCountOfAnotherEntry() throws SQLException {
+    try (Connection connection = connect()) {
+      assertThat(batch(connection, "-- nothing", "INSERT INTO log VALUES (1); DELETE FROM log"))
+          .containsExactly(Statement.SUCCESS_NO_INFO, Statement.SUCCESS_NO_INFO);
+    }
+  }
+
+  private static int[] batch(Connection connection, String... entries) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String entry : entries) {
+        statement.addBatch(entry);
+      }
+      return statement.executeBatch();
+    }
+  }
+
   @Test
   void aTransactionCommitsIfTheTableIsStillMissing() throws SQLException {
     try (Connection connection = connect();
