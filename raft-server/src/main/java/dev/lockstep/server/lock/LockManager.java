@@ -94,7 +94,7 @@ public final class LockManager {
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
     if (owner.request == null && findConflict(request, queue.size()) == null) {
-      missing.forEach(lock -> table.add(owner, lock));
+      grantAtOnce(owner, missing);
       return null;
     }
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
@@ -103,7 +103,7 @@ public final class LockManager {
       // The owner is retrying a statement that had to wait for a row lock, and first needs these
       // other locks. Grant them, but leave its earlier request in the queue, so that it keeps its
       // turn for the row.
-      missing.forEach(lock -> table.add(owner, lock));
+      grantAtOnce(owner, missing);
       return null;
     }
     if (owner.request != null && pins) {
@@ -131,9 +131,26 @@ public final class LockManager {
       }
     }
     if (!owner.closed) {
-      locks.forEach(lock -> table.add(owner, lock));
+      grantAtOnce(owner, locks);
     }
     return true;
+  }
+
+  private void grantAtOnce(LockOwner owner, List<Lock> locks) {
+    for (Lock lock : locks) {
+      if (lock.mode() != LockMode.RESERVED) {
+        table.add(owner, lock);
+      }
+    }
+  }
+
+  private void grantAfterWait(LockOwner owner, Lock lock) {
+    table.add(owner, lock);
+    owner.unused.add(lock);
+    owner.hasReserved |= lock.mode() == LockMode.RESERVED;
+    if (lock.mode() == LockMode.STABLE) {
+      grantAfterWait(owner, new Lock(LockMode.RESERVED, lock.range()));
+    }
   }
 
   /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
@@ -150,10 +167,14 @@ public final class LockManager {
   public void setIdle(LockOwner owner, BooleanSupplier patient) {
     owner.unused.clear();
     owner.setIdle(nanoTime.getAsLong(), patient);
-    if (waiting > 0) {
+    if (waiting > 0 || owner.hasReserved) {
       synchronized (this) {
         if (owner.request != null && owner.request.conflict != null) {
           leaveQueue(owner, Outcome.WITHDRAWN);
+        }
+        if (owner.hasReserved) {
+          owner.hasReserved = false;
+          release(owner, mode -> mode == LockMode.RESERVED);
         }
         revokeOverdue(blocker -> blocker == owner);
       }
@@ -237,8 +258,7 @@ public final class LockManager {
     while (request.owner.request == request) {
       request.conflict = findConflict(request, queue.lastIndexOf(request));
       if (request.conflict == null) {
-        request.locks.forEach(lock -> table.add(request.owner, lock));
-        request.owner.unused.addAll(request.locks);
+        request.locks.forEach(lock -> grantAfterWait(request.owner, lock));
         leaveQueue(request.owner, Outcome.GRANTED);
       } else if (isRevocable(request, request.conflict)) {
         revocations++;
@@ -295,10 +315,7 @@ public final class LockManager {
    */
   private void revoke(LockRequest request) {
     LockOwner blocker = request.conflict.blocker();
-    table.remove(
-        blocker,
-        held ->
-            !held.mode().isPinned() && request.find(held, wanted -> wanted.waitsFor(held)) != null);
+    table.remove(blocker, held -> !held.mode().isPinned() && request.waitsFor(held));
     blocker.revoked = true;
     changed.add(blocker);
   }
@@ -356,9 +373,12 @@ public final class LockManager {
   private static int harmOfPassing(LockRequest request) {
     Conflict conflict = request.conflict;
     if (!conflict.held() || conflict.isUnused()) {
-      return 0;
+      return conflict.held() && conflict.other().mode() == LockMode.RESERVED ? 1 : 0;
     }
-    return conflict.isPinned() ? 3 : conflict.other().mode().guardsResult() ? 2 : 1;
+    if (conflict.wanted().mode() == LockMode.RESERVED) {
+      return 1;
+    }
+    return conflict.isPinned() ? 4 : conflict.other().mode().guardsResult() ? 3 : 2;
   }
 
   private void leaveQueue(LockOwner owner, Outcome outcome) {

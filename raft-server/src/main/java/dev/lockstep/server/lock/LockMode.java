@@ -13,6 +13,12 @@ public enum LockMode {
    * changes in the range.
    */
   STABLE("write"),
+
+  /**
+   * Keeps changes out of a range that a write has waited to read, until the write has run again. A
+   * stream of inserts could otherwise make every run wait anew. Held only after a wait.
+   */
+  RESERVED("write"),
   /** Taken on a range that a query has read and that its transaction is expected to change. */
   UPDATE("update"),
   /**
@@ -57,9 +63,9 @@ public enum LockMode {
   boolean waitsFor(LockMode held) {
     return switch (this) {
       case SHARED -> held == COMMIT;
-      case STABLE -> held == COMMIT || held == CHANGE;
+      case STABLE, RESERVED -> held == COMMIT || held == CHANGE;
       case UPDATE -> held == COMMIT || held == CHANGE || held == UPDATE;
-      case CHANGE -> held == UPDATE;
+      case CHANGE -> held == UPDATE || held == RESERVED;
       case COMMIT -> held == SHARED || held == STABLE || held == UPDATE;
       case ROW -> held.isPinned();
       case CHANGED_ROW -> false;
@@ -75,7 +81,7 @@ public enum LockMode {
 
   /** Whether a statement takes this mode on a range that it reads or changes. */
   boolean isOfStatement() {
-    return this == SHARED || this == STABLE || this == UPDATE || this == CHANGE;
+    return this == SHARED || this == STABLE || this == RESERVED || this == UPDATE || this == CHANGE;
   }
 
   /**

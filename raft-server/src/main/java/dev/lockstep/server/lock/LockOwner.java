@@ -29,6 +29,9 @@ public final class LockOwner {
   volatile LockOwner yieldedTo;
   boolean closed;
 
+  /** Whether the current statement has been granted a {@link LockMode#RESERVED} lock. */
+  volatile boolean hasReserved;
+
   /**
    * Arbitrary data that the caller attaches to this owner. It lets the loser of a deadlock identify
    * the winner, which {@link #yieldedTo} returns.

@@ -95,18 +95,24 @@ public final class LockRequest {
   }
 
   /**
-   * Whether a later change must wait because it would block one of this request's locks. A stream
-   * of changes could otherwise starve the request. Changes may pass during its first wait, so that
-   * one slow blocker does not stall them all.
+   * Whether a later request must queue behind one of this request's locks. That includes a change
+   * that would block the lock, since a stream of changes could otherwise starve the request.
+   * Changes may pass during its first wait, so that one slow blocker does not stall them all.
    */
   boolean holdsBack(Lock later, Lock own) {
-    return missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later);
+    return (own.mode() != LockMode.RESERVED && later.waitsFor(own))
+        || (missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later));
+  }
+
+  boolean waitsFor(Lock held) {
+    return find(held, wanted -> wanted.waitsFor(held)) != null;
   }
 
   /** Whether this request overtakes an earlier one, because waiting behind it would deadlock. */
   boolean passes(LockRequest earlier) {
     return passed.contains(earlier.owner)
-        || (earlier.conflict != null && earlier.conflict.blocker() == owner);
+        || (earlier.conflict != null && earlier.conflict.blocker() == owner)
+        || owner.locks.stream().anyMatch(earlier::waitsFor);
   }
 
   /**
@@ -132,8 +138,7 @@ public final class LockRequest {
       if (wanted.mode() == LockMode.COMMIT) {
         continue;
       }
-      Lock other =
-          earlier.find(wanted, lock -> wanted.waitsFor(lock) || earlier.holdsBack(wanted, lock));
+      Lock other = earlier.find(wanted, lock -> earlier.holdsBack(wanted, lock));
       if (other != null) {
         return new Conflict(earlier.owner, wanted, other, false);
       }

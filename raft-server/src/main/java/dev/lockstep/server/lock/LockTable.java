@@ -92,7 +92,9 @@ final class LockTable {
       return null;
     }
     for (int i = 0; found == null && i < MODES.length; i++) {
-      if (wanted.mode().waitsFor(MODES[i])) {
+      // Writes that have waited for the same range must not keep each other out.
+      boolean passes = owner.hasReserved && MODES[i] == LockMode.RESERVED;
+      if (wanted.mode().waitsFor(MODES[i]) && !passes) {
         found = find(ranges.get(MODES[i]), owner, wanted);
       }
     }

@@ -305,9 +305,16 @@ public record Plan(
     Statement only = statements.size() == 1 ? statements.get(0) : null;
     return only != null
             && Set.of("INSERT", "REPLACE").contains(verb(only.analyzed()))
-            && only.call().parameterRows().size() <= KeyedInsert.ROWS_MAX
+            && isSmallEnoughForKeys(only)
         ? only
         : null;
+  }
+
+  private static boolean isSmallEnoughForKeys(Statement insert) {
+    long rows = insert.call().parameterRows().size();
+    return rows <= KeyedInsert.ROWS_MAX
+        || (insert.analyzed().returnsRows()
+            && rows * (insert.call().parameterCount() + 1) <= KeyedInsert.VALUES_MAX);
   }
 
   /** Whether any statement refers to the client's time zone. */

@@ -5,6 +5,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.KeyedInsert;
 import java.sql.SQLException;
 import java.util.List;
@@ -45,6 +46,10 @@ public final class KeyedStep {
    */
   List<StatementCommand> atItsLargest() {
     return withKeys(1L << RowidAllocator.KEY_BITS);
+  }
+
+  KeyRange supremum() {
+    return insert.supremum();
   }
 
   String table() {

@@ -39,6 +39,9 @@ final class StepExecutor {
   /** A transaction is classified as long once a single write changes more than this many rows. */
   private static final int SHORT_ROWS_MAX = 1_024;
 
+  /** Bounds the time of {@link #pinsOf}, which compares each change with each read. */
+  private static final int LOOKED_UP_CHANGES_MAX = 128;
+
   private final TransactionContext context;
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
@@ -87,6 +90,8 @@ final class StepExecutor {
           TransactionLostException,
           LockWaitException {
     session.validate();
+    // Open inserts that have drawn no keys could take any key drawn now.
+    locks.awaitChanges(keyed.supremum());
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
       // The greatest key that this transaction has inserted is unknown. Replay its writes to the
@@ -148,7 +153,7 @@ final class StepExecutor {
     }
     run.taken.changes = changes;
     if (run.hasCountedRows()) {
-      locks.pinChanges(pins, ranges.appendedTables());
+      locks.pinChanges(pins, ranges);
     }
     return add(run, needs, step, true);
   }
@@ -158,7 +163,7 @@ final class StepExecutor {
    * revoked, so keys that come from other rows are looked up.
    */
   private List<KeyRange> pinsOf(StepRanges ranges, List<KeyRange> changes) throws SQLException {
-    if (!ranges.needsLookups()) {
+    if (!ranges.needsLookups() || changes.size() > LOOKED_UP_CHANGES_MAX) {
       return changes;
     }
     Set<String> appended = ranges.appendedTables();
@@ -237,7 +242,7 @@ final class StepExecutor {
       context.writer.rollback();
       throw e;
     }
-    locks.pinChanges(taken.changes, taken.ranges.appendedTables());
+    locks.pinChanges(taken.changes, taken.ranges);
   }
 
   /**

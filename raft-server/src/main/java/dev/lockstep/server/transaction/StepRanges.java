@@ -7,6 +7,7 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.rows.ExistingRows;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.rules.PragmaRules;
@@ -179,6 +180,13 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return Iterables.any(appendedTables(), this::seesRowidsOf)
         && (returnsRows()
             || new HashSet<>(Lists.transform(coarseChanges(), KeyRange::table)).size() > 1);
+  }
+
+  /** See {@link ExistingRows#among}. The changes of several statements stay as they are. */
+  List<KeyRange> existingRowsAmong(List<KeyRange> changes, int keysMax) {
+    return ranges.size() == 1
+        ? ExistingRows.among(changes, ranges.get(0), parameterRows(), keysMax)
+        : changes;
   }
 
   boolean seesRowidsOf(String table) {

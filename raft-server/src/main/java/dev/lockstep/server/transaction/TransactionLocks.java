@@ -15,6 +15,7 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,7 +72,7 @@ final class TransactionLocks {
    */
   private boolean awaitsWriter;
 
-  private int changedRows;
+  private final Set<KeyRange> pinned = new HashSet<>();
 
   TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
     this.context = context;
@@ -254,17 +255,16 @@ final class TransactionLocks {
   /**
    * Locks the rows that this transaction has changed, so that other transactions' FOR UPDATE
    * queries cannot take them. Never waits.
-   *
-   * @param appendedTables the tables in which SQLite may generate rowids. There, a change that
-   *     names no single row is an insert, which needs no lock because other transactions cannot see
-   *     the row
    */
-  void pinChanges(List<KeyRange> changes, Set<String> appendedTables) {
+  void pinChanges(List<KeyRange> changes, StepRanges step) {
+    Set<String> appendedTables = step.appendedTables();
     List<Lock> locks = new ArrayList<>(changes.size());
-    for (KeyRange change : changes) {
+    // Large batches may use half of the pins, so that the rest is left for later statements.
+    for (KeyRange change : step.existingRowsAmong(changes, CHANGED_ROWS_MAX / 2 - pinned.size())) {
+      // Where SQLite generates rowids, a change that names no single row is an insert.
       boolean named =
           change.table() != null && (change.isOneRow() || !appendedTables.contains(change.table()));
-      if (named && changedRows++ < CHANGED_ROWS_MAX) {
+      if (named && pinned.size() < CHANGED_ROWS_MAX && pinned.add(change)) {
         locks.add(new Lock(LockMode.CHANGED_ROW, change));
       }
     }
@@ -292,6 +292,13 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
+  }
+
+  /** Waits until no other transaction has uncommitted changes in the range. */
+  void awaitChanges(KeyRange range) throws LockWaitException {
+    if (!optimistic && !resuming) {
+      await(manager.acquire(owner, List.of(new Lock(LockMode.RESERVED, range))));
+    }
   }
 
   List<Lock> pinnedByOthers(String table) {

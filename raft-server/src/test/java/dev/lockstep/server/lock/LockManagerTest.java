@@ -38,6 +38,7 @@ final class LockManagerTest {
   @CsvSource({
     "SHARED, COMMIT",
     "STABLE, CHANGE COMMIT",
+    "RESERVED, CHANGE COMMIT",
     "UPDATE, UPDATE CHANGE COMMIT",
     "CHANGE, UPDATE",
     "COMMIT, SHARED STABLE UPDATE",
@@ -62,6 +63,31 @@ final class LockManagerTest {
       manager.close(holder);
     }
     assertThat(String.join(" ", found)).isEqualTo(conflicts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STABLE", "RESERVED"})
+  void writeThatHasWaitedKeepsChangesOutUntilItHasRun(LockMode mode) {
+    holds(alice, LockMode.CHANGE, "a");
+    CompletableFuture<Outcome> write = waits(bob, mode, "a");
+    manager.close(alice);
+    assertThat(write).isCompletedWithValue(Outcome.GRANTED);
+
+    CompletableFuture<Outcome> change = waits(carol, LockMode.CHANGE, "a");
+    manager.setIdle(bob, () -> true);
+
+    assertThat(change).isCompletedWithValue(Outcome.GRANTED);
+  }
+
+  @Test
+  void everyBlockerOfARequestPassesIt() {
+    holds(alice, LockMode.STABLE, "a");
+    holds(bob, LockMode.STABLE, "a");
+    waits(carol, LockMode.COMMIT, "a");
+
+    holds(alice, LockMode.SHARED, "a");
+    holds(bob, LockMode.SHARED, "a");
+    waits(new LockOwner(4), LockMode.SHARED, "a");
   }
 
   @Test
@@ -110,6 +136,8 @@ final class LockManagerTest {
     manager.close(carol);
 
     assertThat(first).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(second).isNotDone();
+    manager.setIdle(bob, () -> true);
     assertThat(second).isCompletedWithValue(Outcome.GRANTED);
   }
 

@@ -34,6 +34,44 @@ final class ChosenRowidLocksTest extends TransactionFixture {
   }
 
   @Test
+  void streamOfInsertsDoesNotStarveOneThatDrawsItsKey() throws Exception {
+    TestTransaction first = begin(alice, insert(1));
+    TestTransaction drawing = begin(bob);
+    KeyedStep step = sendWithDrawnKey(drawing, "INSERT INTO line(cart) VALUES (?)", 2L);
+    TestTransaction second = begin(carol, insert(1));
+    commit(first);
+
+    TestTransaction third = begin(alice).send(insert(1));
+    assertThat(third.waits()).isTrue();
+    commit(second);
+
+    assertThat(countOf(drawing.answer())).isOne();
+    assertThat(step.firstKey()).isEqualTo(3);
+    assertThat(countOf(third.answer())).isOne();
+    commit(drawing);
+    commit(third);
+    assertThat(stored("SELECT cart FROM line ORDER BY id")).containsExactly("1", "1", "2", "1");
+  }
+
+  @Test
+  void secondDrawnKeyDoesNotCostTheFirstBesideAnOlderInsert() throws Exception {
+    String sql = "INSERT INTO line(cart) VALUES (?)";
+    TestTransaction older = begin(alice, "UPDATE cart SET v = 1 WHERE id = 1");
+    TestTransaction drawing = begin(bob);
+    sendWithDrawnKey(drawing, sql, 2L);
+    older.step(insert(1));
+    older.sendCommit();
+
+    sendWithDrawnKey(drawing, sql, 2L);
+    assertThat(countOf(drawing.answer())).isOne();
+    commit(drawing);
+    assertThat(older.waits()).isFalse();
+    cluster.deliverAll();
+
+    assertThat(stored("SELECT cart FROM line ORDER BY id")).containsExactly("2", "2", "1");
+  }
+
+  @Test
   void countedInsertsRunSideBySide() throws Exception {
     onInsertSetCartTo("v + new.v");
     TestTransaction first = begin(alice, insert(1));

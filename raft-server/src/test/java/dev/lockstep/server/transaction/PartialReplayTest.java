@@ -2,10 +2,8 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Done;
-import dev.lockstep.sql.rows.KeyedInsert;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -205,16 +203,8 @@ final class PartialReplayTest extends TransactionFixture {
   }
 
   private long insertWithDrawnKey(TestTransaction transaction, String name) throws Exception {
-    String sql = "INSERT INTO plain(name) VALUES (?)";
-    KeyedInsert insert =
-        cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
-    KeyedStep step = new KeyedStep(TestReplica.statement(sql, name), insert, 0);
-    assertThat(
-            countOf(
-                transaction
-                    .send(() -> transaction.provisional.statements().step(step).result())
-                    .answer()))
-        .isEqualTo(1);
+    KeyedStep step = sendWithDrawnKey(transaction, "INSERT INTO plain(name) VALUES (?)", name);
+    assertThat(countOf(transaction.answer())).isEqualTo(1);
     return step.firstKey();
   }
 }

@@ -7,10 +7,12 @@ import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.apply.LeaderAndFollower;
+import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.sql.rows.KeyedInsert;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -71,6 +73,16 @@ abstract class TransactionFixture {
       assertThat(transaction.step(sql)).as(sql).isInstanceOf(Executed.class);
     }
     return transaction;
+  }
+
+  /** Sends an INSERT whose key the leader draws. */
+  final KeyedStep sendWithDrawnKey(TestTransaction transaction, String sql, Object value)
+      throws Exception {
+    KeyedInsert insert =
+        cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
+    KeyedStep step = new KeyedStep(TestReplica.statement(sql, value), insert, 0);
+    transaction.send(() -> transaction.provisional.statements().step(step).result());
+    return step;
   }
 
   /** Commits a transaction that has written, and has both replicas apply it. */

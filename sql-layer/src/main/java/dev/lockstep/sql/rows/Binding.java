@@ -33,6 +33,7 @@ final class Binding {
   private final Scan scan;
   private final Object[] parameters;
   private final Map<Term.Cell, List<Object>> cells;
+  private int rangesMax = RANGES_MAX;
   private boolean open;
 
   /** Whether the scan has a {@link Term.PrefixBound}, and so needs a second range for blobs. */
@@ -82,6 +83,22 @@ final class Binding {
     return ranges;
   }
 
+  /**
+   * Returns the ranges of a batch without merging them, or null if there are more than {@code max}.
+   */
+  static Set<KeyRange> bindEach(Scan scan, List<Object[]> parameterRows, int max) {
+    List<KeyRange> ranges = new ArrayList<>();
+    for (Object[] parameters : parameterRows) {
+      Binding binding = new Binding(scan, parameters, Map.of());
+      binding.rangesMax = max;
+      binding.addTo(ranges, false);
+      if (ranges.size() > max) {
+        return null;
+      }
+    }
+    return new LinkedHashSet<>(ranges);
+  }
+
   private void addTo(List<KeyRange> ranges, boolean read) {
     Interval[] box = new Interval[scan.table.axes.size()];
     List<Interval[]> boxes = null;
@@ -104,7 +121,7 @@ final class Binding {
         int count = boxes == null ? 1 : boxes.size();
         if (values.size() > 1
             && !values.contains(SqliteValues.UNKNOWN)
-            && count * values.size() <= RANGES_MAX) {
+            && count * values.size() <= rangesMax) {
           boxes = product(boxes == null ? List.<Interval[]>of(box) : boxes, axis, values);
           continue;
         }

@@ -105,6 +105,15 @@ public final class KeyRange {
     return new KeyRange(SqlNames.lower(table), null, null, 0, false);
   }
 
+  /**
+   * Returns the greatest possible rowid, which overlaps every insert whose rowid SQLite chooses.
+   */
+  static KeyRange supremumOf(Table table) {
+    Interval[] intervals = new Interval[table.axes.size()];
+    intervals[0] = Interval.from(Long.MAX_VALUE);
+    return of(table, intervals, Table.EXISTS, false);
+  }
+
   /** Returns the table name in lower case, or null for {@link #EVERYTHING}. */
   public String table() {
     return table;
@@ -215,6 +224,10 @@ public final class KeyRange {
   /** Identifies the table's indexed columns (axes); null if the range covers all rows. */
   String axes() {
     return axes;
+  }
+
+  int axisCount() {
+    return intervals == null ? 0 : intervals.length;
   }
 
   /** Returns a bit for each of the first 64 axes on which this range has a single value. */

@@ -16,11 +16,15 @@ import java.util.List;
  * @param parameter the 0-based index of the key's parameter
  * @param greatestKey a query for the table's greatest key so far
  * @param keyDigest see {@link KeyDigests}
+ * @param supremum overlaps all inserts into the table that let SQLite choose their keys
  */
 public record KeyedInsert(
-    String table, String sql, int parameter, String greatestKey, int keyDigest) {
+    String table, String sql, int parameter, String greatestKey, int keyDigest, KeyRange supremum) {
   /** The largest batch to add a parameter to. Copying a larger one would take too much memory. */
   public static final int ROWS_MAX = 1_000;
+
+  /** A batch that returns its keys may have more rows, with this many values and keys in all. */
+  public static final int VALUES_MAX = 200_000;
 
   /**
    * Rewrites a simple INSERT. Returns null if it has several rows or supplies a key. Also returns
@@ -41,7 +45,8 @@ public record KeyedInsert(
         key.before() + "?" + key.behind(),
         SqlTokens.parameterCount(key.before()),
         "SELECT " + insert.greatestKey(),
-        KeyDigests.of(insert.table(), schema));
+        KeyDigests.of(insert.table(), schema),
+        KeyRange.supremumOf(insert.table()));
   }
 
   /** Returns the parameter rows with consecutive keys inserted, starting at {@code first}. */

@@ -13,14 +13,17 @@ import java.util.stream.Stream;
 /**
  * Finds items whose key ranges overlap a given range. A short or rarely searched list is scanned.
  * Any other is hashed by table and by the values of indexed columns, so that comparing two sets of
- * rows takes linear time. Ranges of one table that fix no common column are still compared in
- * pairs. Not thread-safe, even for searches.
+ * rows takes linear time. Intervals are sorted. Ranges of one table that bound no common column are
+ * still compared in pairs. Not thread-safe, even for searches.
  *
  * @param <T> the type of the items
  */
 public final class RangeIndex<T> {
   /** A shorter list is always scanned. */
   private static final int HASHED_ITEMS_MIN = 32;
+
+  /** Fewer candidates than this are scanned instead of sorted. */
+  private static final int SORTED_ITEMS_MIN = 128;
 
   /** Hashing waits for this many scans of an unchanged list, which cost about as much. */
   private static final int SCANS_MAX = 32;
@@ -158,6 +161,8 @@ public final class RangeIndex<T> {
     private final List<T> members = new ArrayList<>();
     private final Map<Integer, Map<Object, List<T>>> byAxis = new HashMap<>();
 
+    private final Map<Integer, SortedIntervals<T>> sorted = new HashMap<>();
+
     Group(Shape shape) {
       this.shape = shape;
     }
@@ -175,7 +180,19 @@ public final class RangeIndex<T> {
         List<T> equal = byAxis.computeIfAbsent(axis, this::hashBy).getOrDefault(value, List.of());
         fewest = equal.size() < fewest.size() ? equal : fewest;
       }
+      for (int axis = 0; axis < range.axisCount() && fewest.size() >= SORTED_ITEMS_MIN; axis++) {
+        Interval interval = range.interval(axis);
+        List<T> near =
+            interval == null
+                ? fewest
+                : sorted.computeIfAbsent(axis, this::sortBy).candidatesFor(interval);
+        fewest = near.size() < fewest.size() ? near : fewest;
+      }
       return fewest;
+    }
+
+    private SortedIntervals<T> sortBy(int axis) {
+      return new SortedIntervals<>(members, item -> rangeOf.apply(item).interval(axis));
     }
 
     private Map<Object, List<T>> hashBy(int axis) {

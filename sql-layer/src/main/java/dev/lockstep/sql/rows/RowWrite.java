@@ -1,6 +1,10 @@
 package dev.lockstep.sql.rows;
 
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One insert, update or delete operation within a statement.
@@ -37,5 +41,25 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
       }
     }
     return false;
+  }
+
+  /** Returns the tables whose only write is an INSERT that fails if its primary key exists. */
+  static Set<String> insertOnlyTables(List<Scan> scans, List<RowWrite> writes) {
+    return writes.stream()
+        .filter(write -> write.kind() == Kind.INSERT)
+        .map(RowWrite::table)
+        .filter(table -> writes.stream().filter(write -> write.table() == table).count() == 1)
+        .filter(table -> scans.stream().anyMatch(scan -> checksPrimaryKey(scan, table)))
+        .map(table -> table.name)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static boolean checksPrimaryKey(Scan scan, Table table) {
+    return scan.table == table
+        && scan.checksUniqueness
+        && !table.uniqueKeys.isEmpty()
+        && Arrays.equals(
+            table.uniqueKeys.get(0),
+            scan.conditions.stream().mapToInt(Scan.Condition::axis).toArray());
   }
 }

@@ -46,6 +46,9 @@ public final class StatementRanges {
   final List<Scan> scans;
   final List<RowWrite> writes;
 
+  /** The tables in which the statement adds rows and changes none. */
+  final Set<String> insertOnlyTables;
+
   /**
    * Describes the rows that the statement's searches will find, where those rows can be queried in
    * advance, for example to learn a join's keys. The map's key is the position of the search
@@ -79,6 +82,7 @@ public final class StatementRanges {
       Set<String> visibleRowids) {
     this.scans = scans;
     this.writes = List.copyOf(writes);
+    this.insertOnlyTables = RowWrite.insertOnlyTables(scans, writes);
     this.sources = Map.copyOf(sources);
     this.updated = Map.copyOf(updated);
     this.visibleRowids = Set.copyOf(visibleRowids);

@@ -180,18 +180,45 @@ final class KeyRangeTest {
   }
 
   @Test
+  void indexComparesRowsWithIntervalsWithoutGivingUp() {
+    List<KeyRange> spans = new ArrayList<>();
+    for (long low = 0; low < 5_000; low++) {
+      spans.add(between(low, low + 1));
+    }
+
+    assertThat(RangeIndex.anyMayOverlap(spans, points(table, 0, 0, 5_000))).isFalse();
+  }
+
+  @Test
+  void indexFindsNestedIntervals() {
+    Random random = new Random(1);
+    List<KeyRange> ranges = points(table, 0, 0, 200);
+    for (int i = 0; i < 200; i++) {
+      long low = random.nextInt(200);
+      ranges.add(between(low, low + 1 + random.nextInt(i % 20 == 0 ? 100 : 3)));
+    }
+
+    assertIndexFindsAllOverlaps(ranges);
+  }
+
+  private KeyRange between(long low, long high) {
+    Interval[] intervals = new Interval[AXES];
+    intervals[0] = new Interval(low, true, high, true);
+    return KeyRange.of(table, intervals, Table.ALL, false);
+  }
+
+  @Test
   void indexThatHasComparedTooManyPairsAssumesAnOverlapButStillFindsExactly() {
     int rows = 1_000;
     RangeIndex<KeyRange> index = RangeIndex.of(points(table, 0, 0, rows));
-    Interval[] intervals = new Interval[AXES];
-    intervals[0] = Interval.from((long) rows);
-    KeyRange above = KeyRange.of(table, intervals, Table.ALL, false);
+    KeyRange keyless = KeyRange.nothingOf("t");
 
-    assertThat(index.mayOverlap(above)).isFalse();
+    assertThat(index.mayOverlap(keyless)).isFalse();
     assertThat(
-            index.mayOverlapAny(Collections.nCopies(RangeIndex.COMPARISONS_MAX / rows + 1, above)))
+            index.mayOverlapAny(
+                Collections.nCopies(RangeIndex.COMPARISONS_MAX / rows + 1, keyless)))
         .isTrue();
-    assertThat(index.find(above, range -> true)).isNull();
+    assertThat(index.find(keyless, range -> true)).isNull();
   }
 
   @Test

@@ -76,6 +76,25 @@ final class UpsertKeysIT {
   }
 
   @Test
+  void aLargeBatchKeepsTheKeysThatItReturns() throws SQLException {
+    try (PreparedStatement batch =
+        open.prepareStatement(
+            "INSERT INTO tag (uses) VALUES (?)", Statement.RETURN_GENERATED_KEYS)) {
+      for (int key = 3; key <= 5_000; key++) {
+        batch.setInt(1, key);
+        batch.addBatch();
+      }
+      batch.executeBatch();
+    }
+
+    assertThat(write("REPLACE INTO tag (name) VALUES (?)", 1, "new")).containsExactly("5001");
+    open.commit();
+
+    assertThat(clients.autocommit("SELECT count(*) FROM tag WHERE id = uses"))
+        .containsExactly("4998");
+  }
+
+  @Test
   void anUpdatedOrIgnoredRowKeepsItsKey() throws SQLException {
     String upsert = "INSERT INTO tag (name) VALUES (?) ON CONFLICT (name) DO UPDATE SET uses = ?";
 
