@@ -112,7 +112,7 @@ public final class LockRequest {
   boolean passes(LockRequest earlier) {
     return passed.contains(earlier.owner)
         || (earlier.conflict != null && earlier.conflict.blocker() == owner)
-        || owner.locks.stream().anyMatch(earlier::waitsFor);
+        || owner.locks.stream().anyMatch(held -> !held.mode().isPinned() && earlier.waitsFor(held));
   }
 
   /**

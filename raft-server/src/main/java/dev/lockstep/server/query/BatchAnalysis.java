@@ -5,6 +5,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -71,7 +72,15 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
         }
       }
     }
-    return needsScript(separate) && !hasParameters(calls) ? analyzeAsScript(calls) : separate;
+    try {
+      return needsScript(separate) && !hasParameters(calls) ? analyzeAsScript(calls) : separate;
+    } catch (RefusedException e) {
+      // A batch may have more statements than a script.
+      if (e.failure().sqlState().equals(SqlState.PROGRAM_LIMIT_EXCEEDED.code())) {
+        return separate;
+      }
+      throw e;
+    }
   }
 
   private List<Analysis> analyzeAsScript(List<StatementCall> calls)
@@ -130,12 +139,11 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
    * expands some DDL into several statements, and an earlier call can make that expansion wrong.
    */
   static boolean needsScript(List<Analysis> separate) {
-    for (int i = 1; i < separate.size(); i++) {
-      if (separate.get(i).statements().size() > 1 && defines(separate.get(i))) {
-        return true;
-      }
-    }
-    return false;
+    return separate.size() > 1
+        && separate.stream()
+            .filter(BatchAnalysis::defines)
+            .skip(1)
+            .anyMatch(analysis -> analysis.statements().size() > 1);
   }
 
   /**

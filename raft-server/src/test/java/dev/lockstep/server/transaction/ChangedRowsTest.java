@@ -44,6 +44,16 @@ final class ChangedRowsTest extends TransactionFixture {
     assertThat(freeJobs()).hasSize(700).startsWith("2", "6");
   }
 
+  /** Each key of a partial index would cost SKIP LOCKED a scan of the table. */
+  @ParameterizedTest
+  @ValueSource(strings = {"INDEX", "UNIQUE INDEX"})
+  void largeBatchOnAPartialIndexLocksOneRange(String index) throws Exception {
+    given("UPDATE job SET v = id", "CREATE " + index + " even ON job(v) WHERE v % 2 = 0");
+    batch(begin(alice), "DELETE FROM job WHERE v = ? AND v % 2 = 0", everyOtherJob());
+
+    assertThat(freeJobs()).startsWith("2", "1202");
+  }
+
   @Test
   void producerHidesNoJob() throws Exception {
     batch(begin(alice), "INSERT INTO job VALUES (?, 1)", everyOtherJob().map(key -> key + 1));

@@ -11,7 +11,7 @@ public final class ExistingRows {
 
   /**
    * Narrows a statement's changes. New rows are left out, and a range that stands for a large batch
-   * or a long IN list is replaced by its keys.
+   * or a long IN list is replaced by its unique keys.
    *
    * @param keysMax a range with more keys than this stays as it is
    */
@@ -39,7 +39,12 @@ public final class ExistingRows {
       if (given.containsAll(merged)) {
         Set<KeyRange> keys = Binding.bindEach(write.rows(), parameterRows, keysMax - kept.size());
         merged.forEach(narrowed::remove);
-        kept.addAll(keys == null || keys.size() < merged.size() ? merged : keys);
+        // SKIP LOCKED runs a query for each range, so each must be a lookup of one row.
+        boolean areRows =
+            keys != null
+                && write.table().canBeSelected()
+                && keys.stream().allMatch(KeyRange::isOneRow);
+        kept.addAll(areRows ? keys : merged);
       }
     }
     narrowed.addAll(kept);

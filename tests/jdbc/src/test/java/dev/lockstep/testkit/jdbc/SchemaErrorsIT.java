@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -158,6 +159,18 @@ final class SchemaErrorsIT {
                       "DELETE FROM log"))
           .hasMessageStartingWith("the batch was rolled back: UNIQUE");
     }
+  }
+
+  @Test
+  void aBatchWithDefinitionsMayBeLongerThanAScript() throws SQLException {
+    String[] entries = new String[10_002];
+    Arrays.fill(entries, "INSERT INTO log VALUES (1)");
+    entries[0] = "CREATE TABLE absent(x)";
+    entries[10_001] = "CREATE TABLE brief(x); DROP TABLE brief";
+    try (Connection connection = connect()) {
+      batch(connection, entries);
+    }
+    assertThat(entries()).isEqualTo(10_000);
   }
 
   @Test
