@@ -348,7 +348,7 @@ public final class LockManager {
     LockRequest winner =
         Collections.min(
             cycle,
-            Comparator.comparingInt(LockManager::harmOfPassing)
+            Comparator.comparing(LockManager::harmOfPassing)
                 .thenComparingLong(request -> -request.conflict.blocker().id()));
     LockOwner victim = winner.conflict.blocker();
     if (winner.conflict.isPinned()) {
@@ -370,15 +370,30 @@ public final class LockManager {
     return winner == cycle.get(0);
   }
 
-  private static int harmOfPassing(LockRequest request) {
+  /** What a blocker risks if a request passes it, from the least to the worst. */
+  private enum Harm {
+    NONE,
+    ANOTHER_WAIT,
+    RERUN,
+    ABORT,
+    FORBIDDEN
+  }
+
+  private static Harm harmOfPassing(LockRequest request) {
     Conflict conflict = request.conflict;
-    if (!conflict.held() || conflict.isUnused()) {
-      return conflict.held() && conflict.other().mode() == LockMode.RESERVED ? 1 : 0;
+    if (!conflict.held()) {
+      return Harm.NONE;
+    }
+    if (conflict.isUnused()) {
+      return conflict.other().mode() == LockMode.RESERVED ? Harm.ANOTHER_WAIT : Harm.NONE;
     }
     if (conflict.wanted().mode() == LockMode.RESERVED) {
-      return 1;
+      return Harm.ANOTHER_WAIT;
     }
-    return conflict.isPinned() ? 4 : conflict.other().mode().guardsResult() ? 3 : 2;
+    if (conflict.isPinned()) {
+      return Harm.FORBIDDEN;
+    }
+    return conflict.other().mode().guardsResult() ? Harm.ABORT : Harm.RERUN;
   }
 
   private void leaveQueue(LockOwner owner, Outcome outcome) {

@@ -15,7 +15,6 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +71,8 @@ final class TransactionLocks {
    */
   private boolean awaitsWriter;
 
-  private final Set<KeyRange> pinned = new HashSet<>();
+  /** The changes that FOR UPDATE treats as locked. Any thread may clear them in {@link #close}. */
+  private final Set<KeyRange> pinned = ConcurrentHashMap.newKeySet();
 
   TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
     this.context = context;
@@ -437,6 +437,8 @@ final class TransactionLocks {
   /** Releases all locks. Called once, by any thread. */
   void close() {
     manager.close(owner);
+    // An idle connection keeps its finished transaction in memory.
+    pinned.clear();
     synchronized (this) {
       left = true;
       if (profile != null) {

@@ -20,7 +20,6 @@ public final class ExistingRows {
       StatementRanges statement,
       List<Object[]> parameterRows,
       int keysMax) {
-
     List<KeyRange> stored =
         changes.stream()
             .filter(change -> !statement.insertOnlyTables.contains(change.table()))

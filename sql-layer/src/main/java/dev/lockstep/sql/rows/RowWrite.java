@@ -43,7 +43,10 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
     return false;
   }
 
-  /** Returns the tables whose only write is an INSERT that fails if its primary key exists. */
+  /**
+   * Returns the tables whose only write is an INSERT that fails if its primary key exists. The set
+   * may be asked for null, the table of {@link KeyRange#EVERYTHING}.
+   */
   static Set<String> insertOnlyTables(List<Scan> scans, List<RowWrite> writes) {
     return writes.stream()
         .filter(write -> write.kind() == Kind.INSERT)
