@@ -48,7 +48,7 @@ public final class Statements {
       }
       analyses.add(analysis);
     }
-    if (!permissions.allowAtOnce(analyses) || BatchAnalysis.needsScript(analyses)) {
+    if (!permissions.allowAtOnce(analyses) || BatchAnalysis.hasCallAfterDefinition(analyses)) {
       return null;
     }
     try {
@@ -145,7 +145,7 @@ public final class Statements {
       throws RefusedException, SQLException {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
-            database, permissions, sql -> database.analyzer().analyze(sql, patience));
+            database, permissions, texts -> database.analyzer().analyzeBatch(texts, patience));
     return Plan.of(execute, batch.of(execute.calls()), purpose);
   }
 

@@ -37,7 +37,7 @@ final class StepPlanner {
   Plan plan(Execute execute, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> analyzer =
-        sql -> provisional.schema().analyze(database.analyzer(), sql);
+        texts -> provisional.schema().analyze(database.analyzer(), texts);
     List<Analysis> analyses =
         new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
     return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);

@@ -4,6 +4,7 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.sql.analysis.SchemaDescriber;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.Cancellation;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlState;
@@ -27,17 +28,17 @@ public final class TransactionSchema {
   }
 
   /**
-   * Analyzes SQL against the schema that the transaction sees. After DDL in the transaction, this
-   * needs the write connection and may wait for it.
+   * Analyzes a batch against the schema that the transaction sees. After DDL in the transaction,
+   * this needs the write connection and may wait for it.
    *
    * @throws StatementException if a statement is invalid or not allowed; the transaction stays open
    * @throws SQLException if a failure local to this node occurs
    */
-  public Analysis analyze(StatementAnalyzer analyzer, String sql)
+  public List<Analysis> analyze(StatementAnalyzer analyzer, List<String> texts)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
     return transaction.definesSchema()
-        ? inside(writer -> analyzer.analyzeWith(writer, sql))
-        : analyzer.analyze(sql);
+        ? inside(writer -> analyzer.analyzeBatchWith(writer, texts))
+        : analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
   }
 
   /**

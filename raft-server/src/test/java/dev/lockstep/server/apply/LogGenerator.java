@@ -520,7 +520,8 @@ final class LogGenerator implements AutoCloseable {
     String sql = call.sql();
     transaction.beginRequest();
     try {
-      List<AnalyzedStatement> analyzed = transaction.schema().analyze(analyzer, sql).statements();
+      List<AnalyzedStatement> analyzed =
+          transaction.schema().analyze(analyzer, List.of(sql)).get(0).statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;
       }

@@ -23,6 +23,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses SQL strings. Not thread-safe. */
@@ -101,6 +102,16 @@ final class AnalysisConnection implements AutoCloseable {
       Analysis analysis =
           TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation());
       return new Result(analysis.withSchemaVersion(version), version);
+    } finally {
+      end();
+    }
+  }
+
+  List<Analysis> analyzeBatch(List<String> texts) throws StatementException, SQLException {
+    begin.execute();
+    try {
+      readSchema();
+      return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation());
     } finally {
       end();
     }

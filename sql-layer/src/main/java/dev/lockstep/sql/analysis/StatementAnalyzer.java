@@ -90,6 +90,19 @@ public final class StatementAnalyzer implements AutoCloseable {
     return result.analysis();
   }
 
+  /**
+   * Like {@link #analyze(String, Cancellation)} for several SQL strings, each of which sees the DDL
+   * of those before it. Only the analysis of a single string is cached.
+   */
+  public List<Analysis> analyzeBatch(List<String> texts, Cancellation cancellation)
+      throws StatementException, SQLException {
+    if (texts.size() == 1) {
+      return List.of(analyze(texts.get(0), cancellation));
+    }
+    int length = texts.stream().mapToInt(String::length).sum();
+    return pool.use(length, cancellation, connection -> connection.analyzeBatch(texts));
+  }
+
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
     return cache.required(statement.sql());
@@ -319,8 +332,14 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyzeWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
-    return TextAnalysis.of(
-        sql, writer.connection(), new StatementCompiler(writer.connection(), pool.warnings));
+    return analyzeBatchWith(writer, List.of(sql)).get(0);
+  }
+
+  /** Combines {@link #analyzeBatch} and {@link #analyzeWith}. */
+  public List<Analysis> analyzeBatchWith(SqliteWriter writer, List<String> texts)
+      throws StatementException, SQLException {
+    StatementCompiler compiler = new StatementCompiler(writer.connection(), pool.warnings);
+    return TextAnalysis.ofBatch(texts, writer.connection(), compiler, Cancellation.ENDLESS);
   }
 
   /**

@@ -7,7 +7,6 @@ import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.FeedStatement;
-import dev.lockstep.sql.mode.ModeWarnings;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -20,14 +19,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Analyses an SQL string of several statements, in which later statements may use objects that
- * earlier statements create.
+ * Analyses statements in order. Each DDL statement is executed on a copy of the schema, so that the
+ * later statements see its effects.
  */
-public final class TextAnalysis {
+public final class TextAnalysis implements AutoCloseable {
   /** The maximum number of statements in one SQL string. */
   static final int STATEMENTS_MAX = 10_000;
 
-  private TextAnalysis() {}
+  private final Connection connection;
+  private final StatementCompiler present;
+  private final Cancellation cancellation;
+
+  /** The schema after the statements so far; null until a statement follows DDL. */
+  private SchemaCopy copy;
+
+  /** The compiler for the {@link #copy}. */
+  private StatementCompiler compiler;
+
+  private TextAnalysis(
+      Connection connection, StatementCompiler present, Cancellation cancellation) {
+    this.connection = connection;
+    this.present = present;
+    this.cancellation = cancellation;
+  }
 
   /** Analyses all statements of an SQL string. Cannot be cancelled. */
   public static Analysis of(String text, Connection connection, StatementCompiler present)
@@ -38,6 +52,43 @@ public final class TextAnalysis {
   static Analysis of(
       String text, Connection connection, StatementCompiler present, Cancellation cancellation)
       throws StatementException, SQLException {
+    return ofBatch(List.of(text), connection, present, cancellation).get(0);
+  }
+
+  /** Returns an analysis for each SQL string of a batch. An error names its {@code entry()}. */
+  static List<Analysis> ofBatch(
+      List<String> texts,
+      Connection connection,
+      StatementCompiler present,
+      Cancellation cancellation)
+      throws StatementException, SQLException {
+    List<Analysis> analyses = new ArrayList<>(texts.size());
+    try (TextAnalysis analysis = new TextAnalysis(connection, present, cancellation)) {
+      for (String text : texts) {
+        analyses.add(analysis.nextText(text, analyses.size() == texts.size() - 1));
+      }
+    } catch (StatementException e) {
+      throw e.inEntry(analyses.size());
+    }
+    return analyses;
+  }
+
+  /** Analyses the DDL statements into which one statement was split. */
+  static List<AnalyzedStatement> ofParts(
+      List<String> parts, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    List<AnalyzedStatement> statements = new ArrayList<>();
+    try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
+      for (String part : parts) {
+        statements.addAll(analysis.nextPiece(part, false));
+      }
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+    return statements;
+  }
+
+  private Analysis nextText(String text, boolean isLast) throws StatementException, SQLException {
     if (text.indexOf('\0') >= 0) {
       // SQLite would silently cut off the statement at the NUL character.
       throw Refusal.of(Refusal.SYNTAX, "the text holds a NUL character; bind it as a parameter");
@@ -48,93 +99,47 @@ public final class TextAnalysis {
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
     }
-    List<List<AnalyzedStatement>> byPiece = new ArrayList<>(pieces.size());
-    try {
-      for (int i = 0; i < pieces.size(); i++) {
-        check(cancellation);
-        List<AnalyzedStatement> analyzed = present.analyze(pieces.get(i));
-        byPiece.add(analyzed);
-        if (analyzed.get(0).kind() == StatementKind.DDL && i + 1 < pieces.size()) {
-          analyzeOnCopy(pieces, connection, byPiece, cancellation, present.mode().warnings());
-          break;
-        }
+    List<AnalyzedStatement> statements = new ArrayList<>(pieces.size());
+    for (int i = 0; i < pieces.size(); i++) {
+      try {
+        statements.addAll(nextPiece(pieces.get(i), isLast && i == pieces.size() - 1));
+      } catch (StatementException e) {
+        throw e.located(text, i);
       }
-    } catch (StatementException e) {
-      throw e.located(text, byPiece.size());
     }
-    List<AnalyzedStatement> statements = byPiece.stream().flatMap(List::stream).toList();
     return new Analysis(statements, Analysis.NO_VERSION, present.mode().schemaDigest(statements));
   }
 
-  /** Analyses the DDL statements into which one statement was split. */
-  static List<AnalyzedStatement> ofParts(
-      List<String> parts, Connection connection, StatementCompiler present)
+  private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)
       throws StatementException, SQLException {
-    List<List<AnalyzedStatement>> byPart = new ArrayList<>();
-    try {
-      byPart.add(present.analyze(parts.get(0)));
-      analyzeOnCopy(parts, connection, byPart, Cancellation.ENDLESS, present.mode().warnings());
-    } catch (StatementException e) {
-      throw e.withoutPlace();
-    }
-    return byPart.stream().flatMap(List::stream).toList();
-  }
-
-  private static void check(Cancellation cancellation) throws StatementException {
     if (cancellation.isOver()) {
       throw Refusal.cancelled();
     }
-  }
-
-  /**
-   * Analyses the statements that follow a DDL statement in the same SQL string. The DDL is executed
-   * on a copy of the schema, so that later statements see its effects.
-   *
-   * @param byPiece the results so far, which must end with the DDL statement; new results are
-   *     appended
-   */
-  private static void analyzeOnCopy(
-      List<String> pieces,
-      Connection connection,
-      List<List<AnalyzedStatement>> byPiece,
-      Cancellation cancellation,
-      ModeWarnings warnings)
-      throws StatementException, SQLException {
-    try (SchemaCopy copy = SchemaCopy.of(connection, cancellation)) {
-      StatementCompiler compiler = copy.compiler(warnings);
-      while (true) {
-        check(cancellation);
-        // A piece counts as done only once its DDL has run, so that an error names the right piece.
-        List<AnalyzedStatement> analyzed = byPiece.remove(byPiece.size() - 1);
-        if (analyzed.get(0).kind() == StatementKind.DDL) {
-          compiler = define(copy, analyzed, compiler);
-        }
-        byPiece.add(analyzed);
-        if (byPiece.size() == pieces.size()) {
-          return;
-        }
-        byPiece.add(analyze(copy, compiler, pieces.get(byPiece.size())));
-      }
+    List<AnalyzedStatement> analyzed = copy == null ? present.analyze(piece) : analyzeOnCopy(piece);
+    if (analyzed.get(0).kind() == StatementKind.DDL && (copy != null || !isLast)) {
+      define(analyzed);
     }
+    return analyzed;
   }
 
-  /**
-   * Executes DDL on the copy of the schema. Returns the compiler for the statements that follow:
-   * {@code compiler} if it is still valid after the DDL, otherwise a new one.
-   */
-  private static StatementCompiler define(
-      SchemaCopy copy, List<AnalyzedStatement> definition, StatementCompiler compiler)
-      throws StatementException, SQLException {
+  /** Executes DDL on the copy of the schema, and replaces the compiler if that outdates it. */
+  private void define(List<AnalyzedStatement> definition) throws StatementException, SQLException {
+    if (copy == null) {
+      copy = SchemaCopy.of(connection, cancellation);
+      compiler = copy.compiler(present.mode().warnings());
+    }
     boolean known = true;
     for (AnalyzedStatement statement : definition) {
       StatementShape shape = StatementShape.of(statement.sql());
       if (statement.access() == null) {
-        execute(copy, shape);
+        execute(shape);
         compiler.noteExecuted(shape);
       }
       known &= compiler.knows(shape);
     }
-    return known ? compiler : copy.compiler(compiler.mode().warnings());
+    if (!known) {
+      compiler = copy.compiler(compiler.mode().warnings());
+    }
   }
 
   /**
@@ -143,8 +148,7 @@ public final class TextAnalysis {
    * <p>An analysis error normally includes a "probe", an EXPLAIN statement that reproduces the
    * error. Errors from this method have none, because the real schema differs from the copy.
    */
-  private static List<AnalyzedStatement> analyze(
-      SchemaCopy copy, StatementCompiler compiler, String piece)
+  private List<AnalyzedStatement> analyzeOnCopy(String piece)
       throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(piece);
     boolean ordinary =
@@ -166,14 +170,13 @@ public final class TextAnalysis {
       return compiler.analyze(piece);
     } catch (StatementException e) {
       if (copy.list()) {
-        return analyze(copy, compiler, piece);
+        return analyzeOnCopy(piece);
       }
       throw e.withoutProbe();
     }
   }
 
-  private static void execute(SchemaCopy copy, StatementShape definition)
-      throws StatementException, SQLException {
+  private void execute(StatementShape definition) throws StatementException, SQLException {
     try {
       if (TextRules.onlyAdds(definition)) {
         copy.create(definition.sql());
@@ -194,6 +197,13 @@ public final class TextAnalysis {
         throw new StatementException(classified.error());
       }
       throw failure;
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    if (copy != null) {
+      copy.close();
     }
   }
 }

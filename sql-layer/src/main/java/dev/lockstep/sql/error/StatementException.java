@@ -6,18 +6,10 @@ import dev.lockstep.sql.text.StatementSplitter;
 public final class StatementException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Where in a script an error arose.
-   *
-   * @param statement the failed statement's index
-   * @param failure its exception, whose message has no position yet
-   */
-  public record Origin(int statement, StatementException failure) {}
-
   private final transient SqlError error;
   private final transient String probe;
   private final transient ErrorLocation place;
-  private final transient Origin origin;
+  private final int entry;
 
   public StatementException(SqlError error) {
     this(error, null);
@@ -32,15 +24,15 @@ public final class StatementException extends Exception {
    * place; {@link #located} returns a copy whose message does.
    */
   public StatementException(SqlError error, String probe, ErrorLocation place) {
-    this(error, probe, place, null);
+    this(error, probe, place, 0);
   }
 
-  private StatementException(SqlError error, String probe, ErrorLocation place, Origin origin) {
+  private StatementException(SqlError error, String probe, ErrorLocation place, int entry) {
     super(error.message() + " [" + error.sqlState() + "]");
     this.error = error;
     this.probe = probe;
     this.place = place;
-    this.origin = origin;
+    this.entry = entry;
   }
 
   /**
@@ -50,14 +42,17 @@ public final class StatementException extends Exception {
    * @param statement the failed statement's index in {@code text}
    */
   public StatementException located(String text, int statement) {
-    int base = place.isKnown() ? StatementSplitter.startOf(text, statement) : 0;
-    return new StatementException(
-        locatedAt(text, base).error, probe, ErrorLocation.UNKNOWN, new Origin(statement, this));
+    return locatedAt(text, place.isKnown() ? StatementSplitter.startOf(text, statement) : 0);
   }
 
-  /** Returns the statement that was {@link #located}, or null if the text failed as a whole. */
-  public Origin origin() {
-    return origin;
+  /** Returns a copy that belongs to the entry of a batch with this index. */
+  public StatementException inEntry(int index) {
+    return new StatementException(error, probe, place, index);
+  }
+
+  /** Returns the index of the failed entry of a batch; 0 if no particular entry has failed. */
+  public int entry() {
+    return entry;
   }
 
   /**

@@ -137,7 +137,7 @@ final class SchemaErrorsIT {
                   batch(connection, create, insert, "CREATE VIRTUAL TABLE v USING fts5()", insert))
           .hasMessageContaining("entry 3: ");
       assertThatThrownBy(() -> batch(connection, create, insert, "DELETE FROM \"log", insert))
-          .hasMessageContaining("entry 3: the text ends inside a quote");
+          .hasMessageContaining("entry 3: unrecognized token");
       connection.setAutoCommit(true);
     }
     assertThat(entries()).isZero();
@@ -166,7 +166,7 @@ final class SchemaErrorsIT {
     String[] entries = new String[10_002];
     Arrays.fill(entries, "INSERT INTO log VALUES (1)");
     entries[0] = "CREATE TABLE absent(x)";
-    entries[10_001] = "CREATE TABLE brief(x); DROP TABLE brief";
+    entries[10_001] = "CREATE TABLE brief AS SELECT * FROM absent; DROP TABLE brief";
     try (Connection connection = connect()) {
       batch(connection, entries);
     }
