@@ -1,6 +1,5 @@
 package dev.lockstep.server.lock;
 
-import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -67,6 +66,9 @@ public final class ContentionPolicy {
    */
   public record Site(int shape, String table) {}
 
+  /** A transaction must hold the gate's lock, which at most {@code limit} may hold at once. */
+  public record Admission(Lock gate, int limit) {}
+
   /** The learned behavior of the transactions that begin with the same SQL. */
   public static final class Profile {
     /**
@@ -81,7 +83,7 @@ public final class ContentionPolicy {
     private volatile boolean needsFullReplay;
     private volatile boolean needsSnapshot;
     private final DeadlockForecast forecast = new DeadlockForecast();
-    private final AdmissionGate gate;
+    private final Lock gate;
     private int open;
     private Group group;
 
@@ -91,7 +93,7 @@ public final class ContentionPolicy {
      */
     private int tokens;
 
-    private Profile(AdmissionGate gate) {
+    private Profile(Lock gate) {
       this.gate = gate;
     }
 
@@ -156,11 +158,11 @@ public final class ContentionPolicy {
    */
   private static final class Group {
     final Set<Profile> members = new HashSet<>();
-    final AdmissionGate gate;
+    final Lock gate;
     int limit = Integer.MAX_VALUE;
     int cleanCommits;
 
-    Group(AdmissionGate gate) {
+    Group(Lock gate) {
       this.gate = gate;
     }
 
@@ -211,7 +213,7 @@ public final class ContentionPolicy {
     int shape = shapeOf(sql);
     Profile profile = profiles.get(shape);
     if (profile == null) {
-      profile = new Profile(new AdmissionGate(++gates));
+      profile = new Profile(newGate());
       profiles.put(shape, profile);
     } else {
       profile.recurring = true;
@@ -228,18 +230,18 @@ public final class ContentionPolicy {
     return profile != null && profile.needsSnapshot;
   }
 
-  /**
-   * Returns the slot that a new transaction must lock before its first statement. Slots limit how
-   * many transactions of this profile (those that begin with the same SQL) run at once. Returns
-   * null if there is no limit.
-   */
-  public synchronized Slot admission(Profile profile) {
+  /** Returns what a new transaction needs before its first statement; null without a limit. */
+  public synchronized Admission admission(Profile profile) {
     int forecast = profile.forecast.limit();
     Group group = profile.group;
     if (group != null) {
-      return group.gate.enter(Math.min(group.limit, forecast));
+      return new Admission(group.gate, Math.min(group.limit, forecast));
     }
-    return forecast == DeadlockForecast.NO_LIMIT ? null : profile.gate.enter(forecast);
+    return forecast == DeadlockForecast.NO_LIMIT ? null : new Admission(profile.gate, forecast);
+  }
+
+  private Lock newGate() {
+    return new Lock(LockMode.ADMISSION, KeyRange.wholeTable("gate " + ++gates));
   }
 
   /**
@@ -281,14 +283,10 @@ public final class ContentionPolicy {
    * Records that a transaction has ended. If deadlocks have led to a limit on how many such
    * transactions run at once, relaxes that limit after {@code CLEAN_COMMITS} transactions without a
    * deadlock abort.
-   *
-   * @param slot the transaction's result of {@link #admission}
    */
-  public synchronized void ended(Profile profile, Slot slot) {
+  public synchronized void ended(Profile profile) {
     profile.open--;
-    if (slot != null) {
-      slot.leave();
-    }
+
     Group group = profile.group;
     if (group != null && ++group.cleanCommits >= CLEAN_COMMITS) {
       group.cleanCommits = 0;
@@ -312,7 +310,7 @@ public final class ContentionPolicy {
       loser.tokens -= CLEAN_COMMITS;
       return;
     }
-    Group group = loser.group != null ? loser.group : new Group(new AdmissionGate(++gates));
+    Group group = loser.group != null ? loser.group : new Group(newGate());
     for (Profile member :
         winner.group == null ? Set.of(winner) : Set.copyOf(winner.group.members)) {
       member.group = group;

@@ -224,7 +224,7 @@ public final class LockManager {
     for (LockRequest request : List.copyOf(queue)) {
       if (request.conflict != null
           && blockers.test(request.conflict.blocker())
-          && isRevocable(request, request.conflict)) {
+          && (request.conflict.isAtGate() || isRevocable(request, request.conflict))) {
         examine(request);
       }
     }
@@ -237,7 +237,8 @@ public final class LockManager {
   private void settle() {
     for (LockOwner owner = changed.poll(); owner != null; owner = changed.poll()) {
       for (LockRequest request : queue.isEmpty() ? queue : List.copyOf(queue)) {
-        if (request.conflict != null && request.conflict.blocker() == owner) {
+        if (request.conflict != null
+            && (request.conflict.blocker() == owner || request.conflict.isAtGate())) {
           request.missedTurn |= request.conflict.held();
           examine(request);
         }
@@ -276,12 +277,26 @@ public final class LockManager {
    * Returns a conflict with a held lock or with the first {@code ahead} queued requests, or null.
    */
   private Conflict findConflict(LockRequest request, int ahead) {
+    if (request.locks.get(0).mode() == LockMode.ADMISSION) {
+      // Only the first in line watches the holders, so that a release rechecks one request.
+      Conflict queued = findQueued(request, ahead);
+      return queued != null ? queued : findHeld(request);
+    }
+    Conflict held = findHeld(request);
+    return held != null ? held : findQueued(request, ahead);
+  }
+
+  private Conflict findHeld(LockRequest request) {
     for (Lock lock : request.locks) {
       Conflict conflict = table.conflict(request.owner, lock);
       if (conflict != null) {
         return conflict;
       }
     }
+    return null;
+  }
+
+  private Conflict findQueued(LockRequest request, int ahead) {
     for (int i = ahead - 1; i >= 0; i--) {
       LockRequest earlier = queue.get(i);
       Conflict conflict = request.conflictWith(earlier);
@@ -429,8 +444,7 @@ public final class LockManager {
     synchronized (this) {
       return queue.stream()
           .map(request -> request.conflict)
-          .anyMatch(
-              conflict -> conflict != null && conflict.blocker() == owner && !conflict.isPinned());
+          .anyMatch(conflict -> conflict != null && conflict.isWith(owner) && !conflict.isPinned());
     }
   }
 

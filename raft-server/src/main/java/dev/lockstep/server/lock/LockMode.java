@@ -43,8 +43,9 @@ public enum LockMode {
    */
   WRITER_USE("writer"),
   /**
-   * Locks a slot rather than data. Transactions that tend to deadlock must each hold one of a
-   * limited number of slots, so that only that many run at once. See {@link ContentionPolicy}.
+   * Limits how many transactions that tend to deadlock run at once. It is a counting semaphore: a
+   * request waits only if the holders have reached {@linkplain LockOwner#setAdmissionLimit its
+   * limit}. See {@link ContentionPolicy}.
    */
   ADMISSION("admission");
 

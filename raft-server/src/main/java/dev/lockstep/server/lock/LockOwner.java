@@ -27,6 +27,7 @@ public final class LockOwner {
   volatile boolean irrevocable;
   volatile boolean revoked;
   volatile LockOwner yieldedTo;
+  volatile int admissionLimit = 1;
   boolean closed;
 
   /** Whether the current statement has been granted a {@link LockMode#RESERVED} lock. */
@@ -76,6 +77,11 @@ public final class LockOwner {
    */
   public void setIdle(long nowNanos, BooleanSupplier patient) {
     idleness = new Idleness(nowNanos, patient);
+  }
+
+  /** Sets how many other holders of an {@link LockMode#ADMISSION} lock make this owner wait. */
+  public void setAdmissionLimit(int limit) {
+    admissionLimit = limit;
   }
 
   /** Sets whether the owner's locks are exempt from revocation by timeout. Thread-safe. */

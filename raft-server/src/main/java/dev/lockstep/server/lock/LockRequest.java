@@ -39,6 +39,15 @@ public final class LockRequest {
       return held && other.mode().isPinned();
     }
 
+    /** Whether the request waits for any one holder of an admission lock, not just the blocker. */
+    boolean isAtGate() {
+      return held && wanted.mode() == LockMode.ADMISSION;
+    }
+
+    boolean isWith(LockOwner someOwner) {
+      return blocker == someOwner || (isAtGate() && someOwner.locks.contains(other));
+    }
+
     /** Whether the blocker holds the lock only for a statement that it must run again anyway. */
     boolean isUnused() {
       return held && other.mode().isOfStatement() && blocker.unused.contains(other);

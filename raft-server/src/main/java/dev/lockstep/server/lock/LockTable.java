@@ -5,6 +5,7 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -21,6 +22,11 @@ final class LockTable {
   private static final String ALL_TABLES = "";
 
   private static final LockMode[] MODES = LockMode.values();
+
+  private static final Comparator<LockOwner> LONGEST_IDLE_FIRST =
+      Comparator.comparing(
+          owner -> owner.idleness,
+          Comparator.nullsLast((a, b) -> Long.signum(a.sinceNanos() - b.sinceNanos())));
 
   /** A granted lock. It repeats the lock's range, which is all that most searches look at. */
   private record Held(LockOwner owner, Lock lock, KeyRange range) {}
@@ -87,6 +93,9 @@ final class LockTable {
    * there is none.
    */
   Conflict conflict(LockOwner owner, Lock wanted) {
+    if (wanted.mode() == LockMode.ADMISSION) {
+      return conflictAtGate(owner, wanted);
+    }
     Held found = wanted.mode() == LockMode.ROW ? rows.get(wanted.row()) : null;
     if (found != null && found.owner == owner) {
       return null;
@@ -99,6 +108,18 @@ final class LockTable {
       }
     }
     return found == null ? null : new Conflict(found.owner, wanted, found.lock, true);
+  }
+
+  /** If the gate is full, returns a conflict with the holder that has been idle the longest. */
+  private Conflict conflictAtGate(LockOwner owner, Lock gate) {
+    List<LockOwner> holders =
+        ranges.get(gate.mode()).getOrDefault(tableOf(gate), newIndex()).stream()
+            .map(Held::owner)
+            .toList();
+    if (holders.size() < owner.admissionLimit) {
+      return null;
+    }
+    return new Conflict(Collections.min(holders, LONGEST_IDLE_FIRST), gate, gate, true);
   }
 
   private static Held find(Map<String, RangeIndex<Held>> tables, LockOwner owner, Lock wanted) {

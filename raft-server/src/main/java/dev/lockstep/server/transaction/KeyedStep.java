@@ -62,9 +62,8 @@ public final class KeyedStep {
   }
 
   /**
-   * Allocates primary keys for the new rows, and returns the INSERT with the keys filled in. If
-   * called again, reuses the same keys as long as they are free. The caller must hold the write
-   * connection's lock.
+   * Allocates primary keys for the new rows, and returns the INSERT with the keys filled in. The
+   * caller must hold the write connection's lock.
    *
    * @param own the greatest key that this transaction has inserted so far, or 0 or less for none.
    *     It is passed in because the transaction's uncommitted rows may not be visible to {@code
@@ -78,12 +77,7 @@ public final class KeyedStep {
       keys.keep(transaction, insert.table(), given + count - 1);
     } else {
       long stored = own > 0 ? Math.max(own, greatestKey(writer)) : greatestKey(writer);
-      // If this INSERT is being retried after a lock wait, reuse its keys, unless another insert
-      // has taken them meanwhile.
-      firstKey =
-          firstKey > Math.max(0, stored)
-              ? firstKey
-              : keys.draw(transaction, insert.table(), stored, count);
+      firstKey = keys.draw(transaction, insert.table(), stored, count);
     }
     return firstKey == 0 ? withoutKeys() : withKeys(firstKey);
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.lock.AdmissionGate.Slot;
+import dev.lockstep.server.lock.ContentionPolicy.Admission;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
 import dev.lockstep.server.lock.Lock;
@@ -60,8 +60,10 @@ final class TransactionLocks {
   private volatile boolean wrote;
   private volatile boolean hadConflict;
   private boolean left;
-  private Slot slot;
-  private boolean admitted;
+
+  /** The admission that the transaction has not been granted yet, or null. */
+  private Admission admission;
+
   private boolean resuming;
 
   /**
@@ -104,23 +106,23 @@ final class TransactionLocks {
 
   /**
    * Limits how many similar transactions run at once; call before each request. Transactions are
-   * similar if they begin with the same SQL. Only a transaction's first request may have to wait
-   * for a free slot.
+   * similar if they begin with the same SQL. Only a transaction's first request may have to wait.
    */
   void admit(String sql) throws LockWaitException {
     synchronized (this) {
       if (profile == null) {
         profile = context.policy.began(sql);
         owner.setTag(profile);
-        slot = context.policy.admission(profile);
+        admission = context.policy.admission(profile);
         if (left) {
-          context.policy.ended(profile, slot);
+          context.policy.ended(profile);
         }
       }
     }
-    if (slot != null && !admitted) {
-      acquire(List.of(slot.lock()));
-      admitted = true;
+    if (admission != null) {
+      owner.setAdmissionLimit(admission.limit());
+      acquire(List.of(admission.gate()));
+      admission = null;
     }
   }
 
@@ -444,7 +446,7 @@ final class TransactionLocks {
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
         context.policy.learnRewritten(profile, List.copyOf(rewritten));
-        context.policy.ended(profile, slot);
+        context.policy.ended(profile);
       }
     }
   }

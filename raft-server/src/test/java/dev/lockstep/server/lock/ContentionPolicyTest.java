@@ -2,12 +2,10 @@ package dev.lockstep.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.lock.AdmissionGate.Slot;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ContentionPolicyTest {
@@ -25,15 +23,13 @@ final class ContentionPolicyTest {
 
   /** How many transactions of a profile may be open at once. */
   private long slotsOf(Profile of) {
-    List<Slot> slots = Stream.generate(() -> policy.admission(of)).limit(100).toList();
-    slots.forEach(Slot::leave);
-    return slots.stream().map(Slot::lock).distinct().count();
+    return policy.admission(of).limit();
   }
 
   private void runCleanly(int transactions) {
     for (int i = 0; i < transactions; i++) {
       learn(1, true);
-      policy.ended(policy.began(FIRST), policy.admission(profile));
+      policy.ended(policy.began(FIRST));
     }
   }
 
@@ -103,7 +99,7 @@ final class ContentionPolicyTest {
   void transactionsThatOnlyReadExcuseNoLoss() {
     for (int i = 0; i < ContentionPolicy.CLEAN_COMMITS; i++) {
       learn(1, false);
-      policy.ended(policy.began(FIRST), null);
+      policy.ended(policy.began(FIRST));
     }
 
     policy.lostDeadlock(profile, profile);
@@ -121,21 +117,6 @@ final class ContentionPolicyTest {
 
     policy.lostDeadlock(profile, profile);
     assertThat(policy.admission(profile)).isNotNull();
-  }
-
-  @Test
-  void newTransactionGetsAFreeSlotBesideASlowOne() {
-    for (int i = 1; i < 4; i++) {
-      policy.began(FIRST);
-    }
-    policy.lostDeadlock(profile, profile);
-    Slot slow = policy.admission(profile);
-
-    for (int i = 0; i < 10; i++) {
-      Slot quick = policy.admission(policy.began(FIRST));
-      assertThat(quick.lock()).isNotEqualTo(slow.lock());
-      policy.ended(profile, quick);
-    }
   }
 
   @Test

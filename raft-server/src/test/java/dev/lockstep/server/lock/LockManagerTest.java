@@ -7,6 +7,7 @@ import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -406,5 +407,40 @@ final class LockManagerTest {
     for (LockMode mode : LockMode.values()) {
       holds(carol, mode, "a");
     }
+  }
+
+  private void fillGateOfTwo(LockOwner... waiters) {
+    Stream.concat(Stream.of(alice, bob), Stream.of(waiters))
+        .forEach(owner -> owner.setAdmissionLimit(2));
+    holds(alice, LockMode.ADMISSION, "gate");
+    holds(bob, LockMode.ADMISSION, "gate");
+  }
+
+  @Test
+  void gateAdmitsOneWaiterForEachHolderThatLeaves() {
+    LockOwner dave = new LockOwner(4);
+    fillGateOfTwo(carol, dave);
+    CompletableFuture<Outcome> first = waits(carol, LockMode.ADMISSION, "gate");
+    CompletableFuture<Outcome> second = waits(dave, LockMode.ADMISSION, "gate");
+    assertThat(List.of(alice, bob)).allMatch(manager::isWaitedFor);
+
+    manager.close(bob);
+    assertThat(first).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(second).isNotDone();
+    manager.close(carol);
+    assertThat(second).isCompletedWithValue(Outcome.GRANTED);
+  }
+
+  @Test
+  void gateRevokesAnIdleHolderBesideAnOlderBusyOne() {
+    fillGateOfTwo(carol);
+    CompletableFuture<Outcome> waiter = waits(carol, LockMode.ADMISSION, "gate");
+    manager.setIdle(bob, () -> false);
+
+    clock.pass(40);
+    assertThat(waiter).isNotDone();
+    clock.pass(20);
+    assertThat(waiter).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(bob.wasRevoked()).isTrue();
   }
 }

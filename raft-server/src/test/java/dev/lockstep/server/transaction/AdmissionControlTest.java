@@ -58,8 +58,11 @@ final class AdmissionControlTest extends TransactionFixture {
       rewritePair(pair);
     }
 
-    begin(alice, read(98));
-    assertThat(begin(carol).send(read(97)).waits()).isTrue();
+    TestTransaction quick = begin(alice, read(98));
+    TestTransaction third = begin(carol).send(read(97));
+    assertThat(third.waits()).isTrue();
+    quick.rollback();
+    assertThat(third.waits()).isFalse();
   }
 
   private void rewritePair(int pair) throws Exception {
