@@ -104,11 +104,7 @@ final class LockingStep {
       return refusal("too many rows are locked for SKIP LOCKED to pass them");
     }
     session.script().setStatementsRun(steps.nextStatement());
-    CommandResult keys =
-        context
-            .writer
-            .runner()
-            .runStep(withText(step, keyQuery).statements(), session.script().aside());
+    CommandResult keys = session.runAside(withText(step, keyQuery).statements());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
       // The internal query that finds the rows to lock has exceeded the size limit. Fail now. The

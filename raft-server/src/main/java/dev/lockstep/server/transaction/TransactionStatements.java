@@ -252,8 +252,7 @@ public final class TransactionStatements {
       throws TransactionLostException, LockWaitException {
     locks.admit(query.get(0).call().sql());
     try {
-      return inOwnState(
-          query, () -> context.writer.runner().runStep(query, session.script().aside()));
+      return inOwnState(query, () -> session.runAside(query));
     } catch (Interrupted e) {
       return CANCELLED.result();
     }

@@ -76,7 +76,7 @@ final class WriterSession {
    */
   private final BitSet ran = new BitSet();
 
-  /** Whether the open SQLite transaction has run a step that was taken back. */
+  /** Whether the open SQLite transaction may hold effects of anything but the steps. */
   private boolean invalid;
 
   private ScriptContext script;
@@ -175,6 +175,18 @@ final class WriterSession {
   /** Makes the next work begin a new SQLite transaction. */
   void invalidate() {
     invalid = true;
+  }
+
+  /**
+   * Runs a query that is no step. Replicas never run it, so if it changes anything, the open SQLite
+   * transaction must not be committed in place.
+   */
+  CommandResult runAside(List<StatementCommand> query)
+      throws SQLException, TransactionAbortedException, Interrupted {
+    long before = writer().totalChanges();
+    CommandResult result = access.runner().runStep(query, script.aside());
+    invalid |= writer().totalChanges() != before;
+    return result;
   }
 
   boolean holdsAnyStep() {

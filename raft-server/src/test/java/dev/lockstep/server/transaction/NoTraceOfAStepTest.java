@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.CountedRoom;
 import dev.lockstep.server.apply.LeaderAndFollower;
+import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -56,6 +58,21 @@ final class NoTraceOfAStepTest {
 
     transaction.step("SELECT * FROM parent");
     transaction.step("INSERT INTO child VALUES (1)");
+    commit(transaction);
+
+    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
+  }
+
+  @Test
+  void numberTakenOutsideTheScriptIsNotCommittedInPlace() throws Exception {
+    cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2));
+    cluster.execute(alice, cluster.analyze("CREATE SEQUENCE s").sql());
+    cluster.execute(alice, "INSERT INTO s SELECT 1, 1 WHERE NOT EXISTS (SELECT 1 FROM s)");
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("SAVEPOINT a");
+    transaction.step("INSERT INTO child VALUES (1)");
+    assertThat(transaction.ask("SELECT nextval('s')")).isInstanceOf(CommandResult.Executed.class);
+
     commit(transaction);
 
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rewrite.ScalarSubquery;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
@@ -109,6 +112,10 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
         shape.isSymbol(open - 1, '=')
             ? LockingWrite.Use.VALUE
             : isPlainFilter(shape, open) ? LockingWrite.Use.LIST : LockingWrite.Use.TABLE;
+    if (Program.explain(connection, subquery).calls(NextValueFunction.NAME)) {
+      throw Refusal.unsupported(
+          "a subquery with FOR UPDATE cannot call nextval(); call it in SET instead");
+    }
     try (PreparedStatement alone = connection.prepareStatement(subquery)) {
       return lock.within(
           new LockingWrite(
