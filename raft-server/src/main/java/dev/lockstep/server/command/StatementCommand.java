@@ -25,7 +25,8 @@ import java.util.List;
  *     only on the step's first statement
  * @param schemaDigest the {@linkplain SqlMode#schemaDigest digest of the schema} for which the
  *     statements were rewritten, or 0; set only on the first statement of a command or step.
- *     Without it, an INSERT with a drawn key has the {@linkplain KeyDigests digest of that key}
+ *     Without it, an INSERT with a drawn key has the {@linkplain KeyDigests digest of that key},
+ *     and a translated write may have that of its table
  */
 public record StatementCommand(
     StatementCall call,
@@ -162,11 +163,14 @@ public record StatementCommand(
   }
 
   /**
-   * Returns this INSERT, to be refused if its table's key has changed. Returns it unchanged if it
-   * already depends on the whole schema, or if the cluster's format has no such check.
+   * Returns this write, to be refused unless a table still has this digest of its key or
+   * definition. Returns it unchanged if it already has a digest, which then covers the key, or if
+   * the cluster's format has no such check.
    */
-  public StatementCommand withKeyDigest(int digest, int agreedFormat) {
-    return schemaDigest == 0 && agreedFormat >= SqlMode.FORMAT ? withSchemaDigest(digest) : this;
+  public StatementCommand withTableDigest(int digest, int agreedFormat) {
+    return digest != 0 && schemaDigest == 0 && agreedFormat >= SqlMode.FORMAT
+        ? withSchemaDigest(digest)
+        : this;
   }
 
   /** Returns the oldest log format in which replicas can run this statement. */

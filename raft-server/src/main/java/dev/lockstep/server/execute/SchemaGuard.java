@@ -10,7 +10,8 @@ import java.util.List;
 /**
  * Rejects statements that were analyzed under a schema that an earlier log entry has since changed.
  * In the standard SQL mode, the rewritten SQL depends on column types. In any mode, an INSERT with
- * a drawn key depends on which column is the key. The driver resends rejected statements.
+ * a drawn key depends on which column is the key, and some translated writes on their table's
+ * definition. The driver resends rejected statements.
  */
 final class SchemaGuard {
   private SchemaGuard() {}
@@ -23,7 +24,7 @@ final class SchemaGuard {
     }
     // In the standard SQL mode, a CREATE or ALTER carries a digest of the schema. One without it
     // was analyzed before the database switched to that mode, and lacks the mode's type checks.
-    if (!haveOnlyCurrentKeyDigests(connection, statements)
+    if (!haveOnlyCurrentTableDigests(connection, statements)
         || (createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection()))) {
       throw new StatementRefused(
           SqlModes.SCHEMA_CHANGED,
@@ -31,11 +32,11 @@ final class SchemaGuard {
     }
   }
 
-  private static boolean haveOnlyCurrentKeyDigests(
+  private static boolean haveOnlyCurrentTableDigests(
       StateConnection connection, List<StatementCommand> statements) throws SQLException {
     for (StatementCommand statement : statements) {
       int digest = statement.schemaDigest();
-      if (digest != 0 && !connection.keyDigests().contains(digest)) {
+      if (digest != 0 && !connection.tableDigests().contains(digest)) {
         return false;
       }
     }

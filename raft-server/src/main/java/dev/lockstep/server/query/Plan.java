@@ -63,8 +63,9 @@ public record Plan(
    * A single statement.
    *
    * @param call the SQL of this statement only, with its parameter rows
+   * @param tableDigest see {@link Analysis#tableDigests}; 0 for none
    */
-  public record Statement(StatementCall call, AnalyzedStatement analyzed) {}
+  public record Statement(StatementCall call, AnalyzedStatement analyzed, int tableDigest) {}
 
   /** Whether the planned statements run in autocommit mode or within a transaction. */
   public enum Purpose {
@@ -102,7 +103,10 @@ public record Plan(
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
         statements.add(
-            new Statement(BoundValues.converted(single(call, statement), statement, i), statement));
+            new Statement(
+                BoundValues.converted(single(call, statement), statement, i),
+                statement,
+                analyses.get(i).tableDigests().getOrDefault(each.sql(), 0)));
       }
     }
     if (statements.size() > 1) {
@@ -529,10 +533,10 @@ public record Plan(
    *
    * @param zone the client's time zone; null for UTC
    */
-  public List<StatementCommand> commands(long maxRows, ZoneOffsets zone) {
+  public List<StatementCommand> commands(long maxRows, ZoneOffsets zone, int agreedFormat) {
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     for (Statement statement : statements) {
-      commands.add(
+      StatementCommand command =
           new StatementCommand(
               statement.call(),
               kind(statement.analyzed()),
@@ -540,7 +544,8 @@ public record Plan(
               maxRows,
               zone == null || statement.analyzed().dates() != DateUse.NONE
                   ? zone
-                  : ZoneOffsets.LEFT_OUT));
+                  : ZoneOffsets.LEFT_OUT);
+      commands.add(command.withTableDigest(statement.tableDigest(), agreedFormat));
     }
     if (schemaDigest != 0 && writes) {
       commands.set(0, commands.get(0).withSchemaDigest(schemaDigest));

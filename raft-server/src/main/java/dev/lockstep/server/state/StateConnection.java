@@ -12,6 +12,7 @@ import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyDigests;
+import dev.lockstep.sql.standard.TableDigests;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -19,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -76,8 +78,8 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   /** The cached result of {@link #schemaDigest}, or 0. */
   private int schemaDigest;
 
-  /** The cached result of {@link #keyDigests}, or null. */
-  private Set<Integer> keyDigests;
+  /** The cached result of {@link #tableDigests}, or null. */
+  private Set<Integer> tableDigests;
 
   /** The log format version that the cluster has agreed on, as of the last commit. */
   private int committedFormat;
@@ -265,7 +267,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   public void defining() {
     schemaTouched = true;
     schemaDigest = 0;
-    keyDigests = null;
+    tableDigests = null;
   }
 
   /** Returns the {@link SqlMode#schemaDigest}, including the open transaction's schema changes. */
@@ -276,12 +278,17 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return schemaDigest;
   }
 
-  /** Returns all {@link KeyDigests}, including the open transaction's schema changes. */
-  public Set<Integer> keyDigests() throws SQLException {
-    if (keyDigests == null) {
-      keyDigests = KeyDigests.ofAllTables(writer.connection());
+  /**
+   * Returns all {@link KeyDigests} and {@link TableDigests}, including the open transaction's
+   * schema changes.
+   */
+  public Set<Integer> tableDigests() throws SQLException {
+    if (tableDigests == null) {
+      Set<Integer> all = new HashSet<>(KeyDigests.ofAllTables(writer.connection()));
+      all.addAll(TableDigests.ofAllTables(writer.connection()).values());
+      tableDigests = all;
     }
-    return keyDigests;
+    return tableDigests;
   }
 
   /**
@@ -291,7 +298,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   public void undoing() {
     if (schemaTouched) {
       schemaDigest = 0;
-      keyDigests = null;
+      tableDigests = null;
       feeds.forgetSchema();
     }
   }

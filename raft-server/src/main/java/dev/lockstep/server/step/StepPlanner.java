@@ -84,7 +84,7 @@ final class StepPlanner {
       return false;
     }
     KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
-    return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
+    return insert != null && (only.analyzed().returnsRows() || keys.drawsAllKeys(insert.table()));
   }
 
   /**
@@ -101,7 +101,7 @@ final class StepPlanner {
       return null;
     }
     StatementCommand command =
-        commands.get(0).withKeyDigest(insert.keyDigest(), database.replica().format());
+        commands.get(0).withTableDigest(insert.keyDigest(), database.replica().format());
     return new KeyedStep(command, insert, given);
   }
 }

@@ -103,7 +103,8 @@ final class StepRunner {
     }
     writes.check(plan, zone);
     List<StatementCommand> commands =
-        StatementCommand.withNumbers(plan.commands(execute.maxRows(), zone.offsets()), numbers);
+        StatementCommand.withNumbers(
+            plan.commands(execute.maxRows(), zone.offsets(), database.replica().format()), numbers);
     if (StatementCommand.format(commands) > database.replica().format()) {
       return Failures.formatNotAgreed(
           "nextval() is available when all members run a version that has it");
@@ -156,7 +157,8 @@ final class StepRunner {
           plan.joinsSystemTables()
               ? NodeValueRule.PLACEHOLDER
               : StatementCommand.withNumbers(
-                  plan.commands(step.maxRows(), zone.offsets()), step.numbers());
+                  plan.commands(step.maxRows(), zone.offsets(), database.replica().format()),
+                  step.numbers());
       if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
         return false;
       }

@@ -38,7 +38,7 @@ final class AppliedChanges {
 
   private static final class Entry {
     final long index;
-    final int bytes;
+
     final List<StatementCommand> writes;
 
     /**
@@ -47,12 +47,15 @@ final class AppliedChanges {
      */
     final Captured captured;
 
+    /** The memory charged for the entry. Guarded by the enclosing object. */
+    long bytes;
+
     /** The key ranges that the entry changes; null until first computed. */
     volatile List<KeyRange> changes;
 
-    Entry(long index, int bytes, List<StatementCommand> writes, Captured captured) {
+    Entry(long index, List<StatementCommand> writes, Captured captured) {
       this.index = index;
-      this.bytes = bytes;
+
       this.writes = writes;
       this.captured = captured;
     }
@@ -60,7 +63,7 @@ final class AppliedChanges {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long bytes;
-  private long forgottenIndex;
+  private volatile long forgottenIndex;
   private volatile long lastIndex;
 
   /**
@@ -79,17 +82,32 @@ final class AppliedChanges {
       if ((writes.isEmpty() && !(command instanceof TrimFeed)) || index <= lastIndex) {
         return;
       }
-      Entry entry = new Entry(index, entryBytes, writes, captured);
+      Entry entry = new Entry(index, writes, captured);
       if (command instanceof TrimFeed trim) {
         entry.changes = List.of(KeyRange.wholeTable(Feed.storageOf(trim.feed())));
       }
       entries.add(entry);
-      bytes += entryBytes;
       lastIndex = index;
-      while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
-        evictOldest();
-      }
+      charge(
+          entry,
+          entryBytes
+              + (captured == null ? 0 : bytesOf(captured.reads()) + bytesOf(captured.changes())));
     }
+  }
+
+  /** Counts more memory for an entry, and evicts the oldest entries beyond the limits. */
+  private synchronized void charge(Entry entry, long more) {
+    if (entry.index > forgottenIndex) {
+      entry.bytes += more;
+      bytes += more;
+    }
+    while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
+      evictOldest();
+    }
+  }
+
+  private static long bytesOf(List<KeyRange> ranges) {
+    return ranges.stream().mapToLong(KeyRange::heapBytes).sum();
   }
 
   /** Evicts the entries up to this log index, against which no transaction will be validated. */
@@ -138,14 +156,23 @@ final class AppliedChanges {
     }
     List<KeyRange> changes = new ArrayList<>();
     for (Entry entry : found) {
-      List<KeyRange> known = entry.changes;
-      if (known == null) {
-        known = isExact(entry, source) ? entry.captured.changes() : coarseChanges(entry, source);
-        // Do not cache a result that says the whole database changed. That may only mean that the
-        // SQL has not been analyzed yet.
-        entry.changes = known.contains(KeyRange.EVERYTHING) ? null : known;
+      if (after < forgottenIndex) {
+        // The ranges computed so far have used up the memory.
+        return EVERYTHING;
       }
-      changes.addAll(known);
+      changes.addAll(entry.changes != null ? entry.changes : computeChanges(entry, source));
+    }
+    return changes;
+  }
+
+  private List<KeyRange> computeChanges(Entry entry, StepRanges.Source source) throws SQLException {
+    boolean isExact = isExact(entry, source);
+    List<KeyRange> changes = isExact ? entry.captured.changes() : coarseChanges(entry, source);
+    // A change of everything is not cached. It may only mean that the SQL has not been analyzed
+    // yet.
+    if (!changes.contains(KeyRange.EVERYTHING)) {
+      entry.changes = changes;
+      charge(entry, isExact ? 0 : bytesOf(changes));
     }
     return changes;
   }
@@ -209,6 +236,9 @@ final class AppliedChanges {
 
   private static List<KeyRange> coarseChanges(Entry entry, StepRanges.Source source)
       throws SQLException {
-    return StepRanges.of(entry.writes, source).coarseChanges();
+    StepRanges writes = StepRanges.of(entry.writes, source);
+    List<KeyRange> changes = writes.coarseChanges();
+    writes.ranges().forEach(statement -> changes.addAll(statement.sequences()));
+    return changes;
   }
 }

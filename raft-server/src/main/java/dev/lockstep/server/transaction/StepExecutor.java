@@ -77,7 +77,7 @@ final class StepExecutor {
         steps.neededBy(
             reads,
             steps.count(),
-            appended.isEmpty() || !ranges.exposesRowids() ? Set.of() : appended);
+            appended.isEmpty() || !ranges.dependsOnRowids() ? Set.of() : appended);
     session.replay(needs);
     return needs;
   }
@@ -90,8 +90,8 @@ final class StepExecutor {
           TransactionLostException,
           LockWaitException {
     session.validate();
-    // Open inserts that have drawn no keys could take any key drawn now.
-    locks.awaitChanges(keyed.supremum());
+
+    locks.awaitChanges(keyed.awaitedKeys(context.keys, locks.owner()));
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
       // The greatest key that this transaction has inserted is unknown. Replay its writes to the

@@ -182,6 +182,13 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
             || new HashSet<>(Lists.transform(coarseChanges(), KeyRange::table)).size() > 1);
   }
 
+  /**
+   * Whether the results or changes of these statements depend on the rowids that SQLite assigns.
+   */
+  boolean dependsOnRowids() {
+    return exposesRowids() || Iterables.any(ranges, StatementRanges::generatesFromRowids);
+  }
+
   /** See {@link ExistingRows#among}. The changes of several statements stay as they are. */
   List<KeyRange> existingRowsAmong(List<KeyRange> changes, int keysMax) {
     return ranges.size() == 1

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.server.lock.ContentionPolicy.Admission;
 import dev.lockstep.server.lock.ContentionPolicy.Profile;
 import dev.lockstep.server.lock.ContentionPolicy.Site;
@@ -59,6 +60,7 @@ final class TransactionLocks {
   private volatile Profile profile;
   private volatile boolean wrote;
   private volatile boolean hadConflict;
+  private volatile boolean triedCommit;
   private boolean left;
 
   /** The admission that the transaction has not been granted yet, or null. */
@@ -237,12 +239,13 @@ final class TransactionLocks {
       throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     boolean changesEverything = changes.contains(KeyRange.EVERYTHING);
+    boolean changesNoRow = Iterables.all(changes, KeyRange::isCounter);
     for (KeyRange range : read) {
       if (isLockable(range) || changesEverything) {
         // A write that targets one row but changes nothing is often followed by another write to
         // the same key, such as an INSERT after an UPDATE found no row. Take an update lock for it
         // now.
-        boolean missed = changes.isEmpty() && range.isOneRow();
+        boolean missed = changesNoRow && range.isOneRow();
         locks.add(
             missed
                 ? new Lock(LockMode.UPDATE, range.withAllColumns())
@@ -326,6 +329,7 @@ final class TransactionLocks {
    * those ranges.
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
+    triedCommit = true;
     Set<Lock> distinct = new LinkedHashSet<>();
     for (KeyRange range : changes) {
       distinct.add(new Lock(LockMode.COMMIT, range));
@@ -445,7 +449,10 @@ final class TransactionLocks {
       left = true;
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
-        context.policy.learnRewritten(profile, List.copyOf(rewritten));
+        if (triedCommit || hadConflict) {
+          // After a rollback, a retry with the same rows would look like contention.
+          context.policy.learnRewritten(profile, List.copyOf(rewritten));
+        }
         context.policy.ended(profile);
       }
     }

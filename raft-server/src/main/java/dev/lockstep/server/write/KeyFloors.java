@@ -123,7 +123,7 @@ final class KeyFloors {
         StatementCommand statement =
             statements
                 .get(insert.index())
-                .withKeyDigest(insert.floored().keyDigest(), database.replica().format());
+                .withTableDigest(insert.floored().keyDigest(), database.replica().format());
         FlooredInsert.Call call = insert.floored().call(statement.call().parameterRows(), floor);
         statements.set(
             insert.index(),

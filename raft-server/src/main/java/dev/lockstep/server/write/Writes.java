@@ -170,7 +170,8 @@ public final class Writes implements AutoCloseable {
     }
     Outcomes.requireSequence(execute.sequence());
     check(plan, zone);
-    List<StatementCommand> statements = plan.commands(execute.maxRows(), zone.offsets());
+    List<StatementCommand> statements =
+        plan.commands(execute.maxRows(), zone.offsets(), database.replica().format());
     SchemaStamp schema = database.replica().access().schema();
     ExecuteCommand command =
         command(execute, plan, statements, foreignKeys, false)

@@ -65,8 +65,22 @@ final class AdmissionControlTest extends TransactionFixture {
     assertThat(third.waits()).isFalse();
   }
 
+  @Test
+  void retriesAfterRollbacksSetNoLimit() throws Exception {
+    for (int i = 0; i < 40; i++) {
+      beginOnPair(0).rollback();
+    }
+
+    begin(bob, read(99));
+    assertThat(begin(carol).send(read(97)).waits()).isFalse();
+  }
+
   private void rewritePair(int pair) throws Exception {
+    commit(beginOnPair(pair));
+  }
+
+  private TestTransaction beginOnPair(int pair) throws Exception {
     int first = 2 * pair + pair % 2;
-    begin(alice, read(first), read(first ^ 1), write(first), write(first ^ 1)).rollback();
+    return begin(alice, read(first), read(first ^ 1), write(first), write(first ^ 1));
   }
 }

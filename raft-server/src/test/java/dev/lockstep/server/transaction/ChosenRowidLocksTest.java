@@ -34,6 +34,43 @@ final class ChosenRowidLocksTest extends TransactionFixture {
   }
 
   @Test
+  void conflictingUpsertsRunSideBySideButHoldBackOneThatReturnsANewKey() throws Exception {
+    given(
+        "CREATE TABLE tag(id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE, uses DEFAULT 0)",
+        "INSERT INTO tag(name) VALUES ('a'), ('b')");
+    String upsert =
+        "INSERT INTO tag(name) VALUES ('%s') ON CONFLICT DO UPDATE SET uses = 1 RETURNING id";
+    TestTransaction first = begin(alice, upsert.formatted("a"));
+    commit(begin(bob, upsert.formatted("b")));
+
+    TestTransaction creator = begin(carol).send(upsert.formatted("c"));
+    assertThat(creator.waits()).isTrue();
+    commit(first);
+
+    assertThat(rowsOf(creator.answer())).containsExactly("5");
+    commit(creator);
+  }
+
+  @Test
+  void overlappingInsertsStopDrawingOnceNobodyAsksForKeys() throws Exception {
+    String plain = "INSERT INTO line(cart) VALUES (?)";
+    TestTransaction asker = begin(alice);
+    sendWithDrawnKey(asker, plain + " RETURNING id", 1L);
+    cluster.pass(10_000);
+    TestTransaction last = begin(bob);
+    sendWithDrawnKey(last, plain, 1L);
+    commit(asker);
+    cluster.pass(1);
+
+    TestTransaction next = begin(carol);
+    sendWithDrawnKey(next, plain, 1L);
+    assertThat(next.waits()).isTrue();
+    commit(last);
+
+    assertThat(cluster.registry().keys().drawsAllKeys("line")).isFalse();
+  }
+
+  @Test
   void streamOfInsertsDoesNotStarveOneThatDrawsItsKey() throws Exception {
     TestTransaction first = begin(alice, insert(1));
     TestTransaction drawing = begin(bob);

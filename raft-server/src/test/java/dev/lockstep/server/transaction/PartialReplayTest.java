@@ -27,6 +27,11 @@ final class PartialReplayTest extends TransactionFixture {
         "CREATE TABLE line(id INTEGER PRIMARY KEY AUTOINCREMENT, item REFERENCES item ON DELETE"
             + " CASCADE)",
         "CREATE TABLE audit(name, v)",
+        "CREATE TABLE tag(id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE)",
+        "INSERT INTO tag(name) VALUES ('a')",
+        "CREATE TABLE coded(id INTEGER PRIMARY KEY, v, code AS ('C' || id) STORED)",
+        "CREATE INDEX by_code ON coded(code)",
+        "INSERT INTO coded(id) VALUES (1), (5)",
         "CREATE TABLE total(k TEXT PRIMARY KEY, n) WITHOUT ROWID",
         """
         CREATE TRIGGER audited AFTER UPDATE OF v ON item BEGIN
@@ -39,6 +44,14 @@ final class PartialReplayTest extends TransactionFixture {
 
   static Stream<List<String>> scripts() {
     return Stream.of(
+        List.of(
+            "INSERT OR IGNORE INTO tag(name) VALUES ('a')",
+            "INSERT OR IGNORE INTO tag(name) VALUES ('a')",
+            "INSERT INTO tag(name) VALUES ('b') RETURNING id"),
+        List.of(
+            "DELETE FROM coded WHERE id = 5",
+            "INSERT INTO coded(v) VALUES (7)",
+            "SELECT v FROM coded WHERE code = 'C2'"),
         List.of(
             "INSERT INTO item(name) VALUES ('x')",
             "INSERT INTO item(name) VALUES ('y')",
@@ -132,6 +145,10 @@ final class PartialReplayTest extends TransactionFixture {
             "INSERT INTO item(id, name, v) VALUES (#, '@', 0)",
             "REPLACE INTO item(id, name, v) VALUES (#, '@', 1)",
             "INSERT INTO line(item) VALUES (#)",
+            "INSERT OR IGNORE INTO tag(name) VALUES ('@')",
+            "INSERT INTO tag(name) VALUES ('@') ON CONFLICT DO NOTHING RETURNING id",
+            "DELETE FROM tag WHERE name = '@'",
+            "SELECT id FROM tag WHERE name = '@'",
             "UPDATE item SET v = v + 4 WHERE name = '@'",
             "UPDATE item SET id = # WHERE name = '@'",
             "UPDATE item SET name = '@', r = random() WHERE id = #",

@@ -16,6 +16,7 @@ import dev.lockstep.sql.rewrite.StatementRewriter;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.standard.ColumnTyping;
 import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.standard.TableDigests;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
@@ -31,6 +32,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -54,6 +56,9 @@ final class ModeCompiler {
 
   /** The cached schema digest; 0 until first computed. */
   private int schemaDigest;
+
+  /** The cached {@link TableDigests}, or null. */
+  private Map<String, Integer> tableDigests;
 
   ModeCompiler(Connection connection, Sqlite sqlite, ModeWarnings warnings) throws SQLException {
     SqlCatalog catalog = new SqlCatalog(connection);
@@ -89,6 +94,24 @@ final class ModeCompiler {
       schemaDigest = SqlMode.schemaDigest(connection);
     }
     return schemaDigest;
+  }
+
+  /**
+   * Returns the digest of the table that a write was translated for, or 0 if it needs none. In the
+   * standard mode, the {@link #schemaDigest} serves instead.
+   */
+  int tableDigest(String typed, AnalyzedStatement analyzed) throws SQLException {
+    if (standard || analyzed.kind() != StatementKind.DML || analyzed.sql().equals(typed)) {
+      return 0;
+    }
+    String table = TableDigests.reliedOnBy(StatementShape.of(typed));
+    if (table == null) {
+      return 0;
+    }
+    if (tableDigests == null) {
+      tableDigests = TableDigests.ofAllTables(connection);
+    }
+    return tableDigests.getOrDefault(table, 0);
   }
 
   private boolean reliesOnSchema(AnalyzedStatement statement) {

@@ -16,7 +16,9 @@ import dev.lockstep.sql.text.StatementSplitter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Analyses statements in order. Each DDL statement is executed on a copy of the schema, so that the
@@ -100,14 +102,23 @@ public final class TextAnalysis implements AutoCloseable {
           pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
     }
     List<AnalyzedStatement> statements = new ArrayList<>(pieces.size());
+    Map<String, Integer> tableDigests = new HashMap<>(0);
     for (int i = 0; i < pieces.size(); i++) {
       try {
-        statements.addAll(nextPiece(pieces.get(i), isLast && i == pieces.size() - 1));
+        List<AnalyzedStatement> analyzed =
+            nextPiece(pieces.get(i), isLast && i == pieces.size() - 1);
+        statements.addAll(analyzed);
+        // Replicas check digests before a request's first statement, so the copy does not count.
+        int digest = present.mode().tableDigest(pieces.get(i), analyzed.get(0));
+        if (digest != 0) {
+          tableDigests.put(analyzed.get(0).sql(), digest);
+        }
       } catch (StatementException e) {
         throw e.located(text, i);
       }
     }
-    return new Analysis(statements, Analysis.NO_VERSION, present.mode().schemaDigest(statements));
+    return new Analysis(
+        statements, Analysis.NO_VERSION, present.mode().schemaDigest(statements), tableDigests);
   }
 
   private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)

@@ -153,6 +153,7 @@ public final class ChangeCapture {
           table.addTo(reads, changes, tableEnds);
         }
       }
+      tables.forEach(table -> table.addCounterTo(changes));
       return new Effects(List.copyOf(reads), List.copyOf(changes), tableEnds, rowCount);
     } finally {
       abort();

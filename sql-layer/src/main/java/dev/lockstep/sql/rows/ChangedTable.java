@@ -219,6 +219,15 @@ final class ChangedTable {
     }
   }
 
+  /**
+   * Adds the AUTOINCREMENT counter if no new row stands for it: a conflicting row uses up a key.
+   */
+  void addCounterTo(Collection<KeyRange> changes) {
+    if (table.autoincrements && choosesRowid && leastInserted == Long.MAX_VALUE) {
+      changes.add(KeyRange.counterOf(table));
+    }
+  }
+
   private void addCoarse(Coarse coarse, Collection<KeyRange> reads, Collection<KeyRange> changes) {
     for (KeyRange range : coarse.ranges()) {
       if (coarse.choosesRowid() && coarse.write().hooked() && leastInserted != Long.MAX_VALUE) {

@@ -27,6 +27,9 @@ public final class KeyRange {
   /** The multiplier of Fibonacci hashing, which spreads consecutive keys evenly. */
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
+  /** The approximate size of a range without its intervals, and of each interval. */
+  private static final int OBJECT_BYTES = 64;
+
   private final String table;
 
   /**
@@ -112,6 +115,43 @@ public final class KeyRange {
     Interval[] intervals = new Interval[table.axes.size()];
     intervals[0] = Interval.from(Long.MAX_VALUE);
     return of(table, intervals, Table.EXISTS, false);
+  }
+
+  /**
+   * Returns the table's AUTOINCREMENT counter, as a fictitious row just below the supremum. It
+   * overlaps the table's end, but no search for a key.
+   */
+  static KeyRange counterOf(Table table) {
+    Interval[] intervals = new Interval[table.axes.size()];
+    Arrays.fill(intervals, Interval.point(Long.MAX_VALUE - 1));
+    return of(table, intervals, Table.COUNTER, false);
+  }
+
+  /** Whether this range is an AUTOINCREMENT counter, and so has no stored row. */
+  public boolean isCounter() {
+    return columns == Table.COUNTER;
+  }
+
+  /** Extends a {@linkplain #supremumOf supremum} down to this rowid. */
+  public KeyRange downTo(long rowid) {
+    Interval[] wider = intervals.clone();
+    wider[0] = Interval.from(rowid);
+    return of(layout, wider, columns, open);
+  }
+
+  /** Estimates the memory that this range and its keys take. */
+  public long heapBytes() {
+    long bytes = OBJECT_BYTES;
+    for (int axis = 0; axis < axisCount(); axis++) {
+      Object key = intervals[axis] == null ? null : intervals[axis].low();
+      bytes += OBJECT_BYTES;
+      if (key instanceof String text) {
+        bytes += text.length();
+      } else if (key instanceof ByteBuffer blob) {
+        bytes += blob.capacity();
+      }
+    }
+    return bytes;
   }
 
   /** Returns the table name in lower case, or null for {@link #EVERYTHING}. */
@@ -334,7 +374,7 @@ public final class KeyRange {
    * columns of a table are merged into one, from their least to their greatest keys.
    */
   public static List<KeyRange> hulls(List<KeyRange> ranges) {
-    record Shape(String table, String axes, BitSet constrained) {}
+    record Shape(String table, String axes, BitSet constrained, boolean isCounter) {}
     Map<Shape, KeyRange> hulls = new LinkedHashMap<>();
     for (KeyRange range : ranges) {
       BitSet constrained = new BitSet();
@@ -342,7 +382,7 @@ public final class KeyRange {
         constrained.set(axis, range.intervals[axis] != null);
       }
       hulls.merge(
-          new Shape(range.table, range.axes, constrained),
+          new Shape(range.table, range.axes, constrained, range.isCounter()),
           range,
           (hull, next) ->
               hull.layout == null

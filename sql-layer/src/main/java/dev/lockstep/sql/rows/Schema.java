@@ -64,6 +64,10 @@ public final class Schema {
     return tableOfRoot.getOrDefault(root, "sqlite_schema");
   }
 
+  boolean hasTable(String name) {
+    return tableOfRoot.containsValue(name);
+  }
+
   Tree tree(int root) throws SQLException {
     table(tableOf(root));
     return trees.get(root);
@@ -99,8 +103,10 @@ public final class Schema {
     for (Row index : indexes) {
       readIndex(table, index);
     }
-    String definition = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND lower(name) = ?";
-    table.checked = checkedColumns(query(definition, name).get(0).text(0), table);
+    String lookup = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND lower(name) = ?";
+    String definition = query(lookup, name).get(0).text(0);
+    table.checked = checkedColumns(definition, table);
+    table.autoincrements = ParsedInsert.hasWord(definition, "AUTOINCREMENT");
     return table;
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.RowWrite.Kind;
 import dev.lockstep.sql.text.SqlTokens;
@@ -71,6 +72,9 @@ public final class StatementRanges {
   /** The ranges that apply if each of their {@link #patterns} has a prefix, or null. Set once. */
   private StatementRanges withPrefixes;
 
+  /** The tables that calls of {@code nextval()} may update. Set once. */
+  private List<KeyRange> sequences = List.of();
+
   /** The pattern parameters whose prefixes bound the scans. */
   private final List<PatternParameter> patterns;
 
@@ -112,11 +116,36 @@ public final class StatementRanges {
     if (isOpaque(code, schema)) {
       return OPAQUE;
     }
+    StatementRanges ranges = find(sql, code, schema, exact != null);
+    ranges.sequences = sequencesOf(code, schema);
+    if (ranges.withPrefixes != null) {
+      ranges.withPrefixes.sequences = ranges.sequences;
+    }
+    return ranges;
+  }
+
+  /** If a program calls {@code nextval()}, returns the tables that its strings name. */
+  private static List<KeyRange> sequencesOf(List<Instruction> code, Schema schema) {
+    if (code.stream().noneMatch(op -> op.calls(NextValueFunction.NAME))) {
+      return List.of();
+    }
+    List<KeyRange> named =
+        code.stream()
+            .filter(op -> op.is("String8"))
+            .map(op -> KeyRange.wholeTable(NextValueFunction.sequence(op.p4())))
+            .distinct()
+            .filter(range -> schema.hasTable(range.table()))
+            .toList();
+    return named.isEmpty() ? List.of(KeyRange.EVERYTHING) : named;
+  }
+
+  private static StatementRanges find(
+      String sql, List<Instruction> code, Schema schema, boolean isFloored) throws SQLException {
     try {
       boolean ordered = SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, "ORDER"));
       RangeFinder finder = new RangeFinder(code, schema, ordered, List.of());
       StatementRanges ranges = finder.find();
-      if (exact != null) {
+      if (isFloored) {
         ranges.allowGreaterRowid();
       } else {
         ranges.withPrefixes = withPrefixes(sql, schema, ordered, finder);
@@ -337,6 +366,19 @@ public final class StatementRanges {
     List<Scan> written = writes.stream().map(RowWrite::rows).toList();
     Binding.bind(written, orNone(parameterRows), false).forEach(changes::addAll);
     return changes;
+  }
+
+  /**
+   * Returns what {@code nextval()} changes if no numbers are reserved; not part of other ranges.
+   */
+  public List<KeyRange> sequences() {
+    return sequences;
+  }
+
+  /** Whether a generated column may be computed from a rowid that SQLite chooses. */
+  public boolean generatesFromRowids() {
+    return writes.stream()
+        .anyMatch(write -> write.table().hasGeneratedColumns && seesRowidsOf(write.table().name));
   }
 
   /** Whether the statement may read or change the table with this lower-case name. */

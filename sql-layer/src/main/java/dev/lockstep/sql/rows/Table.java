@@ -25,6 +25,9 @@ final class Table {
    */
   static final long EXISTS = Long.MIN_VALUE;
 
+  /** Another pseudo-column, which stands for the AUTOINCREMENT counter. */
+  static final long COUNTER = EXISTS >>> 1;
+
   static final long ALL = -1;
 
   /**
@@ -54,6 +57,7 @@ final class Table {
   boolean hasRowid;
   boolean rowidIsDeclared;
   boolean hasGeneratedColumns;
+  boolean autoincrements;
 
   /** The bit set of the columns that at least one of the table's indexes depends on. */
   long indexed;
@@ -82,7 +86,7 @@ final class Table {
    * because changing a rowid counts as a delete plus an insert.
    */
   static long bit(int column) {
-    return column < 0 ? 0 : 1L << (column % (Long.SIZE - 1));
+    return column < 0 ? 0 : 1L << (column % (Long.SIZE - 2));
   }
 
   static String quoted(String name) {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.statement;
 
 import dev.lockstep.sql.mode.SqlMode;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The analysis of all statements in an SQL string.
@@ -12,8 +13,14 @@ import java.util.List;
  * @param schemaDigest a checksum of that schema ({@link SqlMode#schemaDigest}), which keeps the
  *     statements from running under another schema. It is set only for writes in the standard SQL
  *     mode and for the switch to that mode, and is otherwise 0
+ * @param tableDigests by SQL, the digest of the table that a statement was translated for, if the
+ *     translation relies on it
  */
-public record Analysis(List<AnalyzedStatement> statements, int schemaVersion, int schemaDigest) {
+public record Analysis(
+    List<AnalyzedStatement> statements,
+    int schemaVersion,
+    int schemaDigest,
+    Map<String, Integer> tableDigests) {
   /**
    * The placeholder for {@code schemaVersion} when the statements were analysed against a schema
    * with uncommitted changes.
@@ -21,15 +28,16 @@ public record Analysis(List<AnalyzedStatement> statements, int schemaVersion, in
   public static final int NO_VERSION = -1;
 
   public Analysis(List<AnalyzedStatement> statements) {
-    this(statements, NO_VERSION, 0);
+    this(statements, NO_VERSION, 0, Map.of());
   }
 
   public Analysis withSchemaVersion(int version) {
-    return new Analysis(statements, version, schemaDigest);
+    return new Analysis(statements, version, schemaDigest, tableDigests);
   }
 
   public Analysis {
     statements = List.copyOf(statements);
+    tableDigests = Map.copyOf(tableDigests);
   }
 
   /** Whether any statement changes the replicated state. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DDL that commits between the drawing of a key and the commit of its INSERT. */
+/** DDL that commits after a write has drawn its key or was translated, and before its commit. */
 final class ChangedKeyIT {
   private static final String NODE = "n1";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -124,6 +124,36 @@ final class ChangedKeyIT {
     transaction.commit();
 
     assertThat(value("SELECT group_concat(v ORDER BY id) FROM t")).isEqualTo("60,70");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          TRUNCATE TABLE t                          | CREATE TABLE c (x REFERENCES t ON DELETE CASCADE)
+          INSERT INTO t VALUES (1, DEFAULT), (2, 3) | ALTER TABLE t ALTER COLUMN v SET DEFAULT 7
+          """)
+  void translatedWriteIsAbortedOnlyIfItsTableChanges(String write, String definition)
+      throws SQLException {
+    execute(transaction, write);
+    execute(other, "DROP TABLE IF EXISTS apart; CREATE TABLE apart (x)");
+    transaction.commit();
+
+    execute(other, "DELETE FROM t");
+    execute(transaction, write);
+    execute(other, definition);
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(transaction::commit)
+        .satisfies(failure -> assertThat(failure.getSQLState()).isEqualTo("40001"));
+    execute(other, "DROP TABLE IF EXISTS c");
+  }
+
+  @Test
+  void translatedInsertIsResentIfTheDefaultHasChanged() throws Exception {
+    insertBehindReplacement("INSERT INTO t VALUES (1, DEFAULT), (2, 3)", "id, v DEFAULT 7");
+
+    assertThat(value("SELECT group_concat(v) FROM t")).isEqualTo("7,3");
   }
 
   /** Proposes an autocommit INSERT while the table's replacement is in the log, but not applied. */

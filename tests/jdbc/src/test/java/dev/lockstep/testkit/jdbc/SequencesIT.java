@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -126,6 +127,27 @@ final class SequencesIT {
     second.commit();
     first.commit();
     assertThat(numbers(autocommit, NEXT)).containsExactly(14L);
+  }
+
+  @Test
+  void lockingSubqueryTakesNoNumbers() throws SQLException {
+    execute(autocommit, "INSERT INTO item (name) VALUES ('a')");
+    String update =
+        "UPDATE item SET name = 'b' WHERE id IN"
+            + " (SELECT id FROM item WHERE nextval('numbers') > 0 FOR UPDATE)";
+
+    assertThatThrownBy(() -> execute(first, update)).hasMessageContaining("cannot call nextval()");
+    assertThat(numbers(first, NEXT)).containsExactly(11L);
+  }
+
+  @Test
+  void readerOfASequenceStaysOnItsSnapshotWhenAnInsertTakesANumber() throws SQLException {
+    List<Long> before = numbers(first, "SELECT next_val, 'reader' FROM numbers");
+    execute(autocommit, "INSERT INTO item (name) VALUES ('a')");
+
+    assertThat(numbers(first, IDS)).isEmpty();
+    assertThat(numbers(first, "SELECT next_val FROM numbers")).isEqualTo(before);
+    first.commit();
   }
 
   /** A wait would end only when the idle holder lends its rows, which the node counts. */

@@ -1,0 +1,73 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
+/**
+ * Computes for each table a checksum of its definition, its triggers and the foreign keys that
+ * refer to it. A write whose translation relies on these carries the checksum, because DDL may
+ * reach the log first. The checksums are part of the log format, and never 0.
+ */
+public final class TableDigests {
+  private static final String FACTS =
+      """
+      SELECT lower(tbl_name), sql FROM main.sqlite_schema
+      WHERE type IN ('table', 'trigger') AND name NOT GLOB 'sqlite_*'
+      UNION ALL
+      SELECT lower(k."table"), quote(t.name) || quote(k."from") || k.on_delete
+      FROM main.sqlite_schema AS t CROSS JOIN temp.pragma_foreign_key_list(t.name, 'main') AS k
+      WHERE t.type = 'table' AND t.rootpage > 0
+      """;
+
+  private TableDigests() {}
+
+  /** Returns the checksums by lower-case table name. */
+  public static Map<String, Integer> ofAllTables(Connection connection) throws SQLException {
+    Map<String, Integer> digests = new HashMap<>();
+    try (Statement query = connection.createStatement();
+        ResultSet facts = query.executeQuery(FACTS)) {
+      while (facts.next()) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(facts.getBytes(2));
+        digests.merge(facts.getString(1), (int) checksum.getValue(), Integer::sum);
+      }
+    }
+    digests.replaceAll((table, sum) -> sum | 1);
+    return digests;
+  }
+
+  /**
+   * Returns the lower-case name of the table on which a write's translation relies, or null.
+   * TRUNCATE relies on foreign keys, MERGE on triggers, and DEFAULT in one of several rows is
+   * replaced by the column's default.
+   */
+  public static String reliedOnBy(StatementShape write) {
+    int name;
+    if (write.word(0).equals("TRUNCATE")) {
+      name = write.word(1).equals("TABLE") ? 2 : 1;
+    } else if (write.word(0).equals("MERGE") || hasDefaultAmongRows(write)) {
+      name = positionsOf(write, "INTO").findFirst().orElse(0) + 1;
+    } else {
+      return null;
+    }
+    return SqlNames.lower(write.text(write.isSymbol(name + 1, '.') ? name + 2 : name));
+  }
+
+  private static boolean hasDefaultAmongRows(StatementShape write) {
+    int[] ends = write.endsOfParentheses();
+    return positionsOf(write, "DEFAULT").findAny().isPresent()
+        && positionsOf(write, "VALUES").anyMatch(at -> write.rowsOfValues(at, ends) > 1);
+  }
+
+  private static IntStream positionsOf(StatementShape shape, String word) {
+    return IntStream.range(0, shape.tokens().size()).filter(i -> shape.word(i).equals(word));
+  }
+}
