@@ -352,6 +352,11 @@ final class ExecutedSteps {
     return nextStatement;
   }
 
+  /** Returns the position of the statement that follows the request with this number. */
+  int statementAfter(int number) {
+    return number + 1 < count ? steps.get(number + 1).firstStatement : nextStatement;
+  }
+
   /** Returns the CPU time that the transaction's statements took, not counting replays. */
   long processorNanos() {
     return processorNanos;

@@ -285,10 +285,10 @@ final class StepExecutor {
     while (true) {
       List<StatementCommand> statements = step.large().form(step.statements());
       script.setStatementsRun(steps.nextStatement());
-      numbers.beforeStep(runner, statements);
-      runner.sendRowsTo(step.large().sink());
       CommandResult result;
       try {
+        numbers.beforeStep(runner, statements);
+        runner.sendRowsTo(step.large().sink());
         result =
             step.cost()
                 .valueLimit()
@@ -297,6 +297,7 @@ final class StepExecutor {
                     statements,
                     () -> runner.runStep(statements, script, steps.limits.resultBytesMax()));
       } finally {
+        runner.limitNextStep(null);
         runner.sendRowsTo(RowSink.NOWHERE);
       }
       boolean lacked = numbers.lacked(runner);

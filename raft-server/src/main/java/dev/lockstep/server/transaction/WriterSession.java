@@ -468,7 +468,9 @@ final class WriterSession {
             Math.max(steps.operations(), steps.processorNanos() / NANOS_PER_OPERATION)));
     try {
       CommandResult result = runner.runStep(step.step.statements(), script);
-      if (runner.digestOf(result).equals(step.step.seen())) {
+      // Replicas number the statements by counting them, so the count must be the same too.
+      if (runner.digestOf(result).equals(step.step.seen())
+          && script.statementsRun() == steps.statementAfter(number)) {
         steps.ranAgain(step, runner.stepOperations());
         ran.set(number);
         return result;

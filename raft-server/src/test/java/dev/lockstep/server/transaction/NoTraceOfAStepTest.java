@@ -78,6 +78,22 @@ final class NoTraceOfAStepTest {
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
   }
 
+  @Test
+  void statementCachedWithoutForeignKeysDoesNotShiftRandomNumbers() throws Exception {
+    cluster.execute(alice, "CREATE TABLE orphan(p REFERENCES gone(id))");
+    TestTransaction unchecked = cluster.beginWithoutForeignKeys(alice);
+    unchecked.step("INSERT INTO orphan VALUES (1)");
+    unchecked.rollback();
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("SAVEPOINT a");
+    assertThat(transaction.step("INSERT INTO orphan VALUES (1)")).isInstanceOf(Failed.class);
+    transaction.step("INSERT INTO parent VALUES (random()) RETURNING id");
+
+    commit(transaction);
+
+    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
+  }
+
   private void offerCancelFunction(TestTransaction transaction) throws SQLException {
     Function.create(
         cluster.leader.replica.access().connection().writer().connection(),

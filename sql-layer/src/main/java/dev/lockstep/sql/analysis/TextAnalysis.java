@@ -10,6 +10,7 @@ import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.StatementSplitter;
@@ -67,7 +68,8 @@ public final class TextAnalysis implements AutoCloseable {
     List<Analysis> analyses = new ArrayList<>(texts.size());
     try (TextAnalysis analysis = new TextAnalysis(connection, present, cancellation)) {
       for (String text : texts) {
-        analyses.add(analysis.nextText(text, analyses.size() == texts.size() - 1));
+        boolean isLast = analyses.size() == texts.size() - 1;
+        analyses.add(analysis.nextText(SqlTokens.withoutVerticalTabs(text), isLast));
       }
     } catch (StatementException e) {
       throw e.inEntry(analyses.size());

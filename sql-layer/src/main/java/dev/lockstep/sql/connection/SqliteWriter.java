@@ -253,6 +253,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     if (foreignKeys == enforced) {
       return;
     }
+    // Some statements compile only without foreign keys. A cached one would fail later than a new
+    // one, after taking a statement number, and random() would then differ between nodes.
+    statements.closeKept();
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA foreign_keys = " + (enforced ? "ON" : "OFF"));
       try (ResultSet now = statement.executeQuery("PRAGMA foreign_keys")) {

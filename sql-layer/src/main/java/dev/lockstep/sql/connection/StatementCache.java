@@ -149,7 +149,8 @@ final class StatementCache implements AutoCloseable {
     return first == null ? "" : SqlNames.upper(sql.substring(first.start(), first.end()));
   }
 
-  private void closeKept() {
+  /** Closes the cached statements; unlike {@link #clear}, still remembers uncommitted DDL. */
+  void closeKept() {
     while (!kept.isEmpty()) {
       closeEldest();
     }

@@ -40,6 +40,9 @@ public final class TextRules {
           throw temporary();
         }
       }
+      // The analysis puts EXPLAIN in front, which would make QUERY PLAN PRAGMA … valid.
+      case "QUERY" ->
+          throw Refusal.of(Refusal.SYNTAX, "near \"" + shape.text(0) + "\": syntax error");
       case "EXPLAIN" -> {
         int statement = shape.word(1).equals("QUERY") && shape.word(2).equals("PLAN") ? 3 : 1;
         if (shape.word(statement).equals("PRAGMA")) {

@@ -8,6 +8,8 @@ import java.util.Map;
 
 /** Cuts a text into tokens by the rules of SQLite's {@code tokenize.c}. */
 public final class SqlTokens {
+  private static final char VERTICAL_TAB = '\u000b';
+
   private final String text;
   private int position;
 
@@ -32,6 +34,24 @@ public final class SqlTokens {
     // Mask "::" with two other symbols. Tokens store only offsets, which the masking does not
     // change.
     return of(text.replace("::", "~~"));
+  }
+
+  /**
+   * Replaces the vertical tabs between tokens with spaces. SQLite skips such a tab after another
+   * blank, whereas this class returns it as a symbol.
+   */
+  public static String withoutVerticalTabs(String text) {
+    if (text.indexOf(VERTICAL_TAB) < 0) {
+      return text;
+    }
+    StringBuilder spaced = new StringBuilder(text);
+    SqlTokens reader = new SqlTokens(text);
+    for (SqlToken token = reader.next(); token != null; token = reader.next()) {
+      if (token.isSymbol(text, VERTICAL_TAB)) {
+        spaced.setCharAt(token.start(), ' ');
+      }
+    }
+    return spaced.toString();
   }
 
   /** Returns the next token, or null at the end of the text. */
@@ -95,7 +115,7 @@ public final class SqlTokens {
   private void skipBlanksAndComments() {
     while (position < text.length()) {
       char c = text.charAt(position);
-      if (c == ' ' || (c >= '\t' && c <= '\r' && c != '\u000b') || c == '\ufeff') {
+      if (c == ' ' || (c >= '\t' && c <= '\r' && c != VERTICAL_TAB) || c == '\ufeff') {
         position++;
       } else if (c == '-' && peek(1) == '-') {
         int newline = text.indexOf('\n', position);

@@ -478,4 +478,25 @@ final class StatementAnalyzerTest {
     assertThat(statement.writes()).isTrue();
     assertThat(statement.ofTheNode()).isFalse();
   }
+
+  @Test
+  void noSpellingOfAPragmaChangesTheConnectionThatAnalyzesIt() throws Exception {
+    writer.execute("CREATE TABLE positive(v CHECK (v > 0))");
+    for (String start :
+        List.of("_", "EXPLAIN_", "QUERY_PLAN ", "_QUERY PLAN ", "EXPLAIN QUERY_PLAN ")) {
+      for (char odd = 1; odd <= ' '; odd++) {
+        String sql = start.replace("_", " " + odd) + "PRAGMA ignore_check_constraints = 1";
+
+        assertThatThrownBy(() -> analyzer.analyzeWith(writer, sql), sql)
+            .isInstanceOf(StatementException.class);
+        assertThatThrownBy(() -> writer.execute("INSERT INTO positive VALUES (-1)"), sql)
+            .hasMessageContaining("CHECK");
+      }
+    }
+  }
+
+  @Test
+  void verticalTabStaysInsideAString() throws Exception {
+    assertThat(analyze("SELECT \u000b'\u000b'").sql()).isEqualTo("SELECT  '\u000b'");
+  }
 }
