@@ -84,7 +84,7 @@ final class StepPlanner {
       return false;
     }
     KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
-    return insert != null && (only.analyzed().returnsRows() || keys.drawsAllKeys(insert.table()));
+    return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
   }
 
   /**

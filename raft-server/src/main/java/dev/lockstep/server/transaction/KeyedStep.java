@@ -48,17 +48,8 @@ public final class KeyedStep {
     return withKeys(1L << RowidAllocator.KEY_BITS);
   }
 
-  /**
-   * Returns the keys whose uncommitted inserts must end first. Those without drawn keys could take
-   * any key drawn now. The others matter only if the table is to stop drawing.
-   */
-  KeyRange awaitedKeys(RowidAllocator keys, Object transaction) {
-    long first = returnsKeys() ? 0 : keys.firstKeyToDrain(transaction, table());
-    return first == 0 ? insert.supremum() : insert.supremum().downTo(first);
-  }
-
-  private boolean returnsKeys() {
-    return command.rows() != StatementCommand.Rows.NONE;
+  KeyRange supremum() {
+    return insert.supremum();
   }
 
   String table() {
@@ -81,10 +72,6 @@ public final class KeyedStep {
   List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {
     int count = command.call().parameterRows().size();
-    if (returnsKeys() || keys.firstKeyToDrain(transaction, table()) != 0) {
-      // Keys are wanted, or the wait has left some open. Either way, the table goes on drawing.
-      keys.prolong(table());
-    }
     if (given > 0) {
       firstKey = given;
       keys.keep(transaction, insert.table(), given + count - 1);
@@ -92,7 +79,6 @@ public final class KeyedStep {
       long stored = own > 0 ? Math.max(own, greatestKey(writer)) : greatestKey(writer);
       firstKey = keys.draw(transaction, insert.table(), stored, count);
     }
-
     return firstKey == 0 ? withoutKeys() : withKeys(firstKey);
   }
 

@@ -48,13 +48,6 @@ public final class RowidAllocator {
      */
     long metNanos;
 
-    /** When drawing began or was last {@linkplain #prolong prolonged}. */
-    long wantedNanos;
-
-    Counter(long now) {
-      wantedNanos = now;
-    }
-
     long greatest(Object except) {
       long greatest = proposed;
       for (Map.Entry<Object, Long> each : open.entrySet()) {
@@ -79,38 +72,9 @@ public final class RowidAllocator {
     return counters.isEmpty();
   }
 
-  /** Whether autocommit inserts into the table should get their keys from this allocator. */
+  /** Whether inserts into the table should get their keys from this allocator. */
   public boolean has(String table) {
     return counters.containsKey(table);
-  }
-
-  /** Whether a transaction's INSERT must draw its key even if it does not return it. */
-  public synchronized boolean drawsAllKeys(String table) {
-    Counter counter = counters.get(table);
-    return counter != null && (!counter.open.isEmpty() || isWanted(counter));
-  }
-
-  private boolean isWanted(Counter counter) {
-    return nanoTime.getAsLong() - counter.wantedNanos <= LINGER_NANOS;
-  }
-
-  /** Lets the table's inserts draw their keys for another {@code LINGER_NANOS}. */
-  synchronized void prolong(String table) {
-    Counter counter = counters.get(table);
-    if (counter != null) {
-      counter.wantedNanos = nanoTime.getAsLong();
-    }
-  }
-
-  /**
-   * Returns the key from which on a plain INSERT should wait for open inserts, or 0. Plain inserts
-   * that overlap would otherwise keep each other drawing, long after anybody has asked for a key.
-   */
-  synchronized long firstKeyToDrain(Object transaction, String table) {
-    Counter counter = counters.get(table);
-    return counter == null || isWanted(counter) || counter.open.containsKey(transaction)
-        ? 0
-        : counter.open.values().stream().min(Long::compare).orElse(0L);
   }
 
   /**
@@ -141,7 +105,7 @@ public final class RowidAllocator {
    * allocated to other transactions.
    */
   synchronized void keep(Object transaction, String table, long key) {
-    Counter counter = counters.computeIfAbsent(table, first -> new Counter(nanoTime.getAsLong()));
+    Counter counter = counters.computeIfAbsent(table, first -> new Counter());
     counter.open.merge(transaction, key, Math::max);
     if (counter.proposed > 0) {
       counter.proposed = Math.max(counter.proposed, key);

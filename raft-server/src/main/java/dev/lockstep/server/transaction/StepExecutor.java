@@ -90,8 +90,8 @@ final class StepExecutor {
           TransactionLostException,
           LockWaitException {
     session.validate();
-
-    locks.awaitChanges(keyed.awaitedKeys(context.keys, locks.owner()));
+    // Open inserts that have drawn no keys could take any key drawn now.
+    locks.awaitChanges(keyed.supremum());
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
       // The greatest key that this transaction has inserted is unknown. Replay its writes to the

@@ -42,6 +42,7 @@ final class ChosenRowidLocksTest extends TransactionFixture {
         "INSERT INTO tag(name) VALUES ('%s') ON CONFLICT DO UPDATE SET uses = 1 RETURNING id";
     TestTransaction first = begin(alice, upsert.formatted("a"));
     commit(begin(bob, upsert.formatted("b")));
+    commit(begin(bob, "DELETE FROM tag WHERE name < 'a'", "DELETE FROM tag WHERE id > 2"));
 
     TestTransaction creator = begin(carol).send(upsert.formatted("c"));
     assertThat(creator.waits()).isTrue();
@@ -49,25 +50,6 @@ final class ChosenRowidLocksTest extends TransactionFixture {
 
     assertThat(rowsOf(creator.answer())).containsExactly("5");
     commit(creator);
-  }
-
-  @Test
-  void overlappingInsertsStopDrawingOnceNobodyAsksForKeys() throws Exception {
-    String plain = "INSERT INTO line(cart) VALUES (?)";
-    TestTransaction asker = begin(alice);
-    sendWithDrawnKey(asker, plain + " RETURNING id", 1L);
-    cluster.pass(10_000);
-    TestTransaction last = begin(bob);
-    sendWithDrawnKey(last, plain, 1L);
-    commit(asker);
-    cluster.pass(1);
-
-    TestTransaction next = begin(carol);
-    sendWithDrawnKey(next, plain, 1L);
-    assertThat(next.waits()).isTrue();
-    commit(last);
-
-    assertThat(cluster.registry().keys().drawsAllKeys("line")).isFalse();
   }
 
   @Test

@@ -45,6 +45,10 @@ final class SchemaCopy implements AutoCloseable {
           + " AND type = 'shadow') ORDER BY CASE type WHEN 'table' THEN iif(rootpage = 0, 3, 0)"
           + " WHEN 'index' THEN 1 WHEN 'view' THEN 2 ELSE 4 END, rowid";
 
+  /** Finds the AUTOINCREMENT counters, which outlive the last table that has one. */
+  private static final String COUNTERS =
+      "SELECT sql FROM sqlite_schema WHERE name = 'sqlite_sequence'";
+
   private static final String ORDINARY =
       " FROM sqlite_schema WHERE type <> 'table' OR rootpage > 0";
 
@@ -124,6 +128,12 @@ final class SchemaCopy implements AutoCloseable {
       }
     }
     ordinary.addAll(others);
+    try (Statement reading = source.createStatement();
+        ResultSet counters = reading.executeQuery(COUNTERS)) {
+      if (counters.next()) {
+        ordinary.add(0, counters.getString(1));
+      }
+    }
     try (Statement writing = connection.createStatement()) {
       writing.execute("PRAGMA foreign_keys = OFF");
       // Lockstep's internal tables have reserved sqlite_ names, which need writable_schema.

@@ -192,7 +192,7 @@ public final class TextAnalysis implements AutoCloseable {
   private void execute(StatementShape definition) throws StatementException, SQLException {
     try {
       if (TextRules.onlyAdds(definition)) {
-        copy.create(definition.sql());
+        copy.create(withoutRows(definition));
       } else if (FeedStatement.isMeantBy(definition.sql())) {
         copy.list();
         FeedStatement.parse(definition.sql()).define(copy.connection());
@@ -211,6 +211,18 @@ public final class TextAnalysis implements AutoCloseable {
       }
       throw failure;
     }
+  }
+
+  /** Keeps CREATE TABLE … AS from running its query, which could fail on the empty copy. */
+  private static String withoutRows(StatementShape create) {
+    int name = create.word(2).equals("IF") && create.word(3).equals("NOT") ? 5 : 2;
+    int as = name + (create.isSymbol(name + 1, '.') ? 3 : 1);
+    if (!create.word(1).equals("TABLE") || !create.word(as).equals("AS")) {
+      return create.sql();
+    }
+    int query = create.tokens().get(as).end();
+    return "%s SELECT * FROM (%s) LIMIT 0"
+        .formatted(create.sql().substring(0, query), create.sql().substring(query));
   }
 
   @Override

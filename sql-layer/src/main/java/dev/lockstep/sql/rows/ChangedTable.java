@@ -213,9 +213,8 @@ final class ChangedTable {
       rows.forEach((rowid, row) -> addRow(rowid, row, reads, changes));
     }
     if (choosesRowid && table.rowidIsDeclared && leastInserted != Long.MAX_VALUE) {
-      tableEnds.add(
-          range(
-              withRowid(new Interval[table.axes.size()], Interval.from(leastInserted)), Table.ALL));
+      Interval[] end = withRowid(new Interval[table.axes.size()], Interval.from(leastInserted));
+      tableEnds.add(range(end, Table.ALL | Table.COUNTER));
     }
   }
 

@@ -117,26 +117,14 @@ public final class KeyRange {
     return of(table, intervals, Table.EXISTS, false);
   }
 
-  /**
-   * Returns the table's AUTOINCREMENT counter, as a fictitious row just below the supremum. It
-   * overlaps the table's end, but no search for a key.
-   */
+  /** Returns the table's AUTOINCREMENT counter, which overlaps only the table's end. */
   static KeyRange counterOf(Table table) {
-    Interval[] intervals = new Interval[table.axes.size()];
-    Arrays.fill(intervals, Interval.point(Long.MAX_VALUE - 1));
-    return of(table, intervals, Table.COUNTER, false);
+    return new KeyRange(table.name, null, null, Table.COUNTER, false);
   }
 
   /** Whether this range is an AUTOINCREMENT counter, and so has no stored row. */
   public boolean isCounter() {
     return columns == Table.COUNTER;
-  }
-
-  /** Extends a {@linkplain #supremumOf supremum} down to this rowid. */
-  public KeyRange downTo(long rowid) {
-    Interval[] wider = intervals.clone();
-    wider[0] = Interval.from(rowid);
-    return of(layout, wider, columns, open);
   }
 
   /** Estimates the memory that this range and its keys take. */
@@ -309,7 +297,7 @@ public final class KeyRange {
     }
     Interval[] narrower = other.intervals.clone();
     narrower[0] = intervals[0];
-    return of(layout, narrower, columns, open);
+    return of(layout, narrower, columns & ~Table.COUNTER, open);
   }
 
   /**
@@ -374,7 +362,7 @@ public final class KeyRange {
    * columns of a table are merged into one, from their least to their greatest keys.
    */
   public static List<KeyRange> hulls(List<KeyRange> ranges) {
-    record Shape(String table, String axes, BitSet constrained, boolean isCounter) {}
+    record Shape(String table, String axes, BitSet constrained) {}
     Map<Shape, KeyRange> hulls = new LinkedHashMap<>();
     for (KeyRange range : ranges) {
       BitSet constrained = new BitSet();
@@ -382,7 +370,7 @@ public final class KeyRange {
         constrained.set(axis, range.intervals[axis] != null);
       }
       hulls.merge(
-          new Shape(range.table, range.axes, constrained, range.isCounter()),
+          new Shape(range.table, range.axes, constrained),
           range,
           (hull, next) ->
               hull.layout == null

@@ -320,7 +320,7 @@ final class RangeFinder {
     }
     // Applications often lock a row with an update that changes nothing, such as SET a = a. Treat
     // such an update as setting all columns.
-    return set == 0 ? ~Table.EXISTS : set | tree.table().virtual;
+    return set == 0 ? Table.ALL & ~Table.EXISTS : set | tree.table().virtual;
   }
 
   /**

@@ -28,7 +28,8 @@ final class Table {
   /** Another pseudo-column, which stands for the AUTOINCREMENT counter. */
   static final long COUNTER = EXISTS >>> 1;
 
-  static final long ALL = -1;
+  /** Everything that belongs to a row. */
+  static final long ALL = ~COUNTER;
 
   /**
    * An indexed column and the collation by which the index sorts it. It is called an axis because

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,5 +111,32 @@ final class BatchDefinitionsIT {
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23503"));
     assertThat(value("SELECT count(*) FROM t")).isEqualTo("1");
+  }
+
+  @Test
+  void analysisDoesNotRunTheQueryOfANewTable() throws SQLException {
+    statement.execute("INSERT INTO t VALUES (1, 1), (2, 1)");
+
+    batch(
+        true,
+        "CREATE TABLE child AS SELECT id, v + 1 FROM t LIMIT (SELECT max(v) FROM t); -- one row",
+        "UPDATE child SET id = `v + 1`");
+
+    assertThat(value("SELECT group_concat(id) FROM child")).isEqualTo("2");
+  }
+
+  @Test
+  void countersOutliveTheirLastTable() throws SQLException {
+    String counted = "CREATE TABLE child(id INTEGER PRIMARY KEY AUTOINCREMENT)";
+    statement.execute(counted + "; DROP TABLE child");
+
+    batch(
+        true,
+        "DROP TABLE t",
+        "DELETE FROM sqlite_sequence",
+        counted,
+        "INSERT INTO child VALUES (NULL)");
+
+    assertThat(value("SELECT seq FROM sqlite_sequence")).isEqualTo("1");
   }
 }
