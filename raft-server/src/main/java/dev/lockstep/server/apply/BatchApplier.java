@@ -50,6 +50,12 @@ final class BatchApplier {
    */
   private static final int RESULT_BYTES_TOGETHER = CommandApplier.RESULT_BYTES_MAX;
 
+  /**
+   * From this format on, a command with DDL begins on a freshly loaded schema. Views and virtual
+   * tables are loaded at their first use, and only those not loaded yet see the command's DDL.
+   */
+  private static final int FRESH_SCHEMA_FORMAT = 3;
+
   private final StateConnection connection;
   private final ScriptRunner runner;
   private final SessionTable sessions;
@@ -257,6 +263,9 @@ final class BatchApplier {
       while (after == null) {
         if (commands.get(0).isCounted()) {
           connection.writer().forgetStatements();
+        } else if (commands.get(0).containsDefinition() && format >= FRESH_SCHEMA_FORMAT) {
+          connection.writer().forgetSchema();
+          runner.schemaMayHaveChanged();
         }
         connection.begin(commands.get(0).enforcesForeignKeys());
         after = attempt(commands);

@@ -314,7 +314,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
    * other query plans, and return rows in another order, than a node that has just restarted.
    */
   private void forgetSchema() throws SQLException {
-    if (schemaTouched) {
+    if (schemaTouched || writer.isReconfigured()) {
       writer.forgetSchema();
       // SQL functions generate random numbers from a key that is stored in the database. Reread
       // that key too, because the transaction that just committed or rolled back may have written

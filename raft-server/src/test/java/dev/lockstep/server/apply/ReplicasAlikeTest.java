@@ -12,6 +12,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What once made two replicas of the same log differ; found by generated logs, or on the way. */
 final class ReplicasAlikeTest {
@@ -251,5 +254,45 @@ final class ReplicasAlikeTest {
     both("ANALYZE");
     other.reopen();
     assertSamePlan("SELECT * FROM few, many WHERE few.a + 0 = many.a");
+  }
+
+  @Test
+  void definitionMeetsTheSameVirtualTablesAfterARestart() throws SQLException {
+    both(new RaiseFormat(TestReplica.DATABASE, 3));
+    both("CREATE TABLE t(a)");
+    both("CREATE VIRTUAL TABLE words USING fts4(content=t)");
+    both("INSERT INTO words(docid, a) VALUES (1, 'x')");
+    other.reopen();
+
+    both(execute(++sequence, "DROP TABLE t", "INSERT INTO words(docid, a) VALUES (2, 'x')"));
+
+    assertAlike();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"INSERT INTO words(words, rank) VALUES ('secure-delete', 1)", "DELETE FROM t"})
+  void fullTextSettingDoesNotOutliveItsRollback(String setting) throws SQLException {
+    both("CREATE VIRTUAL TABLE words USING fts5(a)");
+    both("CREATE TABLE t AS SELECT 1");
+    if (setting.startsWith("DELETE")) {
+      both(
+          "CREATE TRIGGER configure AFTER DELETE ON t"
+              + " BEGIN INSERT INTO words(words, rank) VALUES ('secure-delete', 1); END");
+    }
+    both("INSERT INTO words VALUES ('one two'), ('three four')");
+    both(execute(++sequence, setting, "DELETE FROM absent"));
+    other.reopen();
+
+    both("DELETE FROM words WHERE rowid = 1");
+
+    assertAlike();
+  }
+
+  @Test
+  void nowInAPaddedBlobIsTheTimeOfTheCommand() throws SQLException {
+    both("CREATE TABLE t AS SELECT datetime(x'6e6f770000') = datetime('now') AS same");
+
+    assertThat(one.query("SELECT same FROM t")).containsExactly("1");
   }
 }

@@ -61,6 +61,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private final StatementContext context = new StatementContext();
   private final OperationCount operations = new OperationCount();
 
+  private boolean reconfigured;
   private boolean closed;
 
   /** Whether {@code nextval()} is registered. */
@@ -481,11 +482,22 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * tables.
    */
   public void forgetSchema() throws SQLException {
+    reconfigured = false;
     statements.clear();
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA writable_schema = RESET");
     }
     committedSchema = schemaVersion();
+  }
+
+  /** Notes that a virtual table may keep a new setting in memory, even after a rollback. */
+  public void noteReconfigured() {
+    reconfigured = true;
+  }
+
+  /** Whether {@link #forgetSchema} is due because of {@link #noteReconfigured}. */
+  public boolean isReconfigured() {
+    return reconfigured;
   }
 
   /**

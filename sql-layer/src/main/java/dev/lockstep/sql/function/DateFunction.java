@@ -129,8 +129,8 @@ public enum DateFunction {
       return isText(text, lowerCase);
     }
     return value instanceof byte[] blob
-        && blob.length <= lowerCase.length() + 1
-        && isText(new String(blob, StandardCharsets.ISO_8859_1), lowerCase);
+        && startsText(blob, lowerCase)
+        && (blob.length == lowerCase.length() || blob[lowerCase.length()] == 0);
   }
 
   private static boolean isText(String text, String lowerCase) {

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import org.sqlite.core.CoreStatement;
 
 /**
  * Gives access to SQLite's original built-in functions, through an empty in-memory database.
@@ -41,7 +42,7 @@ final class PlainSqlite implements AutoCloseable {
     PreparedStatement[] byCount =
         calls.computeIfAbsent(function, name -> new PreparedStatement[ARGUMENTS_KEPT_MAX + 1]);
     PreparedStatement statement = byCount[arguments.length];
-    if (statement == null) {
+    if (statement == null || ((CoreStatement) statement).pointer.isClosed()) {
       statement = prepare(function, arguments.length);
       byCount[arguments.length] = statement;
     }

@@ -12,7 +12,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Identifies the virtual tables that a compiled statement reads. EXPLAIN shows only their memory
@@ -64,23 +66,25 @@ public final class VirtualTables {
   }
 
   /**
-   * Returns the name of a virtual table that the statement reads and whose content may differ
+   * Returns the name of a virtual table that the statement uses and whose content may differ
    * between nodes, or null if there is none.
    */
   public String ofTheNode(Program program) throws SQLException {
-    if (program.virtualTables().isEmpty()) {
+    if (program.virtualTables().isEmpty() && !program.writesVirtualTable()) {
       return null;
     }
     if (namesOfTheNode == null) {
       namesOfTheNode = findTablesOfTheNode();
     }
-    for (String address : program.virtualTables()) {
-      String name = namesOfTheNode.get(address);
-      if (name != null) {
-        return name;
-      }
-    }
-    return null;
+    return nameAmong(namesOfTheNode, program);
+  }
+
+  private static String nameAmong(Map<String, String> names, Program program) {
+    return Stream.concat(program.virtualTables().stream(), program.writtenVirtualTables().stream())
+        .map(names::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -147,15 +151,51 @@ public final class VirtualTables {
     }
     List<String> own = query("SELECT name" + VIRTUAL_TABLES);
     List<String> definitions = query("SELECT sql" + VIRTUAL_TABLES);
-    for (int i = 0; i < own.size(); i++) {
-      if (SqlNames.same(module(definitions.get(i)), PAGES)) {
-        Program program = explainIfPossible("SELECT 1 FROM main." + SqlNames.quoted(own.get(i)));
+    // Repeat until nothing is added, because one table can be the content of another.
+    for (int known = 0; known < found.size(); ) {
+      known = found.size();
+      for (int i = 0; i < own.size(); i++) {
+        String source = sourceOfTheNode(definitions.get(i), found);
+        Program program =
+            source == null
+                ? null
+                : explainIfPossible("SELECT 1 FROM main." + SqlNames.quoted(own.get(i)));
         if (program != null) {
-          program.virtualTables().forEach(address -> found.put(address, PAGES));
+          program.virtualTables().forEach(address -> found.put(address, source));
         }
       }
     }
     return found;
+  }
+
+  /** Returns the node's own values that a virtual table with this definition shows, or null. */
+  private String sourceOfTheNode(String definition, Map<String, String> known) throws SQLException {
+    if (SqlNames.same(module(definition), PAGES)) {
+      return PAGES;
+    }
+    String content = content(definition);
+    Program program =
+        content.isEmpty()
+            ? null
+            : explainIfPossible("SELECT * FROM main." + SqlNames.quoted(content));
+    if (program == null) {
+      return null;
+    }
+    return program.readsRootPages() ? "sqlite_schema.rootpage" : nameAmong(known, program);
+  }
+
+  /** Returns a full-text table's option {@code content}, which may be abbreviated; or "". */
+  private static String content(String definition) {
+    StatementShape shape = StatementShape.of(definition);
+    String content = "";
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.isSymbol(i + 1, '=')
+          && !shape.word(i).isEmpty()
+          && "CONTENT".startsWith(shape.word(i))) {
+        content = shape.text(i + 2);
+      }
+    }
+    return content;
   }
 
   /** Returns the module name in {@code CREATE VIRTUAL TABLE name USING module(…)}. */

@@ -67,6 +67,14 @@ public final class TextRules {
   private static void checkNames(StatementShape shape) throws StatementException {
     boolean definition = shape.kind() == StatementKind.DDL;
     for (SqlToken token : shape.tokens()) {
+      if (token.type() == SqlToken.Type.WORD && shape.sql().startsWith("\ufeff", token.end())) {
+        // SQLite would read one longer name where these rules see a keyword.
+        throw Refusal.of(
+            Refusal.SYNTAX,
+            "a byte order mark follows "
+                + token.unquoted(shape.sql())
+                + "; remove it, or quote the name");
+      }
       boolean string = token.type() == SqlToken.Type.STRING;
       if (token.isName() || (definition && string)) {
         String name = SqlNames.lower(token.unquoted(shape.sql()));

@@ -115,7 +115,7 @@ public final class SqlTokens {
   private void skipBlanksAndComments() {
     while (position < text.length()) {
       char c = text.charAt(position);
-      if (c == ' ' || (c >= '\t' && c <= '\r' && c != VERTICAL_TAB) || c == '\ufeff') {
+      if ((isBlank(c) && c != VERTICAL_TAB) || c == '\ufeff') {
         position++;
       } else if (c == '-' && peek(1) == '-') {
         int newline = text.indexOf('\n', position);
@@ -184,7 +184,7 @@ public final class SqlTokens {
   private void scanTclIndex() {
     while (position < text.length()
         && text.charAt(position) != ')'
-        && !Character.isWhitespace(text.charAt(position))) {
+        && !isBlank(text.charAt(position))) {
       position++;
     }
     if (peek(0) == ')') {
@@ -231,6 +231,10 @@ public final class SqlTokens {
   /** Returns the greatest parameter number in the text. */
   public static int parameterCount(String text) {
     return Arrays.stream(parameterNumbers(text, of(text))).max().orElse(0);
+  }
+
+  private static boolean isBlank(char c) {
+    return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
   private static boolean isDigit(int c) {

@@ -499,4 +499,23 @@ final class StatementAnalyzerTest {
   void verticalTabStaysInsideAString() throws Exception {
     assertThat(analyze("SELECT \u000b'\u000b'").sql()).isEqualTo("SELECT  '\u000b'");
   }
+
+  @Test
+  void virtualTablesCannotBringTheValuesOfANodeIntoAWrite() throws Exception {
+    writer.execute("CREATE VIRTUAL TABLE paths USING fts5(file, cont=files, content_rowid=seq)");
+    writer.execute("CREATE VIEW files AS SELECT * FROM pragma_database_list");
+
+    for (String write :
+        List.of(
+            "INSERT INTO t(x) SELECT file FROM paths",
+            "INSERT INTO paths(paths) VALUES ('rebuild')")) {
+      assertThat(error(write).message()).contains("differs between nodes");
+    }
+  }
+
+  @Test
+  void byteOrderMarkInsideANameIsRefused() {
+    assertThat(error("CREATE VIRTUAL TABLE using\ufeffx USING dbstat").message())
+        .startsWith("a byte order mark follows using");
+  }
 }
