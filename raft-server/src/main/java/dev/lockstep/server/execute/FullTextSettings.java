@@ -10,7 +10,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Makes SQLite's full-text module FTS5 load its tables' settings before a write, so that all nodes
@@ -20,15 +22,21 @@ import java.util.List;
  * loaded settings to the database. That number is 0 until the connection's first search. A freshly
  * restarted node would thus store a different number than the other nodes.
  *
- * <p>FTS5 also keeps some settings in memory after a rollback, such as {@code secure-delete}. So a
- * write that may change one makes the connection reload its tables afterwards.
+ * <p>FTS4 and FTS5 also keep some settings in memory after a rollback, such as {@code
+ * secure-delete}. So a write that may change one makes the connection reload its tables afterwards.
  */
 final class FullTextSettings {
+  private static final String VIRTUAL_TABLES =
+      "SELECT lower(name) FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
+
   private final SqliteWriter writer;
   private final VirtualTableWrites writes;
 
   /** The lower-case names of the FTS5 tables; null until they are read. */
   private List<String> tables;
+
+  /** For each full-text table, the column that an INSERT names to change a setting. */
+  private final Map<String, String> settingColumns = new HashMap<>();
 
   private boolean hasConfiguringTrigger;
 
@@ -50,10 +58,10 @@ final class FullTextSettings {
     if (tables == null) {
       readSchema();
     }
-    if (tables.isEmpty() || !writes.mayBe(sql)) {
+    if (settingColumns.isEmpty() || !writes.mayBe(sql)) {
       return;
     }
-    if (hasConfiguringTrigger || configures(sql, tables)) {
+    if (hasConfiguringTrigger || configures(sql)) {
       writer.noteReconfigured();
     }
     for (String table : tables) {
@@ -62,35 +70,35 @@ final class FullTextSettings {
   }
 
   private void readSchema() throws SQLException {
-    List<String> found =
-        query(
-            "SELECT lower(name) FROM sqlite_schema"
-                + " WHERE type = 'table' AND rootpage = 0 AND sql LIKE '%fts5%'");
+    List<String> found = query(VIRTUAL_TABLES + " AND sql LIKE '%fts5%'");
+    settingColumns.clear();
+    query(VIRTUAL_TABLES + " AND sql LIKE '%fts%'")
+        .forEach(table -> settingColumns.put(table, found.contains(table) ? "rank" : table));
     hasConfiguringTrigger =
-        !found.isEmpty()
+        !settingColumns.isEmpty()
             && query("SELECT sql FROM sqlite_schema WHERE type = 'trigger'").stream()
-                .anyMatch(trigger -> configures(trigger, found));
+                .anyMatch(this::configures);
     tables = found;
   }
 
-  /** Whether the SQL inserts into a table's column {@code rank}, which takes a setting's value. */
-  private static boolean configures(String sql, List<String> tables) {
-    if (!SqlNames.lower(sql).contains("rank")) {
-      return false;
-    }
+  /** Whether the SQL inserts into one of the {@link #settingColumns}. */
+  private boolean configures(String sql) {
     boolean inTarget = false;
-    boolean namesTable = false;
-    for (SqlToken token : SqlTokens.of(sql)) {
-      String name = SqlNames.lower(token.unquoted(sql));
+    String settingColumn = null;
+    SqlTokens tokens = new SqlTokens(sql);
+    for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
       if (token.isWord(sql, "INTO")) {
         inTarget = true;
-        namesTable = false;
+        settingColumn = null;
       } else if (token.isWord(sql, "VALUES") || token.isWord(sql, "SELECT")) {
         inTarget = false;
-      } else if (inTarget && namesTable && name.equals("rank")) {
-        return true;
+      } else if (inTarget) {
+        String name = SqlNames.lower(token.unquoted(sql));
+        if (name.equals(settingColumn)) {
+          return true;
+        }
+        settingColumn = settingColumn != null ? settingColumn : settingColumns.get(name);
       }
-      namesTable |= tables.contains(name);
     }
     return false;
   }

@@ -295,4 +295,22 @@ final class ReplicasAlikeTest {
 
     assertThat(one.query("SELECT same FROM t")).containsExactly("1");
   }
+
+  @Test
+  void automergeDoesNotOutliveItsRollback() throws SQLException {
+    both("CREATE VIRTUAL TABLE words USING fts4(a)");
+    both(
+        execute(
+            ++sequence, "INSERT INTO words(words) VALUES ('automerge=2')", "DELETE FROM absent"));
+    other.reopen();
+
+    for (int i = 0; i < 20; i++) {
+      both(
+          "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 40000)"
+              + " INSERT INTO words SELECT group_concat(i * 7919, ' ') FROM n");
+    }
+
+    String segments = "SELECT level || ' ' || idx FROM words_segdir";
+    assertThat(one.query(segments)).isEqualTo(other.query(segments));
+  }
 }

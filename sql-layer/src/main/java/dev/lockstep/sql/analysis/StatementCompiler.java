@@ -160,6 +160,7 @@ public final class StatementCompiler {
   void noteExecuted(StatementShape definition) {
     if (definition.word(0).equals("CREATE") && definition.word(1).equals("VIEW")) {
       inlining.addView(TextRules.definedName(definition), definition.sql());
+      virtualTables.viewAdded();
     }
   }
 

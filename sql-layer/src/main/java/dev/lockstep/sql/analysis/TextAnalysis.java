@@ -220,9 +220,18 @@ public final class TextAnalysis implements AutoCloseable {
     if (!create.word(1).equals("TABLE") || !create.word(as).equals("AS")) {
       return create.sql();
     }
-    int query = create.tokens().get(as).end();
-    return "%s SELECT * FROM (%s) LIMIT 0"
-        .formatted(create.sql().substring(0, query), create.sql().substring(query));
+    int[] ends = create.endsOfParentheses();
+    boolean endsWithValues = false;
+    int at = as;
+    while (at < create.tokens().size() && !create.word(at).equals("LIMIT")) {
+      endsWithValues =
+          create.word(at).equals("VALUES") || (endsWithValues && !create.word(at).equals("SELECT"));
+      at = create.isSymbol(at, '(') ? ends[at] + 1 : at + 1;
+    }
+    // VALUES takes no LIMIT, and a subquery would name its columns differently.
+    return endsWithValues
+        ? create.sql()
+        : create.sql().substring(0, create.tokens().get(at - 1).end()) + " LIMIT 0";
   }
 
   @Override

@@ -79,6 +79,11 @@ public final class VirtualTables {
     return nameAmong(namesOfTheNode, program);
   }
 
+  /** Takes note of a new view, which may be the content of a full-text table. */
+  public void viewAdded() {
+    namesOfTheNode = null;
+  }
+
   private static String nameAmong(Map<String, String> names, Program program) {
     return Stream.concat(program.virtualTables().stream(), program.writtenVirtualTables().stream())
         .map(names::get)
@@ -192,10 +197,24 @@ public final class VirtualTables {
       if (shape.isSymbol(i + 1, '=')
           && !shape.word(i).isEmpty()
           && "CONTENT".startsWith(shape.word(i))) {
-        content = shape.text(i + 2);
+        content = argumentFrom(shape, i + 2);
       }
     }
     return content;
+  }
+
+  /** Returns the rest of a module's argument, which FTS4 takes as one name even without quotes. */
+  private static String argumentFrom(StatementShape shape, int first) {
+    int[] ends = shape.endsOfParentheses();
+    int end = first;
+    while (end < shape.tokens().size() - 1 && !shape.isSymbol(end, ',')) {
+      end = shape.isSymbol(end, '(') ? ends[end] + 1 : end + 1;
+    }
+    return end <= first + 1
+        ? shape.text(first)
+        : shape
+            .sql()
+            .substring(shape.tokens().get(first).start(), shape.tokens().get(end - 1).end());
   }
 
   /** Returns the module name in {@code CREATE VIRTUAL TABLE name USING module(…)}. */

@@ -518,4 +518,18 @@ final class StatementAnalyzerTest {
     assertThat(error("CREATE VIRTUAL TABLE using\ufeffx USING dbstat").message())
         .startsWith("a byte order mark follows using");
   }
+
+  @Test
+  void contentOfAFullTextTableMayBeDefinedLaterInTheScript() throws Exception {
+    writer.execute("CREATE VIRTUAL TABLE paths USING fts4(file, content=all-files)");
+    String script =
+        """
+        CREATE TABLE u(a);
+        INSERT INTO paths(docid, file) VALUES (1, 'x');
+        CREATE VIEW "all-files" AS SELECT seq AS rowid, file FROM pragma_database_list;
+        INSERT INTO u SELECT file FROM paths
+        """;
+
+    assertThat(error(script).message()).contains("differs between nodes");
+  }
 }

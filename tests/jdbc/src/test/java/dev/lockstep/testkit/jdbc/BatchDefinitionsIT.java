@@ -119,7 +119,7 @@ final class BatchDefinitionsIT {
 
     batch(
         true,
-        "CREATE TABLE child AS SELECT id, v + 1 FROM t LIMIT (SELECT max(v) FROM t); -- one row",
+        "CREATE TABLE child AS SELECT rowid, v + 1 FROM t LIMIT (SELECT max(v) FROM t); -- one row",
         "UPDATE child SET id = `v + 1`");
 
     assertThat(value("SELECT group_concat(id) FROM child")).isEqualTo("2");
