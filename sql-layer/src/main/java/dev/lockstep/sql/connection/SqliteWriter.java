@@ -482,11 +482,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * tables.
    */
   public void forgetSchema() throws SQLException {
-    reconfigured = false;
     statements.clear();
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA writable_schema = RESET");
     }
+    reconfigured = false;
     committedSchema = schemaVersion();
   }
 
