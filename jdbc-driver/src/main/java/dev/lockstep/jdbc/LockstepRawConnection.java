@@ -10,6 +10,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -38,7 +39,7 @@ final class LockstepRawConnection implements RawConnection {
     statement.setLargeMaxRows(rowsMax);
     Execution execution =
         statement.executeNow(
-            List.of(new StatementCall(statement.prepared(sql), List.<Object[]>of(values.clone()))),
+            List.of(new StatementCall(statement.prepared(sql), List.<Object[]>of(copyOf(values)))),
             Expectation.ANY,
             generatedKeys ? GeneratedKeys.KEY : GeneratedKeys.NONE);
     RawResult last = new RawResult(StatementResult.ofCounts(0), null);
@@ -53,6 +54,13 @@ final class LockstepRawConnection implements RawConnection {
                   : new RowStream(rows, execution.cursorOf(rows), connection.client()));
     }
     return last;
+  }
+
+  /** Copies blobs too, because the driver sends the values again after a failover. */
+  private static Object[] copyOf(Object[] values) {
+    return Arrays.stream(values)
+        .map(each -> each instanceof byte[] blob ? blob.clone() : each)
+        .toArray();
   }
 
   private static void check(Object[] values) throws SQLException {

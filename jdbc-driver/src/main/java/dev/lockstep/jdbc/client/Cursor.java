@@ -182,12 +182,11 @@ public final class Cursor {
   }
 
   /**
-   * Returns whether the query ran in a read-write transaction. Its rows may then include
-   * uncommitted writes, so after a failover the query can continue only inside that same
-   * transaction.
+   * Returns whether the query can continue after a failover only inside its transaction. That is so
+   * if its rows may include uncommitted writes, or must agree with those of other queries.
    */
   boolean needsTransaction() {
-    return whole != null;
+    return whole != null || (transaction != null && !transaction.hasOneStep());
   }
 
   /**

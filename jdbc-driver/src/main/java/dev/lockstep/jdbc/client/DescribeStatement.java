@@ -3,15 +3,24 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 
 /**
  * Asks a node for a statement's parameter and column types. After uncommitted DDL, the node answers
- * inside the open transaction, and may then report that the transaction was rolled back.
+ * inside the open transaction, which is resumed first if its node was lost. The node may then
+ * report that the transaction was rolled back.
  */
 final class DescribeStatement extends Operation {
+  /**
+   * Finds SQL that may change a table or view. A false match only resumes the transaction early.
+   */
+  private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(CREATE|ALTER|DROP|RENAME)\\b");
+
   private final ClientState state;
   private final ClientMessage.Describe message;
+  private boolean resuming;
 
   DescribeStatement(ClientState state, String sql, int statement) {
     this.state = state;
@@ -19,8 +28,36 @@ final class DescribeStatement extends Operation {
   }
 
   @Override
-  ClientMessage message(Link link, int timeoutMillis) {
-    return message;
+  ClientMessage message(Link link, int timeoutMillis) throws SQLException {
+    resuming = needsResume(link);
+    return resuming ? state.transaction.resume(timeoutMillis) : message;
+  }
+
+  private boolean needsResume(Link link) {
+    Transaction transaction = state.transaction;
+    return transaction != null
+        && !transaction.isEnded()
+        && !transaction.isReadOnly()
+        && !transaction.livesAt(link)
+        && transaction.hasExecuted(DEFINITION);
+  }
+
+  @Override
+  Link link() {
+    return state.transaction == null ? null : state.transaction.link();
+  }
+
+  @Override
+  boolean foreignKeys(Link link) {
+    return needsResume(link) ? state.transaction.foreignKeys() : link.foreignKeys();
+  }
+
+  @Override
+  boolean answered(Link link, ServerMessage answer) {
+    if (resuming) {
+      state.transaction.livesAtNow(link);
+    }
+    return !resuming;
   }
 
   @Override
@@ -28,7 +65,7 @@ final class DescribeStatement extends Operation {
     SQLException error = reason.toSqlException();
     if (reason.isTransactionLost()
         && state.transaction != null
-        && state.transaction.livesAt(link)) {
+        && (resuming || state.transaction.livesAt(link))) {
       // Require a rollback even after a conflict. Libraries often ignore errors of metadata calls,
       // and would otherwise commit only the rest of the transaction.
       state.transaction.endedBy(error);

@@ -212,6 +212,10 @@ final class Transaction {
     return script.isEmpty();
   }
 
+  boolean hasOneStep() {
+    return script.steps().size() == 1;
+  }
+
   boolean isKept() {
     return script.isKept();
   }
