@@ -111,10 +111,7 @@ public record TransactionCommand(
     if (triggerDigest != 0) {
       return 3;
     }
-    if (operationsMax > 0 || !foreignKeys) {
-      return 2;
-    }
-    int format = 1;
+    int format = operationsMax > 0 || !foreignKeys ? 2 : 1;
     for (Step step : steps) {
       format = Math.max(format, StatementCommand.format(step.statements()));
     }

@@ -27,7 +27,6 @@ import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.standard.SequenceUpdate;
-import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +42,12 @@ import java.util.function.Predicate;
 public final class ScriptRunner {
   /** The initial value of {@code numbers}: no sequence values are reserved. */
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
+
+  /**
+   * From this format on, every write gets a savepoint. SQLite alone keeps a part of some failed
+   * statements without counting it, for example after a type error in a STRICT table.
+   */
+  private static final int ATOMIC_WRITE_FORMAT = 3;
 
   private final StateConnection connection;
   private final DiskSpace room;
@@ -90,10 +95,9 @@ public final class ScriptRunner {
     if (refusal != null) {
       return refusal;
     }
-    // Avoid a savepoint for a single statement: SQLite rolls a failed statement back itself, and a
-    // savepoint costs as much as a small statement.
     boolean savepoint =
-        list.size() > 1
+        (list.get(0).kind() == Kind.CHANGE && connection.hasAgreedOn(ATOMIC_WRITE_FORMAT))
+            || list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
             || list.get(0).rows() != Rows.NONE
             // DDL needs a savepoint, because later checks may reject it after SQLite has run it.
@@ -316,6 +320,7 @@ public final class ScriptRunner {
     try {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
+      checkNotInterrupted();
       checkAdministrator(list);
       if (mayTake != null && !numbers.lacking().isEmpty()) {
         checkNumbers(mayTake);
@@ -343,6 +348,13 @@ public final class ScriptRunner {
     } finally {
       reconciliation = null;
       connection.writer().setNumbers(ReservedNumbers.NONE);
+    }
+  }
+
+  /** Discards a result that SQLite may have computed with incomplete statistics. */
+  private void checkNotInterrupted() throws Interrupted {
+    if (connection.writer().wasInterrupted()) {
+      throw new Interrupted();
     }
   }
 
@@ -490,9 +502,12 @@ public final class ScriptRunner {
   }
 
   private Failed failed(SQLException e, StatementRunner.Run run) throws Interrupted, SQLException {
-    SqlFailure failure = SqlErrors.classify(e);
+    SqlFailure failure =
+        connection.hasAgreedOn(ValueFunctions.FORMAT)
+            ? SqlErrors.classify(e)
+            : SqlErrors.classifyUndecoded(e);
     return switch (failure.kind()) {
-      case STATEMENT -> failed(withStateOfSequences(inAgreedFormat(failure.error(), e)), run);
+      case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
       case INTERRUPTED -> throw new Interrupted();
       case DISK_FULL -> {
         // SQLite also reports "disk full" when an AUTOINCREMENT table has run out of rowids. That
@@ -521,24 +536,6 @@ public final class ScriptRunner {
         : error;
   }
 
-  /**
-   * Returns the error in the form that all replicas of the cluster produce. An SQL function can
-   * embed an SQLSTATE in its error message. Older versions do not extract that SQLSTATE, so it
-   * stays in the message while the cluster uses an older log format.
-   */
-  private SqlError inAgreedFormat(SqlError error, SQLException cause) {
-    if (connection.hasAgreedOn(ValueFunctions.FORMAT)) {
-      return error;
-    }
-    String encoded = new InvalidValueException(error.sqlState(), error.message()).encoded();
-    return cause.getMessage().contains(encoded)
-        ? new SqlError(
-            SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
-            error.vendorCode(),
-            SqlErrors.rawMessage(cause))
-        : error;
-  }
-
   public static Failed failed(StatementRefused e, StatementRunner.Run run) {
     return new Failed(
         Cause.STATEMENT, e.sqlState(), e.vendorCode(), e.getMessage(), run.statement(), run.row());
@@ -555,7 +552,8 @@ public final class ScriptRunner {
   }
 
   private void undo(Failed failed, boolean savepoint, StatementRunner.Run run)
-      throws SQLException, TransactionAbortedException {
+      throws SQLException, TransactionAbortedException, Interrupted {
+    checkNotInterrupted();
     if (!isUndone(savepoint, run)) {
       throw new TransactionAbortedException(failed);
     }
@@ -568,7 +566,9 @@ public final class ScriptRunner {
   private boolean isUndone(boolean savepoint, StatementRunner.Run run) throws SQLException {
     if (savepoint) {
       boolean undone = connection.rollbackToSavepoint();
-      statements.schemaMayHaveChanged();
+      if (connection.isBeingDefined()) {
+        statements.schemaMayHaveChanged();
+      }
       return undone;
     }
     // Without a savepoint, check that the failed statement left no changes. With OR FAIL or

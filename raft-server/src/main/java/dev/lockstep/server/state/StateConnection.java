@@ -235,6 +235,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
    * @param foreignKeys whether foreign keys are enforced during the transaction
    */
   public void begin(boolean foreignKeys) throws SQLException {
+    if (writer.wasInterrupted()) {
+      // The interrupt came after the last transaction, perhaps during its reload of the schema.
+      forgetSchema();
+    }
     writer.enforceForeignKeys(foreignKeys);
     writer.control(BEGIN);
   }
@@ -309,12 +313,13 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * Makes SQLite reload the schema after DDL or ANALYZE, even if it was rolled back. Otherwise the
-   * cached schema and statistics could differ from those in the file. This node could then choose
-   * other query plans, and return rows in another order, than a node that has just restarted.
+   * Makes SQLite reload the schema after an interrupt, and after DDL or ANALYZE, even if it was
+   * rolled back. Otherwise the cached schema and statistics could differ from those in the file.
+   * This node could then choose other query plans, and return rows in another order, than a node
+   * that has just restarted.
    */
   private void forgetSchema() throws SQLException {
-    if (schemaTouched || writer.isReconfigured()) {
+    if (schemaTouched || writer.needsReload()) {
       writer.forgetSchema();
       // SQL functions generate random numbers from a key that is stored in the database. Reread
       // that key too, because the transaction that just committed or rolled back may have written

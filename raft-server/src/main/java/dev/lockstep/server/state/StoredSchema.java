@@ -2,6 +2,7 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.mode.SqlMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -38,15 +39,17 @@ public final class StoredSchema {
   }
 
   /**
-   * Returns a nonzero hash of the SQL of all triggers and views. See {@code Command.triggerDigest}.
+   * Returns a nonzero hash of the SQL mode and of all triggers and views. See {@code
+   * Command.triggerDigest}.
    */
   public int triggerDigest() throws SQLException {
     Digest digest = Digest.ZERO;
     try (Statement statement = writer.connection().createStatement();
         ResultSet rows =
             statement.executeQuery(
-                "SELECT sql FROM sqlite_schema WHERE type IN ('trigger', 'view') ORDER BY type,"
-                    + " name")) {
+                "SELECT sql FROM sqlite_schema WHERE type IN ('trigger', 'view') OR name = '"
+                    + SqlMode.TABLE
+                    + "' ORDER BY type, name")) {
       while (rows.next()) {
         byte[] sql = rows.getBytes(1);
         digest = digest.next(0, sql, sql.length);

@@ -11,6 +11,7 @@ import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.sql.mode.SqlMode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,5 +174,61 @@ final class UncountedFormatTest {
 
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
     assertThat(cluster.follower.query("SELECT v FROM copied")).containsExactly("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          v INTEGER                | UPDATE exact SET v = v * 1.5        | 15,15
+          v INTEGER                | INSERT INTO exact VALUES (1), (0.5) | 10,15,1
+          v INTEGER CHECK (v < 20) | INSERT OR FAIL INTO t VALUES (6)    | 16,15
+          """)
+  void failedWriteLeavesNothingOnceTheFormatIsRaised(String column, String write, String leftBefore)
+      throws Exception {
+    String fill = "INSERT INTO exact VALUES (10), (15)";
+    String values = "SELECT group_concat(v) FROM exact";
+    cluster.execute(
+        alice,
+        "CREATE TABLE exact(" + column + ") STRICT",
+        fill,
+        "CREATE TRIGGER adds BEFORE INSERT ON t BEGIN UPDATE exact SET v = v + new.v; END");
+    assertThat(cluster.execute(alice, write)).isInstanceOf(Failed.class);
+    assertThat(cluster.follower.query(values)).containsExactly(leftBefore);
+    cluster.execute(alice, "DELETE FROM exact", fill);
+    raiseFormat();
+
+    assertThat(cluster.execute(alice, write)).isInstanceOf(Failed.class);
+
+    assertThat(cluster.follower.query(values)).containsExactly("10,15");
+    cluster.assertEqual();
+  }
+
+  @Test
+  void raisedMessageIsNotDecodedBeforeTheFormatIsRaised() {
+    cluster.execute(
+        alice,
+        "CREATE TRIGGER refuses BEFORE INSERT ON t BEGIN SELECT raise(ABORT, 'lockstep:23514:no');"
+            + " END");
+
+    Failed failed = (Failed) cluster.execute(alice, "INSERT INTO t VALUES (1)");
+
+    assertThat(failed.sqlState()).isEqualTo("23000");
+    assertThat(failed.message()).isEqualTo("lockstep:23514:no");
+  }
+
+  @Test
+  void switchOfTheModeCountsAsANewTrigger() {
+    raiseFormat();
+    int before = triggerDigest();
+
+    cluster.execute(
+        bob,
+        "PRAGMA writable_schema = ON",
+        "CREATE TABLE " + SqlMode.TABLE + " (problem)",
+        "PRAGMA writable_schema = OFF");
+
+    assertThat(triggerDigest()).isNotEqualTo(before);
   }
 }

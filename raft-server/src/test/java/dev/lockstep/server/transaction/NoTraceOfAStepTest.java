@@ -94,6 +94,33 @@ final class NoTraceOfAStepTest {
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
   }
 
+  /** The REPLACE gets temporary triggers, whose rollback makes SQLite load the statistics again. */
+  @Test
+  void cancelledWriteLeavesTheStatisticsWhole() throws Exception {
+    cluster.execute(
+        alice,
+        "CREATE TABLE job(id INTEGER PRIMARY KEY, a, b, c)",
+        "CREATE INDEX by_a ON job(a)",
+        "CREATE INDEX by_b ON job(b)",
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 2000) INSERT INTO job"
+            + " SELECT i, i, 2001 - i, i FROM n");
+    for (int i = 0; i < 20; i++) {
+      cluster.execute(alice, "CREATE INDEX filler" + i + " ON job(c)");
+    }
+    cluster.execute(alice, "ANALYZE");
+    cluster.execute(alice, "CREATE TABLE r(id INTEGER PRIMARY KEY, u UNIQUE)");
+    TestTransaction transaction = cluster.begin(alice);
+    offerCancelFunction(transaction);
+
+    CommandResult cancelled =
+        transaction.step("INSERT OR REPLACE INTO r SELECT id, cancel() FROM job");
+    assertThat(((Failed) cancelled).sqlState()).isEqualTo("57014");
+    transaction.rollback();
+
+    cluster.execute(alice, "INSERT INTO r SELECT id, 0 FROM job WHERE a < 20 AND b > 5 LIMIT 1");
+    cluster.assertEqual();
+  }
+
   private void offerCancelFunction(TestTransaction transaction) throws SQLException {
     Function.create(
         cluster.leader.replica.access().connection().writer().connection(),

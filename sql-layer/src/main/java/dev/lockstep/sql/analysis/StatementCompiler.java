@@ -431,12 +431,21 @@ public final class StatementCompiler {
     return switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
       case QUERY, DML, DDL -> program(shape);
-      case MAINTENANCE -> facts(shape, true, NodeValues.NONE, null, null);
+      case MAINTENANCE -> maintenance(shape);
       case SAVEPOINT_CONTROL, TRANSACTION_CONTROL ->
           facts(shape, false, NodeValues.NONE, null, null);
       case EXPLAIN -> facts(shape, false, NodeValues.ALONE, null, null);
       case ACCESS -> throw new IllegalStateException("not for SQLite");
     };
+  }
+
+  private AnalyzedStatement maintenance(StatementShape shape)
+      throws StatementException, SQLException {
+    // ANALYZE would create temporary tables of statistics, which a restarted node lacks.
+    if (shape.word(0).equals("ANALYZE") && Program.explain(connection, shape.sql()).usesTemp()) {
+      throw TextRules.temporary();
+    }
+    return facts(shape, true, NodeValues.NONE, null, null);
   }
 
   private AnalyzedStatement pragma(StatementShape shape) throws StatementException, SQLException {

@@ -21,6 +21,7 @@ final class OperationCount extends ProgressHandler {
   private boolean paused;
 
   private boolean counting;
+  private boolean interrupted;
   private long operations;
   private long operationsMax = Long.MAX_VALUE;
 
@@ -75,6 +76,15 @@ final class OperationCount extends ProgressHandler {
     return stopRequested && !paused;
   }
 
+  /** Whether this handler has interrupted SQLite since {@link #forgetInterrupt}. */
+  boolean hasInterrupted() {
+    return interrupted;
+  }
+
+  void forgetInterrupt() {
+    interrupted = false;
+  }
+
   @Override
   protected int progress() {
     if (paused) {
@@ -82,10 +92,12 @@ final class OperationCount extends ProgressHandler {
     }
     if (counting) {
       operations += OPERATIONS_PER_CHECK;
-      if (operations >= operationsMax) {
-        return 1;
-      }
     }
-    return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean()) ? 1 : 0;
+    boolean stops =
+        (counting && isOver())
+            || stopRequested
+            || (timeIsOver != null && timeIsOver.getAsBoolean());
+    interrupted |= stops;
+    return stops ? 1 : 0;
   }
 }

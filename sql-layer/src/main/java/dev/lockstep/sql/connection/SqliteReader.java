@@ -71,6 +71,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    */
   private long loadedSchemaVersion = Long.MIN_VALUE;
 
+  /** Whether an interrupt may have cut the loading of the statistics short. SQLite hides that. */
+  private boolean loadWasInterrupted;
+
   /** The attached system schema; null until a query needs it. */
   private SystemSchema system;
 
@@ -145,14 +148,25 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   private void pinned(int version) throws SQLException {
     schemaVersion = version;
-    if (version != loadedSchemaVersion) {
-      statements.clear();
-      // Reading the key runs a query. As a side effect, SQLite loads the new schema, which must
-      // happen before other statements are prepared.
-      context.setRandomKey(RandomKey.read(connection));
+    if (version != loadedSchemaVersion || loadWasInterrupted) {
+      loadSchema();
       loadedSchemaVersion = version;
     }
     pinned = true;
+  }
+
+  private void loadSchema() throws SQLException {
+    statements.clear();
+    try (Statement statement = connection.createStatement()) {
+      if (loadWasInterrupted) {
+        statement.execute("PRAGMA writable_schema = RESET");
+      }
+      // Reading the key runs a query. As a side effect, SQLite loads the new schema, which must
+      // happen before other statements are prepared.
+      context.setRandomKey(RandomKey.read(connection));
+    } finally {
+      loadWasInterrupted = wasInterrupted;
+    }
   }
 
   /** Releases the snapshot; result sets that are still open will fail. Idempotent. */

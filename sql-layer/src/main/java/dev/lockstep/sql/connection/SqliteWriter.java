@@ -487,6 +487,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
       statement.execute("PRAGMA writable_schema = RESET");
     }
     reconfigured = false;
+    operations.forgetInterrupt();
     committedSchema = schemaVersion();
   }
 
@@ -495,9 +496,17 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     reconfigured = true;
   }
 
-  /** Whether {@link #forgetSchema} is due because of {@link #noteReconfigured}. */
-  public boolean isReconfigured() {
-    return reconfigured;
+  /**
+   * Whether SQLite was interrupted since {@link #forgetSchema}. If it was loading the statistics at
+   * the time, it reported no error, and now plans with only a part of them.
+   */
+  public boolean wasInterrupted() {
+    return operations.hasInterrupted();
+  }
+
+  /** Whether {@link #forgetSchema} is due even if no DDL has run. */
+  public boolean needsReload() {
+    return reconfigured || wasInterrupted();
   }
 
   /**

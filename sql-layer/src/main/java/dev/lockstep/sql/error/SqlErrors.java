@@ -124,6 +124,23 @@ public final class SqlErrors {
    * a node fault.
    */
   public static SqlFailure classify(SQLException failure) {
+    SqlFailure plain = classifyUndecoded(failure);
+    if (!plain.isStatementError() || !(failure instanceof SQLiteException sqlite)) {
+      return plain;
+    }
+    String message = plain.error().message();
+    InvalidValueException invalid =
+        sqlite.getResultCode() == SQLiteErrorCode.SQLITE_CONSTRAINT_CHECK
+            ? TypeCheck.violation(message)
+            : InvalidValueException.decode(message);
+    return invalid == null ? plain : new SqlFailure(plain.kind(), of(invalid));
+  }
+
+  /**
+   * Classifies an exception as log formats 1 and 2 do, which do not decode an {@link
+   * InvalidValueException} from the message.
+   */
+  public static SqlFailure classifyUndecoded(SQLException failure) {
     if (!(failure instanceof SQLiteException sqlite)) {
       return new SqlFailure(
           SqlFailure.Kind.FAULT,
@@ -142,28 +159,12 @@ public final class SqlErrors {
     if (message.contains(INTERRUPTED)) {
       return classify(new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT));
     }
-    InvalidValueException invalid =
-        code == SQLiteErrorCode.SQLITE_CONSTRAINT_CHECK
-            ? TypeCheck.violation(message)
-            : InvalidValueException.decode(message);
-    if (invalid != null) {
-      return new SqlFailure(kind(code), of(invalid));
-    }
+
     if (message.contains(AccessStatements.TABLE)) {
       return new SqlFailure(kind(code), ofAccess(code, message));
     }
     SqlError error = new SqlError(sqlState(code, message), code.code & PRIMARY_CODE_MASK, message);
     return new SqlFailure(kind(code), error);
-  }
-
-  /**
-   * Returns SQLite's error message without the text that sqlite-jdbc adds around it. If the message
-   * is an encoded {@link InvalidValueException}, it is not decoded.
-   */
-  public static String rawMessage(SQLException failure) {
-    return failure instanceof SQLiteException sqlite
-        ? cleanMessage(sqlite.getMessage(), sqlite.getResultCode())
-        : failure.getMessage();
   }
 
   /** Returns the error that a client receives for a value that is invalid for its type. */

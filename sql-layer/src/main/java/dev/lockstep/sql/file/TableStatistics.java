@@ -123,12 +123,12 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
     // This ANALYZE scans no data. It only creates the statistics tables and makes all connections
     // reload them.
     definitions.add("ANALYZE sqlite_schema");
-    definitions.add("DELETE FROM sqlite_stat1 WHERE tbl = " + literal(table));
-    definitions.add("DELETE FROM sqlite_stat4 WHERE tbl = " + literal(table));
+    definitions.add("DELETE FROM main.sqlite_stat1 WHERE tbl = " + literal(table));
+    definitions.add("DELETE FROM main.sqlite_stat4 WHERE tbl = " + literal(table));
     byIndex.forEach(
         (index, numbers) ->
             definitions.add(
-                ("INSERT INTO sqlite_stat1 SELECT tbl_name, %s, '%s' FROM sqlite_schema"
+                ("INSERT INTO main.sqlite_stat1 SELECT tbl_name, %s, '%s' FROM sqlite_schema"
                         + " WHERE type IN ('table', 'index') AND tbl_name = %s AND name = %s")
                     .formatted(
                         index.isEmpty() ? "NULL" : literal(index),

@@ -196,7 +196,7 @@ final class TableRebuild {
     }
     for (String statistics : List.of("sqlite_stat1", "sqlite_stat4")) {
       if (schema.isUsed(statistics)) {
-        statements.add("DELETE FROM " + statistics + " WHERE tbl = " + table);
+        statements.add("DELETE FROM main." + statistics + " WHERE tbl = " + table);
       }
     }
     return statements;

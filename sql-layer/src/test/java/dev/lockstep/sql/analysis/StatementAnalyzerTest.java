@@ -168,6 +168,8 @@ final class StatementAnalyzerTest {
         "0AL01 | ATTACH 'x' AS y",
         "0AL01 | DETACH y",
         "0AL01 | CREATE TEMP TABLE n(a)",
+        "0AL01 | ANALYZE temp",
+        "0AL01 | ANALYZE sqlite_temp_schema",
         "0AL01 | CREATE TEMPORARY VIEW n AS SELECT 1",
         "0AL01 | CREATE TABLE temp.n(a)",
         "0AL01 | VACUUM INTO 'file'",

@@ -261,4 +261,29 @@ final class SqliteConnectionsTest {
       assertThat(writer.isStopRequested()).isTrue();
     }
   }
+
+  @Test
+  void readerLoadsStatisticsAgainAfterAnInterrupt() throws Exception {
+    try (SqliteWriter writer = SqliteWriter.open(file);
+        SqliteReader reader = SqliteReader.open(file)) {
+      writer.execute(
+          "CREATE TABLE job AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"
+              + " 2000) SELECT i AS a, 2001 - i AS b, i AS c FROM n");
+      writer.execute("CREATE INDEX by_a ON job(a)");
+      writer.execute("CREATE INDEX by_b ON job(b)");
+      for (int i = 0; i < 200; i++) {
+        writer.execute("CREATE INDEX filler" + i + " ON job(c)");
+      }
+      writer.execute("ANALYZE");
+      reader.interrupt();
+      reader.begin();
+      reader.end();
+
+      reader.begin();
+
+      String first = "SELECT a FROM job WHERE a < 20 AND b > 5 LIMIT 1";
+      assertThat(Stepping.queryLong(reader.prepare(first)))
+          .isEqualTo(Stepping.queryLong(writer.prepare(first)));
+    }
+  }
 }
