@@ -72,6 +72,7 @@ final class BatchApplier {
   private long lastChangeIndex;
   private Users users;
   private DatabaseSettings settings;
+  private int standardDigest;
   private boolean hasFeeds;
   private MemberList members;
   private int format;
@@ -113,12 +114,17 @@ final class BatchApplier {
     this.schemaVersion = connection.writer().schemaVersion();
     this.hasFeeds = !connection.feeds().feeds().isEmpty();
     this.users = connection.cluster().readUsers();
-    this.settings = DatabaseSettings.read(connection.writer().connection());
+    readSettings();
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     this.feedProgress = feedProgress;
     feedProgress.redefined(state.index(), connection.feeds().endPositions());
     sessions.load(connection);
+  }
+
+  private void readSettings() throws SQLException {
+    settings = DatabaseSettings.read(connection.writer().connection());
+    standardDigest = settings.standardMode() ? connection.schemaDigest() : 0;
   }
 
   /**
@@ -162,7 +168,8 @@ final class BatchApplier {
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
-        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0);
+        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
+        standardDigest);
   }
 
   /** Users and rights as of the last commit. */
@@ -290,7 +297,7 @@ final class BatchApplier {
       schemaVersion = connection.writer().schemaVersion();
       // Reload users and privileges too, because GRANT and similar statements count as DDL.
       users = connection.cluster().readUsers();
-      settings = DatabaseSettings.read(connection.writer().connection());
+      readSettings();
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       hasFeeds = !connection.feeds().feeds().isEmpty();

@@ -8,5 +8,10 @@ import dev.lockstep.server.command.Command;
  * @param version SQLite's schema version counter; not comparable between nodes
  * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
  *     cluster still uses a log format without that hash
+ * @param standardDigest the digest of tables, views and triggers in the standard mode; otherwise 0
  */
-public record SchemaStamp(int version, int triggerDigest) {}
+public record SchemaStamp(int version, int triggerDigest, int standardDigest) {
+  public boolean isStandard() {
+    return standardDigest != 0;
+  }
+}

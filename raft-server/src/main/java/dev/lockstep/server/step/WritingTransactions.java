@@ -120,6 +120,7 @@ public final class WritingTransactions {
       return Failures.protocol("the transaction began in the future");
     }
     database.requireLeader();
+    database.transactions().supersede(resume.clockMillis(), resume.seed());
     begin(
         resume.transaction(),
         resume.session(),

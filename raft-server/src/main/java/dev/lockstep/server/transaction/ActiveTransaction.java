@@ -38,7 +38,7 @@ public final class ActiveTransaction {
   private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
 
   private final TransactionContext context;
-  private final TransactionStart start;
+  final TransactionStart start;
   private final TransactionLimits limits;
   private final TransactionState state;
   private final ExecutedSteps steps;
@@ -89,7 +89,9 @@ public final class ActiveTransaction {
     this.limits = limits;
     this.startIndex = context.replica.appliedIndex();
     this.state = new TransactionState(context.nanoTime, () -> release(host));
-    this.steps = new ExecutedSteps(limits, bytes -> host.reserveMemory(id, bytes));
+    this.steps =
+        new ExecutedSteps(
+            limits, new Translations(context.analyzer), bytes -> host.reserveMemory(id, bytes));
     this.locks = new TransactionLocks(context, id, start.mode());
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
     this.view = new ReadView(context, start, state, steps, locks);
@@ -247,7 +249,7 @@ public final class ActiveTransaction {
 
   /** The schema as the transaction sees it. */
   public TransactionSchema schema() {
-    return new TransactionSchema(this, context.writer);
+    return new TransactionSchema(this, context.writer, steps.translations);
   }
 
   /**

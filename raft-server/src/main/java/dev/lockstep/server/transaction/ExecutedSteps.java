@@ -50,6 +50,7 @@ final class ExecutedSteps {
   private static final int CONFLICTS_MAX = 1_024;
 
   final TransactionLimits limits;
+  final Translations translations;
   private final LongPredicate reserveMemory;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
@@ -80,7 +81,8 @@ final class ExecutedSteps {
    * @param reserveMemory tries to set the transaction's memory reservation to the given number of
    *     bytes
    */
-  ExecutedSteps(TransactionLimits limits, LongPredicate reserveMemory) {
+  ExecutedSteps(TransactionLimits limits, Translations translations, LongPredicate reserveMemory) {
+    this.translations = translations;
     this.limits = limits;
     this.reserveMemory = reserveMemory;
   }
@@ -131,6 +133,7 @@ final class ExecutedSteps {
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
     steps.add(taken);
+    translations.record();
     count = steps.size();
     bytes += stepBytes;
     lastStepBytes = stepBytes;
@@ -388,6 +391,7 @@ final class ExecutedSteps {
 
   /** Discards the recorded requests to free their memory. */
   void drop() {
+    translations.drop();
     steps = new ArrayList<>();
   }
 

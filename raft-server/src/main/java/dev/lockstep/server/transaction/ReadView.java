@@ -108,7 +108,13 @@ final class ReadView {
     return work(
         () -> {
           List<KeyRange> found = lockAndRefresh(step, reads);
-          return found == null ? null : runOnSnapshot(step, found);
+          if (found != null && steps.translations.allFit(snapshot)) {
+            return runOnSnapshot(step, found);
+          }
+          if (found != null && frozen) {
+            throw state.lose(locks.conflict());
+          }
+          return null;
         });
   }
 
@@ -242,7 +248,7 @@ final class ReadView {
             RowSink.NOWHERE,
             room);
     rerunNanos += ProcessorTime.coarseNanos() - began;
-    boolean same = now.seen().equals(step.step.seen());
+    boolean same = now.seen().equals(step.step.seen()) && steps.translations.recordedFit(reader);
     if (!same && steps.onlyPlainReads()) {
       locks.profile().requireSnapshot();
     }

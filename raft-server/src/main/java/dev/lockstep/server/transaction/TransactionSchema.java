@@ -21,8 +21,10 @@ import java.util.List;
 public final class TransactionSchema {
   private final WriterAccess access;
   private final ActiveTransaction transaction;
+  private final Translations translations;
 
-  TransactionSchema(ActiveTransaction transaction, WriterAccess access) {
+  TransactionSchema(ActiveTransaction transaction, WriterAccess access, Translations translations) {
+    this.translations = translations;
     this.access = access;
     this.transaction = transaction;
   }
@@ -36,9 +38,13 @@ public final class TransactionSchema {
    */
   public List<Analysis> analyze(StatementAnalyzer analyzer, List<String> texts)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
-    return transaction.definesSchema()
-        ? inside(writer -> analyzer.analyzeBatchWith(writer, texts))
-        : analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+    if (transaction.definesSchema()) {
+      return inside(writer -> analyzer.analyzeBatchWith(writer, texts));
+    }
+    List<Analysis> analyses = analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+    // Further texts follow DDL, whose digest of the schema covers them.
+    translations.plan(texts.get(0), analyses.get(0));
+    return analyses;
   }
 
   /**

@@ -148,7 +148,7 @@ final class TransactionState {
     return nanos > TimeUnit.MILLISECONDS.toNanos(millisMax);
   }
 
-  private void abort(SqlState sqlState, String reason) {
+  void abort(SqlState sqlState, String reason) {
     lose(sqlState, "the transaction " + reason);
   }
 

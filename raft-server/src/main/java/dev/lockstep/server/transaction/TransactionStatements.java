@@ -85,6 +85,7 @@ public final class TransactionStatements {
   }
 
   void endRequest() {
+    steps.translations.forgetPlanned();
     cost = StepCost.NONE;
   }
 

@@ -362,6 +362,11 @@ final class WriterSession {
     if (!isOpen()) {
       restart();
     }
+    if (schema.isStandard() != access.schema().isStandard()
+        || !steps.translations.allFit(writer(), access.schema())) {
+      // Some statements were translated for another SQL mode, or for other column types.
+      throw state.lose(locks.conflict());
+    }
     if (isLong) {
       long began = System.nanoTime();
       if (replay(allSteps()) && !isCheap()) {

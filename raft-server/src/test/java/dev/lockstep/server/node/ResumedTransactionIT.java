@@ -130,6 +130,15 @@ final class ResumedTransactionIT {
         script);
   }
 
+  @Test
+  void resumptionTakesOverTheRowsThatItsOldConnectionHasLocked() throws IOException {
+    step("SELECT name FROM item WHERE id = 1 FOR UPDATE");
+
+    assertThat(second.ask(resume(2, false))).isInstanceOf(ServerMessage.Done.class);
+
+    assertThat(((Failure) step("SELECT 1")).kind()).isEqualTo(FailureKind.NOT_LEADER);
+  }
+
   private static void isLost(ServerMessage answer) {
     isFailure(answer, FailureKind.TRANSACTION_LOST, "40001");
   }

@@ -80,8 +80,7 @@ public final class SqlMode {
    * example, SQL generated for a {@code DECIMAL(10,2)} column would be wrong for {@code
    * DECIMAL(10,4)}.
    *
-   * <p>In the standard SQL mode, only tables and views count. Otherwise indexes and triggers count
-   * too, because the switch to that mode rewrites them.
+   * <p>Indexes count only outside the standard SQL mode, because the switch to it rewrites them.
    */
   public static int schemaDigest(Connection connection) throws SQLException {
     CRC32C checksum = new CRC32C();
@@ -91,7 +90,7 @@ public final class SqlMode {
                 "SELECT sql FROM sqlite_schema WHERE (name NOT GLOB 'sqlite_*' OR name = '"
                     + TABLE
                     + "')"
-                    + (isStandard(connection) ? " AND type IN ('table', 'view')" : "")
+                    + (isStandard(connection) ? " AND type <> 'index'" : "")
                     + " ORDER BY type, name")) {
       while (rows.next()) {
         checksum.update(rows.getBytes(1));

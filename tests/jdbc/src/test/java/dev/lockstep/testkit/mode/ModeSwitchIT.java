@@ -155,6 +155,19 @@ final class ModeSwitchIT {
   }
 
   @Test
+  void writeThatPredatesTheSwitchDoesNotCommitAfterIt() throws Exception {
+    start(1);
+    sql.run("CREATE TABLE t (d DECIMAL(10,2)); INSERT INTO t VALUES (30)");
+    sql.connection().setAutoCommit(false);
+    sql.run("UPDATE t SET d = d / 4");
+    try (TypedSession other = TypedSession.open(url)) {
+      other.run(SWITCH);
+    }
+
+    TypedSession.assertFails("40001", sql.connection()::commit);
+  }
+
+  @Test
   void plainBackupIsSoundForSqliteAndRestoresTheMode() throws Exception {
     start(1);
     sql.run("CREATE VIEW lockstep_standard_mode AS SELECT 1; " + SHOP);
