@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.error.NodeFailure;
@@ -22,6 +23,11 @@ import java.util.List;
  */
 final class BatchRun {
   private static final String SAVEPOINT = "\"lockstep batch\"";
+
+  /**
+   * How often the transaction of a split autocommit batch is tried before a conflict is reported.
+   */
+  private static final int ATTEMPTS_MAX = 10;
 
   /** Sends a list of statements to the cluster as one request. */
   interface Sender {
@@ -154,6 +160,9 @@ final class BatchRun {
 
   private void run(BatchParts parts) throws SQLException {
     whole = parts.all().size() == 1;
+    if (!whole) {
+      refuseControl(parts);
+    }
     if (whole) {
       run(parts.all().get(0), inTransaction);
     } else if (inTransaction) {
@@ -161,6 +170,20 @@ final class BatchRun {
     } else if (!parts.wouldFitOneMessage() || !runInTransaction(parts)) {
       for (List<StatementCall> part : parts.all()) {
         run(part, false);
+      }
+    }
+  }
+
+  /** Refuses what a node refuses in a batch, but the driver would execute as a part of its own. */
+  private static void refuseControl(BatchParts parts) throws SQLException {
+    for (List<StatementCall> part : parts.all()) {
+      String sql = part.get(0).sql();
+      if (TransactionControl.of(sql) != null) {
+        throw DriverSqlState.INVALID_TRANSACTION_TERMINATION.exception(
+            "a batch cannot begin or end a transaction");
+      }
+      if (SqlTraits.of(sql).namesForeignKeys() && ForeignKeysText.switchesOff(sql)) {
+        throw DriverSqlState.NOT_SUPPORTED.exception("a batch cannot switch foreign keys off");
       }
     }
   }
@@ -182,23 +205,38 @@ final class BatchRun {
    * Runs all requests of a split batch in one new transaction, to keep the batch atomic in
    * autocommit mode.
    *
-   * @return false if the transaction hit a limit or a conflict and was rolled back
+   * @return false if the transaction hit a limit and was rolled back
    */
   private boolean runInTransaction(BatchParts parts) throws SQLException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        tryTransaction(parts);
+        return true;
+      } catch (SQLException e) {
+        if (!(e.getCause() instanceof NodeFailure answer) || !answer.isOfATransaction()) {
+          throw e;
+        }
+        if (!answer.isConflict()) {
+          return false;
+        }
+        if (attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void tryTransaction(BatchParts parts) throws SQLException {
     connection.control(TransactionControl.BEGIN);
     try {
       for (List<StatementCall> part : parts.all()) {
         run(part, true);
       }
       connection.control(TransactionControl.COMMIT);
-      return true;
     } catch (SQLException e) {
       counted = 0;
       executions.clear();
       rollback(e);
-      if (e.getCause() instanceof NodeFailure answer && answer.isOfATransaction()) {
-        return false;
-      }
       throw e;
     }
   }

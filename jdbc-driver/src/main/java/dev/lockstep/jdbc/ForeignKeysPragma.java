@@ -35,7 +35,15 @@ final class ForeignKeysPragma {
     if (parts.size() > 1 && request.calls().get(0).parameterCount() == 0) {
       List<Execution> executions = new ArrayList<>();
       for (String part : parts) {
-        executions.add(execute(client, request.with(part), sender));
+        try {
+          executions.add(execute(client, request.with(part), sender));
+        } catch (SQLException e) {
+          if (!executions.isEmpty()) {
+            // A text is atomic, so an open transaction must not commit its earlier parts.
+            client.endTransaction(e);
+          }
+          throw e;
+        }
       }
       return Execution.concat(executions);
     }

@@ -72,6 +72,11 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return before.contains(false) || after.contains(false);
   }
 
+  /** Returns whether any statement of the SQL turns foreign keys off. */
+  static boolean switchesOff(String sql) {
+    return statementsOf(sql).stream().anyMatch(each -> Boolean.FALSE.equals(settingOf(each)));
+  }
+
   /**
    * Tokenizes a script and splits it into statements at every semicolon. A CREATE TRIGGER is
    * wrongly split at the semicolons in its body. That is harmless, because callers look only for

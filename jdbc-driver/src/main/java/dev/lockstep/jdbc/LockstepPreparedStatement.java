@@ -175,9 +175,10 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   }
 
   private StatementCall call() throws SQLException {
+    // Discard the cached parameter and column types before and after use, because the schema may
+    // change between executions.
+    description = null;
     Object[] row = row();
-    // Discard the cached parameter and column types, because the schema may change before they are
-    // needed again.
     description = null;
     return row.length == 0
         ? new StatementCall(sql)

@@ -99,6 +99,16 @@ final class LargeBatchIT {
     assertThat(cluster.applied()).hasSize(1 + 2 * 65_536);
   }
 
+  @Test
+  void conflictDoesNotBreakABatchIntoParts() throws SQLException {
+    cluster.next(Execute.class, Reaction.fail(FailureKind.TRANSACTION_LOST, "40001"));
+
+    BatchUpdateException e = runWithBadEnd(70_000);
+
+    assertThat(e.getSQLState()).isNotEqualTo("40001");
+    assertThat(cluster.applied()).containsExactly("INSERT 0");
+  }
+
   private static void assertPartIsStored(BatchUpdateException e) {
     assertThat(e.getMessage())
         .startsWith("the first 65536 of 70000 entries are stored, the others are not");

@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
  * report that the transaction was rolled back.
  */
 final class DescribeStatement extends Operation {
-  /**
-   * Finds SQL that may change a table or view. A false match only resumes the transaction early.
-   */
+  /** Finds SQL that may change a table or view. */
   private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(CREATE|ALTER|DROP|RENAME)\\b");
 
   private final ClientState state;
@@ -38,6 +36,7 @@ final class DescribeStatement extends Operation {
     return transaction != null
         && !transaction.isEnded()
         && !transaction.isReadOnly()
+        && !transaction.hasOnlyRead()
         && !transaction.livesAt(link)
         && transaction.hasExecuted(DEFINITION);
   }

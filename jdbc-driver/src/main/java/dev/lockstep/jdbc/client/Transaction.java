@@ -52,6 +52,9 @@ final class Transaction {
   /** The connection to the node that runs this transaction, or null. May be closed. */
   private Link link;
 
+  /** The connection on which this transaction keeps its locks until it is resumed, or null. */
+  private Link left;
+
   /**
    * The error that caused this transaction to be rolled back, or null. After such an error the
    * application must still call rollback or commit.
@@ -126,6 +129,7 @@ final class Transaction {
    */
   void leaveForeignKeys() {
     foreignKeys = false;
+    left = link;
     leave();
   }
 
@@ -232,6 +236,11 @@ final class Transaction {
     return link != null && link.isOpen() ? link : null;
   }
 
+  /** Returns the open connection to which a rollback must be sent, or null if there is none. */
+  Link linkForRollback() {
+    return left != null && left.isOpen() ? left : link();
+  }
+
   long number() {
     return number;
   }
@@ -245,6 +254,7 @@ final class Transaction {
   /** Records that this transaction is now running on the given node connection. */
   void livesAtNow(Link answering) {
     link = answering;
+    left = null;
   }
 
   /** Forgets which node runs this transaction. That node will roll back any work it still has. */

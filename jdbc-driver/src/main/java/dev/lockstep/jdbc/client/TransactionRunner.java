@@ -150,7 +150,7 @@ final class TransactionRunner {
   void fail(SQLException reason) throws SQLException {
     Transaction transaction = state.transaction;
     if (transaction != null) {
-      Link link = transaction.link();
+      Link link = transaction.linkForRollback();
       transaction.endedBy(reason);
       rollback(transaction, link);
     }
@@ -158,7 +158,7 @@ final class TransactionRunner {
 
   /** Rolls the transaction back on the node that runs it, if any. */
   void rollback(Transaction transaction) throws SQLException {
-    rollback(transaction, transaction.link());
+    rollback(transaction, transaction.linkForRollback());
   }
 
   /**

@@ -94,10 +94,8 @@ final class TransactionStep extends Operation {
   void failed(Link link, NodeFailure reason) throws SQLException {
     SQLException error = reason.toSqlException();
     if (reason.isTransactionLost()) {
-      if (reason.isConflict()) {
+      if (reason.isConflict() || (transaction.isEmpty() && !transaction.isSuccessor())) {
         transaction.lostTo(error);
-      } else if (transaction.isEmpty() && !transaction.isSuccessor()) {
-        state.end(transaction);
       } else {
         transaction.endedBy(error);
       }

@@ -58,6 +58,7 @@ public enum DriverSqlState {
   /** The transaction was rolled back, and the application has not ended it yet. */
   TRANSACTION_ABORTED("25P02"),
   INVALID_AUTHORIZATION("28000"),
+  INVALID_TRANSACTION_TERMINATION("2D000"),
   INVALID_SAVEPOINT("3B001"),
   TRANSACTION_LOST("40001"),
   /** A JDBC escape is malformed. */

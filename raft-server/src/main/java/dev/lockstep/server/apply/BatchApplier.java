@@ -72,7 +72,6 @@ final class BatchApplier {
   private long lastChangeIndex;
   private Users users;
   private DatabaseSettings settings;
-  private int standardDigest;
   private boolean hasFeeds;
   private MemberList members;
   private int format;
@@ -114,17 +113,12 @@ final class BatchApplier {
     this.schemaVersion = connection.writer().schemaVersion();
     this.hasFeeds = !connection.feeds().feeds().isEmpty();
     this.users = connection.cluster().readUsers();
-    readSettings();
+    this.settings = DatabaseSettings.read(connection.writer().connection());
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     this.feedProgress = feedProgress;
     feedProgress.redefined(state.index(), connection.feeds().endPositions());
     sessions.load(connection);
-  }
-
-  private void readSettings() throws SQLException {
-    settings = DatabaseSettings.read(connection.writer().connection());
-    standardDigest = settings.standardMode() ? connection.schemaDigest() : 0;
   }
 
   /**
@@ -168,8 +162,7 @@ final class BatchApplier {
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
-        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
-        standardDigest);
+        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0);
   }
 
   /** Users and rights as of the last commit. */
@@ -297,7 +290,7 @@ final class BatchApplier {
       schemaVersion = connection.writer().schemaVersion();
       // Reload users and privileges too, because GRANT and similar statements count as DDL.
       users = connection.cluster().readUsers();
-      readSettings();
+      settings = DatabaseSettings.read(connection.writer().connection());
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       hasFeeds = !connection.feeds().feeds().isEmpty();

@@ -18,7 +18,6 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.mode.SqlMode;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,9 +38,6 @@ final class SnapshotReader implements AutoCloseable {
   private StatementRunner statements;
   private int schemaVersion;
   private long index;
-
-  /** The cached result of {@link #schemaDigest}, or 0. */
-  private int schemaDigest;
 
   /** When this connection was returned to the pool. Guarded by the pool's lock. */
   long unusedSinceNanos;
@@ -96,7 +92,6 @@ final class SnapshotReader implements AutoCloseable {
       // Create a new runner, because the old one has cached result columns for the previous schema.
       statements = new StatementRunner(reader, new Unchanging());
       schemaVersion = version;
-      schemaDigest = 0;
     }
     index = Stepping.queryLong(reader.prepare("SELECT applied_index FROM sqlite_lockstep_state"));
   }
@@ -104,13 +99,6 @@ final class SnapshotReader implements AutoCloseable {
   /** Returns the index of the last log entry that this connection's snapshot includes. */
   long index() {
     return index;
-  }
-
-  int schemaDigest() throws SQLException {
-    if (schemaDigest == 0) {
-      schemaDigest = SqlMode.schemaDigest(reader.connection());
-    }
-    return schemaDigest;
   }
 
   /**
