@@ -91,8 +91,10 @@ final class ApplyLoop {
       commands.stream().filter(c -> skipped.contains(c.index())).forEach(PendingCommand::skip);
     }
     while (!commands.isEmpty() && health.distrust() == null) {
-      // After running out of memory, apply one command at a time.
-      int count = shortage.noMemory().isPresent() ? 1 : commands.size();
+      // After a shortage, apply one command at a time. That needs less memory, and an exhausted
+      // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
+      int count =
+          shortage.noMemory().isPresent() || shortage.diskFull().isPresent() ? 1 : commands.size();
       Throwable missing = null;
       try {
         writer.apply(commands.subList(0, count));

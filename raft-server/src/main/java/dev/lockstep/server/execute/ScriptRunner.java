@@ -331,7 +331,7 @@ public final class ScriptRunner {
       return new CommandResult.Executed(results);
     } catch (SQLException e) {
       script.setValues(before);
-      Failed failed = failed(e, run);
+      Failed failed = failed(e, list, run);
       undo(failed, savepoint, run);
       return failed;
     } catch (StatementRefused e) {
@@ -342,7 +342,7 @@ public final class ScriptRunner {
     } catch (RowidCheckNeeded doubt) {
       script.setValues(before);
       if (!isUndone(savepoint, run)) {
-        throw new TransactionAbortedException(failed(doubt.failure(), run));
+        throw new TransactionAbortedException(failed(doubt.failure(), list, run));
       }
       throw doubt;
     } finally {
@@ -501,7 +501,8 @@ public final class ScriptRunner {
     }
   }
 
-  private Failed failed(SQLException e, StatementRunner.Run run) throws Interrupted, SQLException {
+  private Failed failed(SQLException e, List<StatementCommand> list, StatementRunner.Run run)
+      throws Interrupted, SQLException {
     SqlFailure failure =
         connection.hasAgreedOn(ValueFunctions.FORMAT)
             ? SqlErrors.classify(e)
@@ -512,7 +513,7 @@ public final class ScriptRunner {
       case DISK_FULL -> {
         // SQLite also reports "disk full" when an AUTOINCREMENT table has run out of rowids. That
         // case is an ordinary statement error, identical on every node.
-        if (room.isLow() || !connection.schema().isSequenceUsedUp()) {
+        if (room.isLow() || !ExhaustedCounter.isPossible(connection.writer().connection(), list)) {
           throw e;
         }
         int vendorCode = failure.error().vendorCode();

@@ -101,26 +101,6 @@ public final class StoredSchema {
     }
   }
 
-  /**
-   * Whether any table's AUTOINCREMENT counter has reached the maximum rowid, {@code
-   * Long.MAX_VALUE}.
-   */
-  public boolean isSequenceUsedUp() throws SQLException {
-    try (Statement statement = writer.connection().createStatement()) {
-      try (ResultSet table =
-          statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")) {
-        if (!table.next()) {
-          return false;
-        }
-      }
-      try (ResultSet row =
-          statement.executeQuery(
-              "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) = " + Long.MAX_VALUE)) {
-        return row.next();
-      }
-    }
-  }
-
   private boolean schemaHas(String condition) throws SQLException {
     try (Statement statement = writer.connection().createStatement();
         ResultSet row =

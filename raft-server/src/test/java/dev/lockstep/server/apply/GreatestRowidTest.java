@@ -456,4 +456,31 @@ final class GreatestRowidTest {
 
     assertRefused("child", apply(statement(update, Long.MAX_VALUE)));
   }
+
+  @Test
+  void counterThatAnIgnoredRowHasExhaustedIsNoFullDisk() {
+    run("CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT, k UNIQUE)");
+    run("INSERT INTO counted(k) VALUES (1)");
+    String ignored = "INSERT OR IGNORE INTO counted VALUES (" + GREATEST + ", 1)";
+    String next = "INSERT INTO counted(k) VALUES (2)";
+
+    assertExhausted(apply(statement(ignored + ", (NULL, 2)")));
+    assertExhausted(apply(statement(ignored), statement(next)));
+    assertExhausted(
+        apply(
+            batch(
+                "INSERT OR IGNORE INTO counted VALUES (?, ?)",
+                row(Long.MAX_VALUE, 1L),
+                row(null, 2L))));
+
+    Command first = execute(++sequence, ignored);
+    Command second = execute(++sequence, next);
+    one.applyOne(first);
+    assertExhausted(one.applyOne(second));
+    assertExhausted(other.apply(first, second).get(1));
+  }
+
+  private static void assertExhausted(CommandResult result) {
+    assertThat(((Failed) result).sqlState()).isEqualTo("2200H");
+  }
 }

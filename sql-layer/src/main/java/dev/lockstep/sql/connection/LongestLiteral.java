@@ -12,6 +12,8 @@ import java.util.List;
  */
 final class LongestLiteral {
   private static final int BYTES_OF_A_CHAR = 3;
+  private static final String INTEGRITY = "integrity_check";
+  private static final String QUICK = "quick_check";
 
   private final ReusableStatement longestDefinition;
 
@@ -41,8 +43,22 @@ final class LongestLiteral {
     }
     long bytes = Math.max(wantedBytes, knownBytes);
     for (String query : queries) {
+      if (isIntegrityCheck(query)) {
+        return Connections.VALUE_BYTES_MAX;
+      }
       bytes = Math.max(bytes, (long) BYTES_OF_A_CHAR * query.length());
     }
     return (int) Math.min(bytes, Connections.VALUE_BYTES_MAX);
+  }
+
+  /** FTS4 hides an oversized value from an integrity check, which then reports a damaged index. */
+  private static boolean isIntegrityCheck(String query) {
+    for (int at = query.indexOf('_'); at >= 0; at = query.indexOf('_', at + 1)) {
+      if (query.regionMatches(true, at - "integrity".length(), INTEGRITY, 0, INTEGRITY.length())
+          || query.regionMatches(true, at - "quick".length(), QUICK, 0, QUICK.length())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

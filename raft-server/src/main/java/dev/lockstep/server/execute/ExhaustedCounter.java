@@ -1,0 +1,57 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.server.command.StatementCommand;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells an exhausted AUTOINCREMENT counter from a full disk, which SQLite reports alike. The
+ * failure undoes what the statements did to the counter, and even an ignored row advances it. So a
+ * key near the maximum counts as evidence, whether it is stored or given.
+ */
+final class ExhaustedCounter {
+  /** Seven billion keys from the maximum, which no command uses up. */
+  private static final long NEAR_MAXIMUM = 9_223_372_030_000_000_000L;
+
+  /** Finds a literal from about {@link #NEAR_MAXIMUM} on. */
+  private static final Pattern LITERAL =
+      Pattern.compile("(?i)922337203\\d{10}|0x7f{7}\\p{XDigit}{8}");
+
+  private ExhaustedCounter() {}
+
+  /** Whether the statements may have exhausted a counter. Call after SQLITE_FULL. */
+  static boolean isPossible(Connection connection, List<StatementCommand> statements)
+      throws SQLException {
+    return hasRow(connection, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")
+        && (hasRow(
+                connection,
+                "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) >= " + NEAR_MAXIMUM)
+            || statements.stream()
+                .filter(ExhaustedCounter::inserts)
+                .anyMatch(ExhaustedCounter::givesKeyNearMaximum));
+  }
+
+  private static boolean inserts(StatementCommand statement) {
+    return statement.kind() == StatementCommand.Kind.CHANGE
+        && StatementRunner.mayInsert(statement.call().sql());
+  }
+
+  private static boolean givesKeyNearMaximum(StatementCommand statement) {
+    return LITERAL.matcher(statement.call().sql()).find()
+        || statement.call().parameterRows().stream()
+            .flatMap(Arrays::stream)
+            .anyMatch(value -> LITERAL.matcher(String.valueOf(value)).find());
+  }
+
+  private static boolean hasRow(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      return rows.next();
+    }
+  }
+}
