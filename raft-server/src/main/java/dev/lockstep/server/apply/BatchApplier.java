@@ -162,7 +162,8 @@ final class BatchApplier {
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
-        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0);
+        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
+        settings.standardMode());
   }
 
   /** Users and rights as of the last commit. */
@@ -296,6 +297,9 @@ final class BatchApplier {
       hasFeeds = !connection.feeds().feeds().isEmpty();
       fullTextWrites.schemaChanged();
       applier.readSchema();
+    } else if (hasFullTextTables()) {
+      // FTS3 creates one of its tables at its first merge command.
+      schemaVersion = connection.writer().schemaVersion();
     }
     return true;
   }

@@ -8,10 +8,6 @@ import dev.lockstep.server.command.Command;
  * @param version SQLite's schema version counter; not comparable between nodes
  * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
  *     cluster still uses a log format without that hash
- * @param standardDigest the digest of tables, views and triggers in the standard mode; otherwise 0
+ * @param isStandard whether the database is in the standard SQL mode
  */
-public record SchemaStamp(int version, int triggerDigest, int standardDigest) {
-  public boolean isStandard() {
-    return standardDigest != 0;
-  }
-}
+public record SchemaStamp(int version, int triggerDigest, boolean isStandard) {}

@@ -69,7 +69,7 @@ final class StepRunner {
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction provisional = transaction.provisional();
-    long index = database.replica().appliedIndex();
+
     Plan plan;
     try {
       plan = planner.plan(execute, provisional);
@@ -81,7 +81,7 @@ final class StepRunner {
       StepResult refusal = refusal(e, provisional);
       if (refusal != null) {
         return refusal.seen() == null
-            ? answer(index, refusal.result())
+            ? answer(provisional.seenIndex(), refusal.result())
             : new ServerMessage.Stepped(transaction.receipt(refusal.seen(), 0), null, e.failure());
       }
       if (e.probe() == null) {
@@ -93,7 +93,8 @@ final class StepRunner {
     }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
-      return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
+      return new ServerMessage.Executed(
+          provisional.seenIndex(), false, List.of(StatementResult.ofCounts(0)));
     }
     if (plan.joinsSystemTables()) {
       refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
@@ -110,7 +111,8 @@ final class StepRunner {
           "nextval() is available when all members run a version that has it");
     }
     if (plan.isOfTheNode()) {
-      return answer(index, provisional.statements().ask(commands));
+      CommandResult asked = provisional.statements().ask(commands);
+      return answer(provisional.seenIndex(), asked);
     }
     provisional.allow(execute.timeoutMillis());
     if (plan.rowLock() == null) {
@@ -122,6 +124,7 @@ final class StepRunner {
             : null;
     RowChoice choice = new RowChoice(List.of());
     StepResult result = run(plan, commands, keyed, choice, provisional);
+    long index = provisional.seenIndex();
     if (result.result() == ActiveTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }

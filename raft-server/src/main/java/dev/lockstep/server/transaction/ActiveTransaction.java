@@ -89,9 +89,7 @@ public final class ActiveTransaction {
     this.limits = limits;
     this.startIndex = context.replica.appliedIndex();
     this.state = new TransactionState(context.nanoTime, () -> release(host));
-    this.steps =
-        new ExecutedSteps(
-            limits, new Translations(context.analyzer), bytes -> host.reserveMemory(id, bytes));
+    this.steps = new ExecutedSteps(limits, bytes -> host.reserveMemory(id, bytes));
     this.locks = new TransactionLocks(context, id, start.mode());
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
     this.view = new ReadView(context, start, state, steps, locks);
@@ -172,6 +170,8 @@ public final class ActiveTransaction {
   public void waited(LockRequest.Outcome outcome)
       throws TransactionLostException, RowLockedException {
     state.check();
+    // The request is planned again after the wait.
+    steps.translations.forgetPlanned();
     locks.owner().setBusy();
     if (outcome == LockRequest.Outcome.ASK_AGAIN) {
       throw new RowLockedException(true);
@@ -292,6 +292,14 @@ public final class ActiveTransaction {
    */
   public boolean isLong() {
     return session.isLong();
+  }
+
+  /**
+   * Returns a log index at or after every state that the transaction has read. A snapshot can show
+   * an entry before the replica reports it as applied.
+   */
+  public long seenIndex() {
+    return Math.max(context.replica.appliedIndex(), steps.validAt());
   }
 
   /** Whether the transaction has run a DDL statement. */

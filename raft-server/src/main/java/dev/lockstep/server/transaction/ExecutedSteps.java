@@ -50,7 +50,7 @@ final class ExecutedSteps {
   private static final int CONFLICTS_MAX = 1_024;
 
   final TransactionLimits limits;
-  final Translations translations;
+  final Translations translations = new Translations();
   private final LongPredicate reserveMemory;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
@@ -81,8 +81,8 @@ final class ExecutedSteps {
    * @param reserveMemory tries to set the transaction's memory reservation to the given number of
    *     bytes
    */
-  ExecutedSteps(TransactionLimits limits, Translations translations, LongPredicate reserveMemory) {
-    this.translations = translations;
+  ExecutedSteps(TransactionLimits limits, LongPredicate reserveMemory) {
+
     this.limits = limits;
     this.reserveMemory = reserveMemory;
   }
@@ -391,7 +391,7 @@ final class ExecutedSteps {
 
   /** Discards the recorded requests to free their memory. */
   void drop() {
-    translations.drop();
+
     steps = new ArrayList<>();
   }
 

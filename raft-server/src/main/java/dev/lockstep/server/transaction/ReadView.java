@@ -108,7 +108,7 @@ final class ReadView {
     return work(
         () -> {
           List<KeyRange> found = lockAndRefresh(step, reads);
-          if (found != null && steps.translations.allFit(snapshot)) {
+          if (found != null && fitsSnapshot()) {
             return runOnSnapshot(step, found);
           }
           if (found != null && frozen) {
@@ -123,11 +123,16 @@ final class ReadView {
       throws TransactionLostException, E, Interrupted {
     return this.<T, E>work(
         () -> {
-          if (snapshot == null && !move()) {
+          if ((snapshot == null && !move()) || !fitsSnapshot()) {
             throw state.lose(locks.conflict());
           }
           return query.run(snapshot.connection());
         });
+  }
+
+  /** Whether the snapshot has the column types for which all queries were translated. */
+  private boolean fitsSnapshot() throws SQLException {
+    return steps.translations.allFit(snapshot.connection().connection(), snapshot.schemaVersion());
   }
 
   /**
@@ -248,7 +253,10 @@ final class ReadView {
             RowSink.NOWHERE,
             room);
     rerunNanos += ProcessorTime.coarseNanos() - began;
-    boolean same = now.seen().equals(step.step.seen()) && steps.translations.recordedFit(reader);
+    boolean same =
+        now.seen().equals(step.step.seen())
+            && steps.translations.recordedFit(
+                reader.connection().connection(), reader.schemaVersion());
     if (!same && steps.onlyPlainReads()) {
       locks.profile().requireSnapshot();
     }

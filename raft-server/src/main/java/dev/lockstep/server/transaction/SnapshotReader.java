@@ -101,6 +101,10 @@ final class SnapshotReader implements AutoCloseable {
     return index;
   }
 
+  int schemaVersion() {
+    return schemaVersion;
+  }
+
   /**
    * Runs the queries of one client request on the snapshot.
    *

@@ -43,7 +43,7 @@ public final class TransactionSchema {
     }
     List<Analysis> analyses = analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
     // Further texts follow DDL, whose digest of the schema covers them.
-    translations.plan(texts.get(0), analyses.get(0));
+    translations.plan(analyses.get(0));
     return analyses;
   }
 

@@ -363,7 +363,7 @@ final class WriterSession {
       restart();
     }
     if (schema.isStandard() != access.schema().isStandard()
-        || !steps.translations.allFit(writer(), access.schema())) {
+        || !steps.translations.allFit(writer().connection(), access.schema().version())) {
       // Some statements were translated for another SQL mode, or for other column types.
       throw state.lose(locks.conflict());
     }

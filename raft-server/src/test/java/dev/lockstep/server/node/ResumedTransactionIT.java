@@ -139,6 +139,29 @@ final class ResumedTransactionIT {
     assertThat(((Failure) step("SELECT 1")).kind()).isEqualTo(FailureKind.NOT_LEADER);
   }
 
+  /** The client takes the index to other nodes, so that its later reads do not go back in time. */
+  @Test
+  void indexOfAStepCoversTheRowsThatItShows() throws IOException {
+    for (int i = 1; i <= 300; i++) {
+      String name = "version " + i;
+      first.send(
+          i,
+          first
+              .call("UPDATE item SET name = ? WHERE id = 1", name)
+              .sequence(first.sequence() + i)
+              .build());
+      // A new text must be analyzed, which gives the write time to be applied.
+      Stepped read =
+          (Stepped) second.inTransaction(i, "SELECT name AS n" + i + " FROM item WHERE id = 1");
+      ServerMessage.Executed written = (ServerMessage.Executed) first.answerTo(i);
+      second.commit(i);
+
+      if (ProtocolClient.rowsOf(read.executed()).get(0).contains(name)) {
+        assertThat(read.executed().appliedIndex()).isGreaterThanOrEqualTo(written.appliedIndex());
+      }
+    }
+  }
+
   private static void isLost(ServerMessage answer) {
     isFailure(answer, FailureKind.TRANSACTION_LOST, "40001");
   }

@@ -115,9 +115,15 @@ final class ModeCompiler {
   }
 
   private boolean reliesOnSchema(AnalyzedStatement statement) {
-    return standard
-        ? statement.kind() == StatementKind.DML || statement.kind() == StatementKind.DDL
-        : DatabaseSettings.isSwitch(statement.sql());
+    if (!standard) {
+      return DatabaseSettings.isSwitch(statement.sql());
+    }
+    return switch (statement.kind()) {
+      case DML, DDL -> true;
+      // After these, as after DDL, only the digest guards the queries of a transaction.
+      case PRAGMA_WRITE, MAINTENANCE, ACCESS -> true;
+      default -> false;
+    };
   }
 
   /**
@@ -216,7 +222,10 @@ final class ModeCompiler {
             rewritten.parameters(),
             rewritten.checks(),
             rewritten.warnings(),
-            List.of()),
+            List.of(),
+            original.kind() == StatementKind.QUERY
+                ? rewriter.assumptions().of(StatementShape.of(original.sql()), rewritten.tables())
+                : List.of()),
         columns);
   }
 
@@ -265,7 +274,12 @@ final class ModeCompiler {
         ? compiled
         : compiled.withMode(
             new ModeEffects(
-                null, List.of(), List.of(), Stream.ofNullable(warning).toList(), pending),
+                null,
+                List.of(),
+                List.of(),
+                Stream.ofNullable(warning).toList(),
+                pending,
+                List.of()),
             compiled.columns());
   }
 

@@ -41,6 +41,10 @@ public final class SqlMode {
           "CREATE TABLE " + TABLE + " (problem)",
           "PRAGMA writable_schema = OFF");
 
+  /** Matches the table that FTS3 creates at its first merge command, without any DDL. */
+  private static final String IS_FTS_STATISTICS =
+      "sql GLOB 'CREATE TABLE ''*_stat''(id INTEGER PRIMARY KEY, value BLOB)'";
+
   private SqlMode() {}
 
   /**
@@ -89,7 +93,8 @@ public final class SqlMode {
             statement.executeQuery(
                 "SELECT sql FROM sqlite_schema WHERE (name NOT GLOB 'sqlite_*' OR name = '"
                     + TABLE
-                    + "')"
+                    + "') AND NOT "
+                    + IS_FTS_STATISTICS
                     + (isStandard(connection) ? " AND type <> 'index'" : "")
                     + " ORDER BY type, name")) {
       while (rows.next()) {

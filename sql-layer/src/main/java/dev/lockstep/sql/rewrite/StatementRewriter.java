@@ -30,6 +30,10 @@ public final class StatementRewriter {
     this.schema = new SchemaTypes(catalog);
   }
 
+  public TypeAssumptions assumptions() {
+    return new TypeAssumptions(schema);
+  }
+
   /**
    * Rewrites a query, a DML statement, or CREATE VIEW, TRIGGER or INDEX. Other statements are
    * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's

@@ -13,18 +13,22 @@ import java.util.List;
  * @param checks the conditions that bound values must satisfy
  * @param warnings messages for the client, at every execution
  * @param oneTimeWarnings messages that only the first client receives
+ * @param assumed the column types on which a rewritten query relies
  */
 public record ModeEffects(
     String originalSql,
     List<ParameterCoercion> parameters,
     List<ParameterCheck> checks,
     List<String> warnings,
-    List<OneTimeWarning> oneTimeWarnings) {
-  static final ModeEffects NONE = new ModeEffects(null, List.of(), List.of(), List.of(), List.of());
+    List<OneTimeWarning> oneTimeWarnings,
+    List<AssumedType> assumed) {
+  static final ModeEffects NONE =
+      new ModeEffects(null, List.of(), List.of(), List.of(), List.of(), List.of());
 
   public ModeEffects {
     parameters = List.copyOf(parameters);
     checks = List.copyOf(checks);
+    assumed = List.copyOf(assumed);
     warnings = List.copyOf(warnings);
     oneTimeWarnings = List.copyOf(oneTimeWarnings);
   }

@@ -100,4 +100,51 @@ final class ChangedTypeIT {
 
     TypedSession.assertFails("40001", transaction.connection()::commit);
   }
+
+  @Test
+  void queryAfterOwnAnalyzeIsGuardedToo() throws SQLException {
+    transaction.run("ANALYZE log");
+    transaction.run("SELECT sum(v) FROM t");
+    other.run(WIDEN + "; UPDATE t SET v = 1.234");
+
+    transaction.assertRefused("40001", "SELECT sum(v) FROM t");
+  }
+
+  @Test
+  void joinWithASystemTableIsNotReadWithNewTypes() throws SQLException {
+    String join = "SELECT v + v FROM t, lockstep.transactions LIMIT 1";
+    assertThat(transaction.run(join)).containsExactly("2.46");
+    other.run(NARROW);
+
+    transaction.assertRefused("40001", join);
+  }
+
+  @Test
+  void oldSnapshotIsNotLabelledWithNewTypes() throws SQLException {
+    other.run("ALTER TABLE t ADD made TIMESTAMP DEFAULT '2020-01-02 03:04:05'");
+    transaction.run("SELECT max(made) FROM t");
+    other.run("ALTER TABLE t ALTER COLUMN made TYPE DATE");
+
+    transaction.assertRefused("40001", "SELECT max(made) FROM t");
+  }
+
+  @Test
+  void newNotNullAbortsNothing() throws SQLException {
+    transaction.run("SELECT id FROM t ORDER BY v");
+    other.run("ALTER TABLE t ALTER COLUMN v SET NOT NULL");
+
+    transaction.run("INSERT INTO log VALUES (1)");
+    transaction.connection().commit();
+    assertThat(other.run("SELECT count(*) FROM log")).containsExactly("1");
+  }
+
+  @Test
+  void tableThatFts3CreatesByItselfOutdatesNothing() throws SQLException {
+    other.run("CREATE VIRTUAL TABLE words USING fts3(a)");
+    other.run("INSERT INTO words(words) VALUES ('merge=10,2')");
+
+    other.run("INSERT INTO log VALUES (2)");
+
+    assertThat(other.run("SELECT count(*) FROM log")).containsExactly("1");
+  }
 }
