@@ -30,6 +30,9 @@ final class ShadowTablesTest {
               "UPDATE \"F_Content\" SET c0 = 1",
               "INSERT INTO t VALUES (1)",
               "DROP TABLE r_rowid",
+              "DROP TABLE 'r_rowid'",
+              "ALTER TABLE main.'f_data' RENAME TO x",
+              "CREATE INDEX i ON 'f_idx'(segid)",
               "ALTER TABLE f_config ADD COLUMN x",
               "CREATE UNIQUE INDEX i ON f_idx(segid)",
               "CREATE TRIGGER h AFTER INSERT ON f_docsize BEGIN SELECT 1; END"

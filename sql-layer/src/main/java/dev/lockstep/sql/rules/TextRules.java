@@ -66,7 +66,8 @@ public final class TextRules {
 
   private static void checkNames(StatementShape shape) throws StatementException {
     boolean definition = shape.kind() == StatementKind.DDL;
-    for (SqlToken token : shape.tokens()) {
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      SqlToken token = shape.tokens().get(i);
       if (token.type() == SqlToken.Type.WORD && shape.sql().startsWith("\ufeff", token.end())) {
         // SQLite would read one longer name where these rules see a keyword.
         throw Refusal.of(
@@ -89,7 +90,7 @@ public final class TextRules {
         if (definition && name.equals("pragma_optimize")) {
           throw optimize();
         }
-        if (definition && name.startsWith("sqlite_stat") && !string) {
+        if (definition && name.startsWith("sqlite_stat") && isName(shape, i)) {
           throw statistics();
         }
       }
@@ -179,11 +180,19 @@ public final class TextRules {
     if (shape.word(0).equals("CREATE") && !object.equals("INDEX") && !object.equals("TRIGGER")) {
       return;
     }
-    for (SqlToken token : shape.tokens()) {
-      if (token.isName() && names.contains(SqlNames.lower(token.unquoted(shape.sql())))) {
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (isName(shape, i) && names.contains(SqlNames.lower(shape.text(i)))) {
         throw shadow();
       }
     }
+  }
+
+  /** Whether a token of DDL is a name. SQLite also takes a string for the name of a table. */
+  private static boolean isName(StatementShape definition, int at) {
+    return definition.tokens().get(at).isName()
+        || (at > 0
+            && (definition.isSymbol(at - 1, '.')
+                || Set.of("TABLE", "EXISTS", "ON").contains(definition.word(at - 1))));
   }
 
   /**

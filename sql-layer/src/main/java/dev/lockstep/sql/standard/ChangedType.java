@@ -7,6 +7,7 @@ import dev.lockstep.sql.value.ColumnType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Translates {@code ALTER TABLE … ALTER [COLUMN] name [SET DATA] TYPE type [USING expression]}. */
 final class ChangedType {
@@ -55,7 +56,10 @@ final class ChangedType {
     boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());
     boolean checksTypes = schema.typing() != ColumnTyping.NONE;
     boolean onlyDeclares =
-        changed.equals(present.sql()) || (!checksTypes && wasRowid == isRowid && keepsValues(type));
+        changed.equals(present.sql())
+            || (!checksTypes
+                && Objects.equals(table.integerKey(), new TableElements(changed).integerKey())
+                && keepsValues(type));
     if (using.isEmpty() && onlyDeclares) {
       return present.checkedAndReplacedBy(changed, schema);
     }

@@ -195,8 +195,16 @@ public final class TableElements {
    * (sqlite.org/lang_createtable.html#rowid).
    */
   public String rowidAlias() {
+    return hasRowid() ? integerKey() : null;
+  }
+
+  /**
+   * Returns the INTEGER PRIMARY KEY column, or null. It decides how the table is stored even
+   * without a rowid, because SQLite then numbers the table's indexes differently.
+   */
+  String integerKey() {
     List<Clause> keys = clauses(Kind.PRIMARY_KEY);
-    if (!hasRowid() || keys.isEmpty() || keys.get(0).columns().size() != 1) {
+    if (keys.isEmpty() || keys.get(0).columns().size() != 1) {
       return null;
     }
     Column key =

@@ -210,6 +210,7 @@ final class StatementAnalyzerTest {
         "42501 | UPDATE sqlite_stat1 SET stat = ''",
         "42501 | DELETE FROM sqlite_stat1",
         "42501 | DROP TABLE sqlite_stat1",
+        "42501 | DROP TABLE IF EXISTS 'sqlite_stat1'",
         "42P17 | CREATE INDEX i ON t(date('now'))",
         "42P17 | CREATE TABLE n(a CHECK (a < datetime('NOW')))",
         "42P17 | CREATE TABLE n(a, b AS (strftime('%Y')))",

@@ -323,4 +323,15 @@ class OrdinaryMigrationsIT {
     }
     assertThat(sql.query("SELECT worker FROM job ORDER BY id")).isEqualTo("a, b, c");
   }
+
+  @Test
+  void widenedKeyOfATableWithoutRowidKeepsItsRows() throws Exception {
+    sql.run("CREATE TABLE w (a INTEGER PRIMARY KEY, b TEXT UNIQUE) WITHOUT ROWID");
+    sql.run("INSERT INTO w VALUES (1, 'x')");
+
+    sql.run("ALTER TABLE w ALTER a TYPE BIGINT");
+
+    assertThat(sql.query("SELECT a, b FROM w")).isEqualTo("1 x");
+    assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
+  }
 }
