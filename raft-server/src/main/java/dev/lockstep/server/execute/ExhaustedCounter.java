@@ -1,6 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,6 +23,10 @@ final class ExhaustedCounter {
   private static final Pattern LITERAL =
       Pattern.compile("(?i)922337203\\d{10}|0x7f{7}\\p{XDigit}{8}");
 
+  private static final String COUNTED_TABLES =
+      "SELECT name FROM sqlite_sequence JOIN pragma_table_list USING (name) WHERE schema = 'main'"
+          + " AND type = 'table' AND NOT wr";
+
   private ExhaustedCounter() {}
 
   /** Whether the statements may have exhausted a counter. Call after SQLITE_FULL. */
@@ -31,9 +36,25 @@ final class ExhaustedCounter {
         && (hasRow(
                 connection,
                 "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) >= " + NEAR_MAXIMUM)
+            || storesKeyNearMaximum(connection)
             || statements.stream()
                 .filter(ExhaustedCounter::inserts)
                 .anyMatch(ExhaustedCounter::givesKeyNearMaximum));
+  }
+
+  /** An UPDATE can store a key above its table's counter. */
+  private static boolean storesKeyNearMaximum(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet tables = statement.executeQuery(COUNTED_TABLES)) {
+      while (tables.next()) {
+        String table = SqlNames.quoted(tables.getString(1));
+        if (hasRow(
+            connection, "SELECT 1 FROM main." + table + " WHERE _rowid_ >= " + NEAR_MAXIMUM)) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   private static boolean inserts(StatementCommand statement) {
@@ -42,7 +63,7 @@ final class ExhaustedCounter {
   }
 
   private static boolean givesKeyNearMaximum(StatementCommand statement) {
-    return LITERAL.matcher(statement.call().sql()).find()
+    return LITERAL.matcher(statement.call().sql().replace("_", "")).find()
         || statement.call().parameterRows().stream()
             .flatMap(Arrays::stream)
             .anyMatch(value -> LITERAL.matcher(String.valueOf(value)).find());

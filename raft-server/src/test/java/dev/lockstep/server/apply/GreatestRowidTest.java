@@ -480,6 +480,15 @@ final class GreatestRowidTest {
     assertExhausted(other.apply(first, second).get(1));
   }
 
+  @Test
+  void counterThatAnUpdatedKeyHasExhaustedIsNoFullDisk() {
+    run("CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT, k UNIQUE)");
+    run("INSERT INTO counted(k) VALUES (1)");
+    run("UPDATE counted SET id = " + LAST_BUT_ONE);
+
+    assertExhausted(apply(statement("INSERT OR IGNORE INTO counted(k) VALUES (1), (2)")));
+  }
+
   private static void assertExhausted(CommandResult result) {
     assertThat(((Failed) result).sqlState()).isEqualTo("2200H");
   }

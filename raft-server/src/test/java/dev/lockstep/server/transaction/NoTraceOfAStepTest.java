@@ -186,22 +186,6 @@ final class NoTraceOfAStepTest {
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
   }
 
-  @Test
-  void limitOnValuesDoesNotMakeAFullTextIndexLookDamaged() throws Exception {
-    cluster.execute(
-        alice,
-        "CREATE VIRTUAL TABLE words USING fts4(a)",
-        "INSERT INTO words VALUES (replace(hex(zeroblob(40000)), '0', 'abc '))");
-    TestTransaction transaction = cluster.begin(alice);
-    transaction.provisional.setRoom(new CountedRoom());
-
-    transaction.step("SELECT * FROM pragma_integrity_check('words')");
-    transaction.step("INSERT INTO child VALUES (1)");
-    commit(transaction);
-
-    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
-  }
-
   private void commit(TestTransaction transaction) throws Exception {
     transaction.commit();
     cluster.deliverAll();

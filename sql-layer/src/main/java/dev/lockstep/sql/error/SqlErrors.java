@@ -248,8 +248,10 @@ public final class SqlErrors {
       // value has changed causes CORRUPT_INDEX. Real disk damage is still noticed, because this
       // node's digest then differs from the other nodes' digests.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
-      // SQLite reports this code when a statement writes an R*Tree table that it is also reading.
-      case SQLITE_LOCKED_VTAB -> SqlFailure.Kind.STATEMENT;
+      // SQLite reports these codes when a statement writes an R*Tree table while it reads that
+      // table,
+      // or while it drops another one.
+      case SQLITE_LOCKED_VTAB, SQLITE_LOCKED -> SqlFailure.Kind.STATEMENT;
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
       // SQLite reports this code when the disk has no room to grow the WAL index.
       case SQLITE_IOERR_SHMSIZE -> SqlFailure.Kind.DISK_FULL;
@@ -286,7 +288,7 @@ public final class SqlErrors {
       case SQLITE_CONSTRAINT_FOREIGNKEY -> SqlState.FOREIGN_KEY_VIOLATION.code();
       case SQLITE_CONSTRAINT_CHECK -> SqlState.CHECK_VIOLATION.code();
       case SQLITE_CONSTRAINT_DATATYPE -> SqlState.INVALID_CAST.code();
-      case SQLITE_LOCKED_VTAB -> SqlState.OBJECT_IN_USE.code();
+      case SQLITE_LOCKED_VTAB, SQLITE_LOCKED -> SqlState.OBJECT_IN_USE.code();
       case UNKNOWN_ERROR -> SqlState.INTERNAL_ERROR.code();
       default -> primarySqlState(code, message);
     };

@@ -23,8 +23,9 @@ final class ErrorFunction extends JavaFunction {
 
   @Override
   void call() throws SQLException {
-    String message = value_text(0);
-    boolean endless = message != null && message.length() > CHARACTERS_MAX;
+    // sqlite-jdbc reports a null message as a lack of memory, for which replicas would wait.
+    String message = String.valueOf(value_text(0));
+    boolean endless = message.length() > CHARACTERS_MAX;
     // Truncate, because SQLite and its driver copy the message several times.
     error(endless ? message.substring(0, CHARACTERS_MAX) : message);
   }

@@ -62,8 +62,9 @@ public final class FeedFunctions {
         new JavaFunction() {
           @Override
           void call() throws SQLException {
-            if (!context.defer(value_text(0))) {
-              error(value_text(0));
+            String message = String.valueOf(value_text(0));
+            if (!context.defer(message)) {
+              error(message);
             }
           }
         };
