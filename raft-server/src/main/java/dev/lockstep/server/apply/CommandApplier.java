@@ -272,10 +272,7 @@ final class CommandApplier {
       return result;
     }
     if (pending.command() instanceof ExecuteCommand execute && execute.operationsMax() > 0) {
-      // This is a long write, and the leader blocked the log while it tried the write out. Clients
-      // renew their named locks through the log, so they could not do so in that time. Renew the
-      // locks for them.
-      sessions.renewLockHolders(clockBefore, clock);
+      renewLocksAfterTrial(clock);
     }
     SessionValues values = result instanceof Failed ? session.values() : script.values();
     sessions.update(session.wrote(sequence, pending.index(), clock, toKeep(session), values));
@@ -298,11 +295,22 @@ final class CommandApplier {
     }
     inPlace.result().encode(encoded);
     if (pending.command() instanceof ExecuteCommand) {
-      sessions.renewLockHolders(clockBefore, clock);
+      renewLocksAfterTrial(clock);
     }
     sessions.update(
         session.wrote(sequence, pending.index(), clock, toKeep(session), inPlace.after()));
     return inPlace.result();
+  }
+
+  /**
+   * Renews the named locks after a write whose trial has kept the clients' renewals out of the log.
+   * In later formats, even quick writes have trials, which would keep a dead client's lock for
+   * ever. The leader proposes renewals there, and only after a long trial.
+   */
+  private void renewLocksAfterTrial(long clock) {
+    if (!connection.hasAgreedOn(OperationBudget.UNCOUNTED_FORMAT)) {
+      sessions.renewLockHolders(clockBefore, clock);
+    }
   }
 
   private static ScriptContext scriptOf(Command command, Session session) {

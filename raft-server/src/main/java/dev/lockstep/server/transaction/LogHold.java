@@ -37,6 +37,9 @@ public interface LogHold extends AutoCloseable {
    */
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
+  /** Call instead of {@link #setNumbersAside} to make other clients wait for sequence values. */
+  default void setNothingAside() {}
+
   /**
    * Announces the statements that the transaction is about to run; call before running them. They
    * may use a sequence from which {@link #setNumbersAside} has reserved values for other clients.

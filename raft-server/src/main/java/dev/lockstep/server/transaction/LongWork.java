@@ -56,6 +56,8 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
+  private boolean isAutocommit;
+
   /** The processor time that a transaction with priority is expected to take, otherwise 0. */
   private volatile long expectedNanos;
 
@@ -95,6 +97,11 @@ final class LongWork implements WriterLock.Interruptible {
   /** Whether a transaction whose replay takes this long should hold the log. */
   boolean deservesHold(long replayNanos) {
     return budget.isStarved() && Math.max(replayNanos, expectedNanos) > BlockingBudget.SHORT_NANOS;
+  }
+
+  /** An autocommit write advances sequences itself, and would skip all numbers set aside. */
+  void noteAutocommit() {
+    isAutocommit = true;
   }
 
   void noteMayHang() {
@@ -247,7 +254,11 @@ final class LongWork implements WriterLock.Interruptible {
       return;
     }
     try {
-      made.setNumbersAside(statements, wanted);
+      if (isAutocommit) {
+        made.setNothingAside();
+      } else {
+        made.setNumbersAside(statements, wanted);
+      }
     } catch (RuntimeException | Error e) {
       made.close();
       throw e;

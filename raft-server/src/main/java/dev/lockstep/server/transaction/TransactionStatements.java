@@ -276,6 +276,7 @@ public final class TransactionStatements {
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
     session.becomeLong();
+    longWork.noteAutocommit();
     try {
       committer.holdLog(write);
       NewStep step =

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -49,6 +50,13 @@ public final class SequenceAllocator {
    */
   private static final int ANY_TRIGGERS = 0;
 
+  /**
+   * Makes the client retry. Without a reservation, the transaction would show it a number that a
+   * rollback gives out again.
+   */
+  private static final Failure SCHEMA_CHANGED =
+      Failures.busy("the schema changed while numbers were reserved");
+
   private final ServedDatabase database;
   private final SequenceCache stock;
 
@@ -60,9 +68,9 @@ public final class SequenceAllocator {
   /**
    * The result of an attempt to allocate sequence values.
    *
-   * @param failure the Raft log's error if the proposal failed, otherwise null
+   * @param failure why the client must try again, otherwise null
    */
-  private record Outcome(List<NumberRange> ranges, LogFailure failure) {}
+  private record Outcome(List<NumberRange> ranges, Failure failure) {}
 
   /** Takes {@code count} values from the cache, or returns null. Does not block. */
   public NumberRange drawAtOnce(String sequence, long count) {
@@ -94,12 +102,15 @@ public final class SequenceAllocator {
     if (outcome.failure() == null) {
       return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
     }
+    throw new RefusedException(outcome.failure());
+  }
+
+  private Failure failureOf(LogFailure failure) {
     // If it is unknown whether the values were allocated, report "not leader", which makes the
     // client retry. A retry is safe: at worst the sequence has a gap.
-    throw new RefusedException(
-        outcome.failure().kind().outcomeUnknown()
-            ? Failures.notLeader(database.topology())
-            : Failures.of(outcome.failure(), database.topology()));
+    return failure.kind().outcomeUnknown()
+        ? Failures.notLeader(database.topology())
+        : Failures.of(failure, database.topology());
   }
 
   /**
@@ -110,9 +121,10 @@ public final class SequenceAllocator {
     try {
       Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
       StatementCost cost = analysis.statements().get(0).cost();
-      return analysis.schemaVersion() == schema.version()
-          && cost.loops() == StatementCost.Loops.NONE
-          && cost.pairwiseCalls() == null;
+      if (analysis.schemaVersion() != schema.version()) {
+        throw new RefusedException(SCHEMA_CHANGED);
+      }
+      return cost.loops() == StatementCost.Loops.NONE && cost.pairwiseCalls() == null;
     } catch (StatementException e) {
       return false;
     } catch (SQLException e) {
@@ -159,8 +171,14 @@ public final class SequenceAllocator {
         wanted.stream()
             .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
             .toList(),
-        result -> done.accept(new Outcome(rangesOf(wanted, result), null)),
-        failure -> done.accept(new Outcome(List.of(), failure)));
+        result ->
+            done.accept(
+                new Outcome(
+                    rangesOf(wanted, result),
+                    triggerDigest != ANY_TRIGGERS && result instanceof CommandResult.OverBudget
+                        ? SCHEMA_CHANGED
+                        : null)),
+        failure -> done.accept(new Outcome(List.of(), failureOf(failure))));
   }
 
   private static List<NumberRange> rangesOf(

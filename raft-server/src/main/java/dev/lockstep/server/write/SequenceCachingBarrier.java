@@ -163,10 +163,19 @@ final class SequenceCachingBarrier implements LogHold.Source {
                   .orElse(List.of());
         }
       } finally {
-        synchronized (hold) {
-          if (hasStock) {
-            stock.fill(term, ranges);
-          }
+        fill(ranges);
+      }
+    }
+
+    @Override
+    public void setNothingAside() {
+      fill(List.of());
+    }
+
+    private void fill(List<NumberRange> ranges) {
+      synchronized (hold) {
+        if (hasStock) {
+          stock.fill(term, ranges);
         }
       }
     }

@@ -174,6 +174,15 @@ final class NamedLockTest {
   }
 
   @Test
+  void triedWriteDoesNotProlongALockFromFormatThreeOn() {
+    test.applyOne(new RaiseFormat(DATABASE, 3));
+    lock(1_000, ANN);
+    test.applyOne(at(LEASE, BOB, ++sequence, false, "CREATE TABLE t(a)").tried(LEASE, 1));
+
+    assertAnswer(lock(1_001 + LEASE, BOB), 1);
+  }
+
+  @Test
   void anUnusedSessionKeepsALockThatNobodyWanted() {
     lock(1_000, ANN);
     assertAnswer(unlock(5_000 + LEASE, ANN), 1);

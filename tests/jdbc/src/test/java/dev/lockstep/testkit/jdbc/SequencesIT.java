@@ -629,4 +629,36 @@ final class SequencesIT {
     }
     assertThat(numbers(autocommit, "SELECT id FROM item ORDER BY name")).containsExactly(11L, 12L);
   }
+
+  @Test
+  void longAutocommitWriteSkipsNoNumbers() throws SQLException {
+    execute(
+        autocommit,
+        "WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 3) INSERT INTO"
+            + " item (name) SELECT i FROM n");
+
+    assertThat(numbers(autocommit, IDS)).containsExactly(10L, 11L, 12L);
+  }
+
+  @Test
+  void numberIsNotGivenTwiceBesideNewViews() throws Exception {
+    FutureTask<Void> views =
+        new FutureTask<>(
+            () -> {
+              for (int i = 0; i < 30; i++) {
+                execute(autocommit, "CREATE VIEW passing AS SELECT 1");
+                execute(autocommit, "DROP VIEW passing");
+              }
+              return null;
+            });
+    new Thread(views).start();
+    List<Long> given = new ArrayList<>();
+    do {
+      given.addAll(numbers(first, NEXT));
+      first.rollback();
+    } while (!views.isDone());
+    views.get();
+
+    assertThat(given).doesNotHaveDuplicates();
+  }
 }
