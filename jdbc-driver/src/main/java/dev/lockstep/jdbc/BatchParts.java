@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
-import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ParameterCodec;
@@ -11,7 +10,6 @@ import dev.lockstep.protocol.WireWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Splits a JDBC batch into as few parts as possible, before anything is sent. Each part is sent as
@@ -33,9 +31,6 @@ final class BatchParts {
    * rows.
    */
   private static final int CALL_BYTES = 16;
-
-  private static final Set<String> DEFINING_VERBS =
-      Set.of("CREATE", "ALTER", "DROP", "COMMENT", "TRUNCATE");
 
   private final int bytesMax;
   private final int entryBytesMax;
@@ -70,37 +65,6 @@ final class BatchParts {
     }
     cut.endPart();
     return cut;
-  }
-
-  /**
-   * Splits the batch further, so that a request ends after each entry that may be DDL. This is
-   * needed with {@code sqlMode=standard}, where the node rewrites SQL according to column types.
-   * For example, the node can rewrite an INSERT only after the preceding CREATE TABLE has run.
-   */
-  BatchParts splitAfterDefinitions() {
-    List<List<StatementCall>> unsplit = List.copyOf(parts);
-    parts.clear();
-    for (List<StatementCall> calls : unsplit) {
-      int begin = 0;
-      for (int end = 1; end <= calls.size(); end++) {
-        if (end == calls.size() || mayDefine(calls.get(end - 1).sql())) {
-          parts.add(calls.subList(begin, end));
-          begin = end;
-        }
-      }
-    }
-    return this;
-  }
-
-  private static boolean mayDefine(String sql) {
-    boolean first = true;
-    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
-      if (first && DEFINING_VERBS.contains(token.keyword())) {
-        return true;
-      }
-      first = token.is(";");
-    }
-    return false;
   }
 
   List<List<StatementCall>> all() {

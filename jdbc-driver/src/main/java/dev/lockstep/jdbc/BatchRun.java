@@ -72,8 +72,7 @@ final class BatchRun {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
     try {
       if (!calls.isEmpty()) {
-        BatchParts parts = BatchParts.of(calls, keys);
-        run(connection.isStandardMode() ? parts.splitAfterDefinitions() : parts);
+        run(BatchParts.of(calls, keys));
       }
       return counts;
     } catch (SQLException e) {

@@ -20,6 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Batches at and beyond the size of one request: a whole, or told truthfully. */
 final class LargeBatchIT {
@@ -106,6 +108,22 @@ final class LargeBatchIT {
     BatchUpdateException e = runWithBadEnd(70_000);
 
     assertThat(e.getSQLState()).isNotEqualTo("40001");
+    assertThat(cluster.applied()).containsExactly("INSERT 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COMMIT, 2D000", "PRAGMA foreign_keys = OFF, 0AL01"})
+  void controlIsRefusedEvenIfItIsAloneInItsRequest(String control, String sqlState)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (int i = 1; i <= Limits.STATEMENTS_MAX; i++) {
+        statement.addBatch("INSERT " + i);
+      }
+      statement.addBatch(control);
+
+      assertThat(catchThrowableOfType(SQLException.class, statement::executeBatch).getSQLState())
+          .isEqualTo(sqlState);
+    }
     assertThat(cluster.applied()).containsExactly("INSERT 0");
   }
 

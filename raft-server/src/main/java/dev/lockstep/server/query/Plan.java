@@ -135,24 +135,13 @@ public record Plan(
    * no analysis has such a hash. The hashes differ if the schema changed between analyses; the
    * first, and thus oldest, is returned.
    */
-  private static int schemaDigest(List<Analysis> analyses) throws RefusedException {
-    int digest = 0;
-    for (int i = 0; i < analyses.size(); i++) {
-      Analysis analysis = analyses.get(i);
-      digest = digest == 0 ? analysis.schemaDigest() : digest;
-      if (digest != 0
-          && i + 1 < analyses.size()
-          && analysis.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
-        // Reject DDL in the middle of a batch: the statements after it were translated for the old
-        // schema and could be wrong for the new one. The driver avoids this error by splitting such
-        // batches.
-        throw refused(
-            SqlState.NOT_SUPPORTED.code(),
-            "in the standard SQL mode a definition must end its batch",
-            i);
+  private static int schemaDigest(List<Analysis> analyses) {
+    for (Analysis analysis : analyses) {
+      if (analysis.schemaDigest() != 0) {
+        return analysis.schemaDigest();
       }
     }
-    return digest;
+    return 0;
   }
 
   private static int schemaVersion(List<Analysis> analyses) {

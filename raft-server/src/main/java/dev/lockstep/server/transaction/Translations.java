@@ -28,7 +28,9 @@ final class Translations {
   private int version = Analysis.NO_VERSION;
 
   void plan(Analysis analysis) {
-    planned.add(analysis);
+    if (analysis.schemaDigest() == 0) {
+      planned.add(analysis);
+    }
   }
 
   void forgetPlanned() {

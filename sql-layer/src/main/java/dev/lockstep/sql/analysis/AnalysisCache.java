@@ -42,6 +42,9 @@ final class AnalysisCache {
    */
   private static final int TERM_CHARACTERS = 64;
 
+  /** What is known about one column counts as this many characters. */
+  private static final int COLUMN_CHARACTERS = 128;
+
   private static final class Half {
     final ConcurrentHashMap<String, Analysis> answers = new ConcurrentHashMap<>();
     final ConcurrentHashMap<String, StatementRanges> ranges = new ConcurrentHashMap<>();
@@ -147,10 +150,18 @@ final class AnalysisCache {
     Halves present = halves.get();
     Half young = present.young;
     if (young.answers.put(text, analysis) == null
-        && (young.characters.addAndGet(text.length()) > CHARACTERS_MAX
+        && (young.characters.addAndGet(text.length() + columnWeight(analysis)) > CHARACTERS_MAX
             || young.answers.size() > ANSWERS_MAX)) {
       halves.compareAndSet(present, new Halves(new Half(), young));
     }
+  }
+
+  /** A short {@code SELECT *} can have hundreds of columns. */
+  private static long columnWeight(Analysis analysis) {
+    return COLUMN_CHARACTERS
+        * analysis.statements().stream()
+            .mapToLong(each -> each.columns().size() + each.mode().assumed().size())
+            .sum();
   }
 
   /** Returns the cached key ranges that a statement reads and writes, or null. */

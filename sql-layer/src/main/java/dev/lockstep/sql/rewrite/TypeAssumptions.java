@@ -38,11 +38,18 @@ public final class TypeAssumptions {
     }
     List<AssumedType> assumed = new ArrayList<>();
     for (String table : tables) {
-      for (Relation.Column column : schema.relation(table).columns()) {
-        if (usesAll || names.contains(SqlNames.lower(column.name()))) {
+      Relation relation = schema.relation(table);
+      for (Relation.Column column : relation.columns()) {
+        boolean named = names.contains(SqlNames.lower(column.name()));
+        if (usesAll || named) {
           assumed.add(
               new AssumedType(
-                  table, column.name(), column.type().toColumnType(), column.notNull()));
+                  table,
+                  column.name(),
+                  column.type(),
+                  column.notNull(),
+                  relation.primaryKey(),
+                  named));
         }
       }
     }
@@ -64,20 +71,28 @@ public final class TypeAssumptions {
       throws SQLException {
     SchemaTypes there = new SchemaTypes(new SqlCatalog(connection));
     for (AssumedType each : assumed) {
-      Relation.Column column = find(each, there);
-      if (column != null
-          && (!column.type().toColumnType().equals(each.type())
-              || (each.notNull() && !column.notNull()))) {
+      Relation relation = find(each, there);
+      if (relation != null && !holds(each, relation)) {
         return false;
       }
     }
     return true;
   }
 
-  /** Returns null for a missing column or a broken view, which SQLite reports by itself. */
-  private static Relation.Column find(AssumedType assumed, SchemaTypes there) throws SQLException {
+  private static boolean holds(AssumedType assumed, Relation relation) {
+    Relation.Column column = relation.column(assumed.column());
+    if (column == null) {
+      return !assumed.named();
+    }
+    return column.type().equals(assumed.type())
+        && (column.notNull() || !assumed.notNull())
+        && (assumed.primaryKey().isEmpty() || assumed.primaryKey().equals(relation.primaryKey()));
+  }
+
+  /** Returns null for a missing table or a broken view, which SQLite reports by itself. */
+  private static Relation find(AssumedType assumed, SchemaTypes there) throws SQLException {
     try {
-      return there.relation(assumed.table()).column(assumed.column());
+      return there.relation(assumed.table());
     } catch (StatementException missing) {
       return null;
     } catch (SQLException e) {

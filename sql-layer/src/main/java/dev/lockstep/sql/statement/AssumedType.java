@@ -1,11 +1,21 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.value.ColumnType;
+import java.util.List;
 
 /**
  * What the standard mode's translation of a query assumes about a column of a table or view.
  *
  * @param table the name in lower case
+ * @param type the rewriter's description of the type, including the collation; only for comparison
  * @param notNull whether the translation may rely on the absence of NULL
+ * @param primaryKey the table's key, on whose uniqueness the translation may rely
+ * @param named whether the query has the column's name, which without the column could mean another
+ *     one
  */
-public record AssumedType(String table, String column, ColumnType type, boolean notNull) {}
+public record AssumedType(
+    String table,
+    String column,
+    Record type,
+    boolean notNull,
+    List<String> primaryKey,
+    boolean named) {}

@@ -10,14 +10,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A call that the driver turns into several requests behaves like a single one. */
 final class SplitRequestsIT {
@@ -36,22 +33,6 @@ final class SplitRequestsIT {
   void stop() throws SQLException {
     clients.close();
     cluster.close();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"COMMIT, 2D000", "PRAGMA foreign_keys = OFF, 0AL01"})
-  void batchRefusesControlAfterADefinition(String control, String sqlState) throws SQLException {
-    clients.autocommit("ALTER DATABASE SET sql_mode = standard");
-    Connection connection = clients.begin();
-    Statement batch = connection.createStatement();
-    batch.addBatch("INSERT INTO t VALUES (2)");
-    batch.addBatch("CREATE TABLE u (v INT)");
-    batch.addBatch(control);
-
-    assertThatThrownBy(batch::executeBatch).hasFieldOrPropertyWithValue("SQLState", sqlState);
-
-    connection.commit();
-    assertThat(clients.autocommit("SELECT id FROM t")).containsExactly("1");
   }
 
   @Test

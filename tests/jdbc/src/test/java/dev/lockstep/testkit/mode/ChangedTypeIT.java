@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -146,5 +147,45 @@ final class ChangedTypeIT {
     other.run("INSERT INTO log VALUES (2)");
 
     assertThat(other.run("SELECT count(*) FROM log")).containsExactly("1");
+  }
+
+  @Test
+  void newCollationHidesNoChange() throws SQLException {
+    other.run("DROP TABLE t; CREATE TABLE t (s TEXT); INSERT INTO t VALUES ('Abc')");
+    transaction.run("SELECT count(*) FROM t WHERE s LIKE 'a%'");
+    other.run("DROP TABLE t; CREATE TABLE t (s TEXT COLLATE NOCASE); INSERT INTO t VALUES ('Abc')");
+
+    transaction.assertRefused("40001", "INSERT INTO log VALUES (1)");
+  }
+
+  @Test
+  void nameThatHasMovedToAnotherTableIsNotReadWithItsNewType() throws SQLException {
+    other.run("ALTER TABLE t ADD p DECIMAL(10,4) DEFAULT 1.2345; INSERT INTO log VALUES (1)");
+    transaction.run("SELECT p FROM t");
+    other.run("ALTER TABLE log ADD p DECIMAL(10,2); ALTER TABLE t DROP p");
+
+    transaction.assertRefused("40001", "SELECT sum(p * 100) FROM t, log");
+  }
+
+  @Test
+  void ownChangeOfATypeIsNoConflict() throws SQLException {
+    transaction.run(WIDEN + "; SELECT v FROM t");
+    other.run("ANALYZE log");
+
+    transaction.connection().commit();
+
+    assertThat(other.run("SELECT v FROM t")).containsExactly("1.2300");
+  }
+
+  @Test
+  void batchIsTranslatedForItsOwnDefinitions() throws SQLException {
+    try (Statement batch = other.connection().createStatement()) {
+      batch.addBatch("UPDATE t SET v = v / 7");
+      batch.addBatch(WIDEN);
+      batch.addBatch("UPDATE t SET v = v / 7");
+      batch.executeBatch();
+    }
+
+    assertThat(other.run("SELECT v FROM t")).containsExactly("0.0257");
   }
 }
