@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,8 +39,13 @@ final class ChangedDefault {
   }
 
   /** Returns the DEFAULT clause. SQLite requires parentheses around anything but a literal. */
-  private static String value(Words words, int begin) {
+  private static String value(Words words, int begin) throws InvalidStatementException {
     String value = words.text(begin, words.size());
+    Words enclosed = Words.of("(" + value + ")");
+    if (enclosed.close(0) != enclosed.size() - 1) {
+      throw new InvalidStatementException(
+          SqlState.SYNTAX_ERROR.code(), "the parentheses of the default do not match");
+    }
     boolean plain = literalEnd(words, begin) == words.size();
     return " DEFAULT " + (plain ? value : "(" + value + ")");
   }
@@ -86,7 +92,9 @@ final class ChangedDefault {
     boolean has = begin < column.end();
     int before = table.tokens().get(begin - 1).end();
     int after = has ? table.tokens().get(defaultEnd(begin + 1) - 1).end() : before;
-    return table.sql().substring(0, before) + value + table.sql().substring(after);
+    // A word may follow directly, as in DEFAULT(0)NOT NULL.
+    String gap = Character.isLetter(table.sql().charAt(after)) ? " " : "";
+    return table.sql().substring(0, before) + value + gap + table.sql().substring(after);
   }
 
   /**

@@ -50,6 +50,13 @@ final class CommentOn {
     String sql = present.sql();
     int begin = table.words().tokens().get(anchor).end();
     int end = sql.startsWith(OPEN, begin) ? sql.indexOf("*/", begin) + "*/".length() : begin;
+    if (ofColumn
+        && comment.isEmpty()
+        && !Character.isWhitespace(sql.charAt(end))
+        && table.words().is(anchor + 1, SqlToken.Type.WORD)) {
+      // The comment may have been all that separated the column's name from its type.
+      comment = " ";
+    }
     return present.checkedAndReplacedBy(
         sql.substring(0, begin) + comment + sql.substring(end), schema);
   }

@@ -334,4 +334,27 @@ class OrdinaryMigrationsIT {
     assertThat(sql.query("SELECT a, b FROM w")).isEqualTo("1 x");
     assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
   }
+
+  @Test
+  void changedDefaultChangesNoConstraint() throws Exception {
+    sql.run("CREATE TABLE d (a INTEGER DEFAULT(1)PRIMARY KEY, b TEXT DEFAULT 'x'UNIQUE, c INT)");
+    sql.run("INSERT INTO d VALUES (7, 'y', 0)");
+
+    sql.run("ALTER TABLE d ALTER a DROP DEFAULT");
+    assertThat(sql.query("SELECT a, b FROM d")).isEqualTo("7 y");
+    sql.run("ALTER TABLE d ALTER b SET DEFAULT NULL");
+
+    sql.assertRefused("INSERT INTO d VALUES (8, 'y', 0)", "23505", "d.b");
+    sql.assertRefused("ALTER TABLE d ALTER c SET DEFAULT 1) UNIQUE CHECK (1", "42601", "");
+    assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
+  }
+
+  @Test
+  void removedCommentLeavesItsColumnAlone() throws Exception {
+    sql.run("CREATE TABLE d (a /* COMMENT note */INTEGER PRIMARY KEY); INSERT INTO d VALUES (7)");
+
+    sql.run("COMMENT ON COLUMN d.a IS NULL");
+
+    assertThat(sql.query("SELECT a FROM d")).isEqualTo("7");
+  }
 }
