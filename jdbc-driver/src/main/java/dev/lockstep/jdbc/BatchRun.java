@@ -159,12 +159,12 @@ final class BatchRun {
 
   private void run(BatchParts parts) throws SQLException {
     whole = parts.all().size() == 1;
-    if (!whole) {
-      refuseControl(parts);
-    }
     if (whole) {
       run(parts.all().get(0), inTransaction);
-    } else if (inTransaction) {
+      return;
+    }
+    refuseControl(parts);
+    if (inTransaction) {
       runInSavepoint(parts);
     } else if (!parts.wouldFitOneMessage() || !runInTransaction(parts)) {
       for (List<StatementCall> part : parts.all()) {

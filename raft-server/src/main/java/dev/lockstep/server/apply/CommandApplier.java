@@ -304,8 +304,8 @@ final class CommandApplier {
 
   /**
    * Renews the named locks after a write whose trial has kept the clients' renewals out of the log.
-   * In later formats, even quick writes have trials, which would keep a dead client's lock for
-   * ever. The leader proposes renewals there, and only after a long trial.
+   * From format 3 on, even quick writes have trials, which would keep a dead client's lock for
+   * ever. The leader proposes renewals instead, and only after a long trial.
    */
   private void renewLocksAfterTrial(long clock) {
     if (!connection.hasAgreedOn(OperationBudget.UNCOUNTED_FORMAT)) {

@@ -572,8 +572,8 @@ public final class ScriptRunner {
       }
       return undone;
     }
-    // Without a savepoint, check that the failed statement left no changes. With OR FAIL or
-    // RAISE(FAIL), SQLite keeps the changes made before the error.
+    // Only writes before format 3 lack a savepoint. This check misses some partial changes, but
+    // must stay as it is, so that old entries keep their result.
     return connection.writer().totalChanges() == run.totalChangesBefore()
         && connection.inTransaction();
   }

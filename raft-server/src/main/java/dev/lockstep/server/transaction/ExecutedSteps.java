@@ -82,7 +82,6 @@ final class ExecutedSteps {
    *     bytes
    */
   ExecutedSteps(TransactionLimits limits, LongPredicate reserveMemory) {
-
     this.limits = limits;
     this.reserveMemory = reserveMemory;
   }
@@ -391,7 +390,6 @@ final class ExecutedSteps {
 
   /** Discards the recorded requests to free their memory. */
   void drop() {
-
     steps = new ArrayList<>();
   }
 

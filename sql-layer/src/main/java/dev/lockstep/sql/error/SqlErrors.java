@@ -248,9 +248,7 @@ public final class SqlErrors {
       // value has changed causes CORRUPT_INDEX. Real disk damage is still noticed, because this
       // node's digest then differs from the other nodes' digests.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
-      // SQLite reports these codes when a statement writes an R*Tree table while it reads that
-      // table,
-      // or while it drops another one.
+      // SQLite reports these if a write to an R*Tree also reads it, or is a part of DROP TABLE.
       case SQLITE_LOCKED_VTAB, SQLITE_LOCKED -> SqlFailure.Kind.STATEMENT;
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
       // SQLite reports this code when the disk has no room to grow the WAL index.

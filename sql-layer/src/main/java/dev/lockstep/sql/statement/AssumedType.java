@@ -9,8 +9,8 @@ import java.util.List;
  * @param type the rewriter's description of the type, including the collation; only for comparison
  * @param notNull whether the translation may rely on the absence of NULL
  * @param primaryKey the table's key, on whose uniqueness the translation may rely
- * @param named whether the query has the column's name, which without the column could mean another
- *     one
+ * @param named whether the query names the column. In a schema without the column, that name could
+ *     refer to another table.
  */
 public record AssumedType(
     String table,
