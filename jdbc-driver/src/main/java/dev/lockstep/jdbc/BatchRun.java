@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * One execution of a JDBC batch, which is split into several requests if it is too large. Inside a
@@ -36,6 +37,7 @@ final class BatchRun {
 
   private final LockstepConnection connection;
   private final Sender sender;
+  private final BooleanSupplier cancelled;
   private final List<Execution> executions = new ArrayList<>();
   private long[] counts;
 
@@ -48,9 +50,10 @@ final class BatchRun {
   /** The number of leading batch entries that have taken effect. */
   private int counted;
 
-  BatchRun(LockstepConnection connection, Sender sender) {
+  BatchRun(LockstepConnection connection, Sender sender, BooleanSupplier cancelled) {
     this.connection = connection;
     this.sender = sender;
+    this.cancelled = cancelled;
     this.inTransaction = connection.isTransactional();
   }
 
@@ -253,6 +256,9 @@ final class BatchRun {
   }
 
   private void run(List<StatementCall> part, boolean transactional) throws SQLException {
+    if (cancelled.getAsBoolean()) {
+      throw DriverSqlState.CANCELED.exception("the statement was cancelled");
+    }
     Execution execution;
     try {
       // In a transaction, encode the parameter rows before sending them. The driver keeps a

@@ -8,19 +8,15 @@ import java.sql.Savepoint;
 final class LockstepSavepoint implements Savepoint {
   private final int id;
   private final String name;
-  private final long transaction;
-  private boolean released;
 
   /**
    * Creates a savepoint.
    *
    * @param name the name given by the application, or null
-   * @param transaction the connection's number for the current transaction
    */
-  LockstepSavepoint(int id, String name, long transaction) {
+  LockstepSavepoint(int id, String name) {
     this.id = id;
     this.name = name;
-    this.transaction = transaction;
   }
 
   @Override
@@ -42,16 +38,5 @@ final class LockstepSavepoint implements Savepoint {
   /** Returns the quoted name for use in SQL. */
   String quotedName() {
     return SqlText.quotedName(name == null ? "lockstep_" + id : name);
-  }
-
-  void released() {
-    released = true;
-  }
-
-  void checkUsableIn(long present) throws SQLException {
-    if (released || transaction != present) {
-      throw DriverSqlState.INVALID_SAVEPOINT.exception(
-          released ? "the savepoint was released" : "the savepoint's transaction is over");
-    }
   }
 }

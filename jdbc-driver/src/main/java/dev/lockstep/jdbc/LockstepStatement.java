@@ -158,6 +158,12 @@ class LockstepStatement implements Statement, SelfWrapper {
   /** Sends the statements to the cluster as one request and returns their results. */
   final Execution executeNow(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
+    cancelled = false;
+    return send(calls, expectation, keys);
+  }
+
+  private Execution send(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
+      throws SQLException {
     ExecutionRequest request =
         new ExecutionRequest(
             connection.isReadOnlyMode(),
@@ -168,7 +174,6 @@ class LockstepStatement implements Statement, SelfWrapper {
             (int) TimeUnit.SECONDS.toMillis(queryTimeoutSeconds),
             calls);
     warnings = null;
-    cancelled = false;
     try {
       Execution execution = connection.execute(this, request);
       if (!execution.warning().isEmpty()) {
@@ -248,7 +253,9 @@ class LockstepStatement implements Statement, SelfWrapper {
     checkOpen();
     closeResults();
     executed = null;
-    BatchRun run = new BatchRun(connection, part -> executeNow(part, Expectation.COUNT, keys));
+    cancelled = false;
+    BatchRun run =
+        new BatchRun(connection, part -> send(part, Expectation.COUNT, keys), () -> cancelled);
     try {
       return run.execute(calls, keys);
     } finally {

@@ -4,13 +4,15 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Implements a connection's JDBC savepoints with SQL statements. Not thread-safe. */
 final class Savepoints {
   private final LockstepConnection connection;
 
-  /** Counts transactions, to detect savepoints whose transaction has ended. */
-  private long transaction;
+  /** The savepoints that are still valid, oldest first. */
+  private final List<LockstepSavepoint> valid = new ArrayList<>();
 
   private int lastSavepoint;
 
@@ -20,33 +22,48 @@ final class Savepoints {
 
   /** Invalidates all existing savepoints. */
   void transactionEnded() {
-    transaction++;
+    valid.clear();
   }
 
   /** Sets a savepoint, which is unnamed if {@code name} is null. */
   Savepoint set(String name) throws SQLException {
-    LockstepSavepoint savepoint = new LockstepSavepoint(++lastSavepoint, name, transaction);
+    LockstepSavepoint savepoint = new LockstepSavepoint(++lastSavepoint, name);
     run("SAVEPOINT " + savepoint.quotedName());
+    valid.add(savepoint);
     return savepoint;
   }
 
   void rollbackTo(Savepoint savepoint) throws SQLException {
-    run("ROLLBACK TO " + usable(savepoint).quotedName());
+    int position = uncover(savepoint);
+    run("ROLLBACK TO " + valid.get(position).quotedName());
+    valid.subList(position + 1, valid.size()).clear();
   }
 
   void release(Savepoint savepoint) throws SQLException {
-    LockstepSavepoint own = usable(savepoint);
-    run("RELEASE " + own.quotedName());
-    own.released();
+    releaseAt(uncover(savepoint));
   }
 
-  private LockstepSavepoint usable(Savepoint savepoint) throws SQLException {
-    if (!(savepoint instanceof LockstepSavepoint own)) {
+  /**
+   * Releases later savepoints of the same name, because SQL can name only the latest one. Returns
+   * the position of the given savepoint.
+   */
+  private int uncover(Savepoint savepoint) throws SQLException {
+    int position = valid.lastIndexOf(savepoint);
+    if (position < 0) {
       throw DriverSqlState.INVALID_SAVEPOINT.exception(
-          "not a savepoint of this driver: " + savepoint);
+          "the savepoint was released or rolled back, or belongs to another transaction");
     }
-    own.checkUsableIn(transaction);
-    return own;
+    for (int later = valid.size() - 1; later > position; later--) {
+      if (valid.get(later).quotedName().equalsIgnoreCase(valid.get(position).quotedName())) {
+        releaseAt(later);
+      }
+    }
+    return position;
+  }
+
+  private void releaseAt(int position) throws SQLException {
+    run("RELEASE " + valid.get(position).quotedName());
+    valid.subList(position, valid.size()).clear();
   }
 
   private void run(String sql) throws SQLException {

@@ -32,7 +32,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -336,6 +338,36 @@ final class StatementIT {
   }
 
   @Test
+  void theNextStatementWaitsForACancelThatIsOnItsWay() throws Exception {
+    try (Statement statement = connection.createStatement()) {
+      FutureTask<Boolean> work =
+          new FutureTask<>(() -> statement.execute("SELECT 1") && statement.execute("SELECT 2"));
+      Thread worker = new Thread(work);
+      AtomicInteger sentBeforeTheCancel = new AtomicInteger();
+      cluster.next(
+          Execute.class,
+          (client, id, normal) -> {
+            await().atMost(PATIENCE).until(() -> !cluster.received(Cancel.class).isEmpty());
+            return normal.carryOut();
+          });
+      cluster.next(
+          Cancel.class,
+          (client, id, normal) -> {
+            await()
+                .atMost(PATIENCE)
+                .until(() -> work.isDone() || worker.getState() == Thread.State.WAITING);
+            sentBeforeTheCancel.set(cluster.received(Execute.class).size());
+            return normal.carryOut();
+          });
+      worker.start();
+      await().atMost(PATIENCE).until(() -> !cluster.received(Execute.class).isEmpty());
+      statement.cancel();
+      assertThat(work.get()).isTrue();
+      assertThat(sentBeforeTheCancel).hasValue(1);
+    }
+  }
+
+  @Test
   void aNodeThatWorksLongIsAskedForSignsOfLifeAndWaitedFor() throws Exception {
     try (Statement statement = connection.createStatement()) {
       cluster.next(Execute.class, Reaction.hang());
@@ -450,8 +482,8 @@ final class StatementIT {
     connection.setAutoCommit(false);
     Savepoint named = connection.setSavepoint("a \"b\"");
     Savepoint numbered = connection.setSavepoint();
-    connection.rollback(named);
     connection.releaseSavepoint(numbered);
+    connection.rollback(named);
     assertState(() -> connection.releaseSavepoint(numbered), "3B001");
     connection.commit();
     assertState(() -> connection.rollback(named), "3B001");
@@ -459,8 +491,8 @@ final class StatementIT {
         .containsExactly(
             "SAVEPOINT \"a \"\"b\"\"\"",
             "SAVEPOINT \"lockstep_2\"",
-            "ROLLBACK TO \"a \"\"b\"\"\"",
-            "RELEASE \"lockstep_2\"");
+            "RELEASE \"lockstep_2\"",
+            "ROLLBACK TO \"a \"\"b\"\"\"");
   }
 
   @Test

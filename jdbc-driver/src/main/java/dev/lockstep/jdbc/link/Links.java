@@ -28,8 +28,8 @@ public final class Links {
   /** The connection to the node that serves reads; may be null or closed. */
   private volatile Link reader;
 
-  /** The node connection on which a request is awaiting its response, or null. */
-  private volatile Link busy;
+  /** The request that is awaiting its response, or null. */
+  private volatile PendingRequest pending;
 
   private volatile boolean aborted;
   private volatile Welcome welcome;
@@ -139,11 +139,13 @@ public final class Links {
 
   public ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits)
       throws IOException {
-    busy = link;
+    PendingRequest request = new PendingRequest(link);
+    pending = request;
     try {
       return link.call(message, socketTimeoutMillis, deadline, waits);
     } finally {
-      busy = null;
+      pending = null;
+      request.end();
       ServerMessage.FeedMoved moved = link.takeFeedMoved();
       if (moved != null) {
         feedListener.accept(moved);
@@ -170,16 +172,14 @@ public final class Links {
    * node.
    */
   public void cancel() throws SQLException {
-    Link working = busy;
-    if (working == null) {
+    PendingRequest request = pending;
+    if (request == null) {
       return;
     }
     long deadline =
         System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.connectTimeoutMillis());
-    ClientMessage cancel =
-        new ClientMessage.Cancel(working.welcome().connection(), working.welcome().cancelKey());
-    try (Link side = finder.open(working.address(), deadline)) {
-      side.call(cancel, 0, deadline);
+    try (Link side = finder.open(request.address(), deadline)) {
+      request.cancel(side, deadline);
     } catch (IOException e) {
       throw DriverSqlState.CANCELED.exception("the statement could not be cancelled", e);
     }

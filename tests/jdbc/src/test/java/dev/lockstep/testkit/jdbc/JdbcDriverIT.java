@@ -475,6 +475,24 @@ final class JdbcDriverIT {
   // ---- transactions
 
   @Test
+  void savepointsOfOneNameAreToldApart() throws SQLException {
+    update("CREATE TABLE t(id INTEGER PRIMARY KEY)");
+    connection.setAutoCommit(false);
+    update("INSERT INTO t VALUES (1)");
+    Savepoint outer = connection.setSavepoint("a");
+    update("INSERT INTO t VALUES (2)");
+    Savepoint inner = connection.setSavepoint("A");
+    update("INSERT INTO t VALUES (4)");
+    connection.rollback(outer);
+    update("INSERT INTO t VALUES (8)");
+    assertThatThrownBy(() -> connection.rollback(inner))
+        .hasFieldOrPropertyWithValue("SQLState", "3B001");
+    connection.commit();
+    connection.setAutoCommit(true);
+    assertThat(number("SELECT sum(id) FROM t")).isEqualTo(9);
+  }
+
+  @Test
   void savepointsUndoAPartOfATransaction() throws SQLException {
     update("CREATE TABLE t(id INTEGER PRIMARY KEY)");
     connection.setAutoCommit(false);
