@@ -32,14 +32,24 @@ final class ExhaustedCounter {
   /** Whether the statements may have exhausted a counter. Call after SQLITE_FULL. */
   static boolean isPossible(Connection connection, List<StatementCommand> statements)
       throws SQLException {
-    return hasRow(connection, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")
-        && (hasRow(
-                connection,
-                "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) >= " + NEAR_MAXIMUM)
-            || storesKeyNearMaximum(connection)
-            || statements.stream()
-                .filter(ExhaustedCounter::inserts)
-                .anyMatch(ExhaustedCounter::givesKeyNearMaximum));
+    boolean givesKey =
+        statements.stream()
+            .filter(ExhaustedCounter::inserts)
+            .anyMatch(ExhaustedCounter::givesKeyNearMaximum);
+    if (!hasRow(connection, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")) {
+      // The failure may have undone the creation of the first counter.
+      return givesKey && statements.stream().anyMatch(ExhaustedCounter::createsCounter);
+    }
+    return givesKey
+        || hasRow(
+            connection,
+            "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) >= " + NEAR_MAXIMUM)
+        || storesKeyNearMaximum(connection);
+  }
+
+  private static boolean createsCounter(StatementCommand statement) {
+    return statement.kind() == StatementCommand.Kind.DEFINITION
+        && SqlNames.upper(statement.call().sql()).contains("AUTOINCREMENT");
   }
 
   /** An UPDATE can store a key above its table's counter. */

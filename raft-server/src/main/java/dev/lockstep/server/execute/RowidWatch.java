@@ -158,10 +158,23 @@ final class RowidWatch {
       // that none of them has the maximum possible rowid, which is forbidden.
       poll();
     }
-    if (!careful && !watching && rowids.needsWatch(risk)) {
+    if (!careful && !watching && needsWatch(full)) {
       throw new RowidCheckNeeded(failure);
     }
     return failure;
+  }
+
+  private boolean needsWatch(boolean full) throws SQLException {
+    try {
+      return rowids.needsWatch(risk);
+    } catch (SQLException e) {
+      // A full disk can roll back the whole transaction, including the creation of a table. "No
+      // such table" must not become the result on this one node.
+      if (full && SqlErrors.classify(e).isStatementError()) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /**

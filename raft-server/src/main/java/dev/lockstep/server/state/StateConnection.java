@@ -2,6 +2,7 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.connection.ReusableStatement;
 import dev.lockstep.sql.connection.SqliteVersion;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
@@ -19,7 +20,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,8 +69,8 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   private final SqliteWriter writer;
   private final ChangeCapture capture;
-  private final List<PreparedStatement> statements = new ArrayList<>();
-  private final PreparedStatement writeApplied;
+
+  private final ReusableStatement writeApplied;
   private final StoredSessions sessions;
   private final FeedCapture feeds;
   private boolean schemaTouched;
@@ -394,11 +394,12 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   public void writeApplied(AppliedState state) throws SQLException {
-    writeApplied.setLong(1, state.index());
-    writeApplied.setLong(2, state.term());
-    writeApplied.setLong(3, state.clockMillis());
-    writeApplied.setBytes(4, bytesOf(state.digest()));
-    int rows = writeApplied.executeUpdate();
+    PreparedStatement statement = writeApplied.open();
+    statement.setLong(1, state.index());
+    statement.setLong(2, state.term());
+    statement.setLong(3, state.clockMillis());
+    statement.setBytes(4, bytesOf(state.digest()));
+    int rows = statement.executeUpdate();
     if (rows != 1) {
       throw new ReplicaFault("sqlite_lockstep_state has " + rows + " rows instead of 1");
     }
@@ -455,25 +456,11 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    try (writer) {
-      SQLException failure = null;
-      for (PreparedStatement statement : statements) {
-        try {
-          statement.close();
-        } catch (SQLException e) {
-          failure = e;
-        }
-      }
-      if (failure != null) {
-        throw failure;
-      }
-    }
+    writer.close();
   }
 
-  PreparedStatement prepare(String sql) throws SQLException {
-    PreparedStatement statement = writer.connection().prepareStatement(sql);
-    statements.add(statement);
-    return statement;
+  ReusableStatement prepare(String sql) throws SQLException {
+    return new ReusableStatement(writer.connection(), sql);
   }
 
   private static byte[] bytesOf(Digest digest) {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.sql.connection.ReusableStatement;
 import dev.lockstep.sql.connection.SqliteWriter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
@@ -15,12 +16,12 @@ import java.util.function.Consumer;
  */
 public final class StoredSessions {
   private final SqliteWriter writer;
-  private final PreparedStatement writeSession;
-  private final PreparedStatement touchSession;
-  private final PreparedStatement deleteSession;
-  private final PreparedStatement readResult;
-  private final PreparedStatement writeLock;
-  private final PreparedStatement deleteLock;
+  private final ReusableStatement writeSession;
+  private final ReusableStatement touchSession;
+  private final ReusableStatement deleteSession;
+  private final ReusableStatement readResult;
+  private final ReusableStatement writeLock;
+  private final ReusableStatement deleteLock;
 
   /** Prepares the SQL statements on the given connection, which is responsible for closing them. */
   StoredSessions(StateConnection connection) throws SQLException {
@@ -75,32 +76,36 @@ public final class StoredSessions {
     if (session.result() == null && session.lastSequence() > 0) {
       // The session's last write result exists only on disk, and rewriting the whole row would
       // erase it. Update just the last-use time.
-      touchSession.setLong(1, session.lastUsedMillis());
-      touchSession.setLong(2, session.opened());
-      touchSession.execute();
+      PreparedStatement statement = touchSession.open();
+      statement.setLong(1, session.lastUsedMillis());
+      statement.setLong(2, session.opened());
+      statement.execute();
       return;
     }
-    writeSession.setLong(1, session.opened());
-    writeSession.setBytes(2, StateConnection.bytesOf(session.id().high(), session.id().low()));
-    writeSession.setLong(3, session.lastUsedMillis());
-    writeSession.setLong(4, session.lastSequence());
-    writeSession.setLong(5, session.lastIndex());
-    writeSession.setLong(6, session.values().lastInsertRowid());
-    writeSession.setLong(7, session.values().changes());
-    writeSession.setLong(8, session.values().totalChanges());
-    writeSession.setBytes(9, session.result());
-    writeSession.execute();
+    PreparedStatement statement = writeSession.open();
+    statement.setLong(1, session.opened());
+    statement.setBytes(2, StateConnection.bytesOf(session.id().high(), session.id().low()));
+    statement.setLong(3, session.lastUsedMillis());
+    statement.setLong(4, session.lastSequence());
+    statement.setLong(5, session.lastIndex());
+    statement.setLong(6, session.values().lastInsertRowid());
+    statement.setLong(7, session.values().changes());
+    statement.setLong(8, session.values().totalChanges());
+    statement.setBytes(9, session.result());
+    statement.execute();
   }
 
   void deleteSession(long opened) throws SQLException {
-    deleteSession.setLong(1, opened);
-    deleteSession.execute();
+    PreparedStatement statement = deleteSession.open();
+    statement.setLong(1, opened);
+    statement.execute();
   }
 
   /** The stored result of a session's last write. */
   public byte[] readResult(Session session) throws SQLException {
-    readResult.setLong(1, session.opened());
-    try (ResultSet row = readResult.executeQuery()) {
+    PreparedStatement statement = readResult.open();
+    statement.setLong(1, session.opened());
+    try (ResultSet row = statement.executeQuery()) {
       byte[] result = row.next() ? row.getBytes(1) : null;
       if (result == null) {
         throw new SQLException("session " + session.id() + " has no stored result");
@@ -128,15 +133,17 @@ public final class StoredSessions {
   }
 
   void writeLock(NamedLockTable.Lock lock) throws SQLException {
-    writeLock.setString(1, lock.name());
-    writeLock.setBytes(2, StateConnection.bytesOf(lock.session().high(), lock.session().low()));
-    writeLock.setLong(3, lock.opened());
-    writeLock.setInt(4, lock.count());
-    writeLock.execute();
+    PreparedStatement statement = writeLock.open();
+    statement.setString(1, lock.name());
+    statement.setBytes(2, StateConnection.bytesOf(lock.session().high(), lock.session().low()));
+    statement.setLong(3, lock.opened());
+    statement.setInt(4, lock.count());
+    statement.execute();
   }
 
   void deleteLock(String name) throws SQLException {
-    deleteLock.setString(1, name);
-    deleteLock.execute();
+    PreparedStatement statement = deleteLock.open();
+    statement.setString(1, name);
+    statement.execute();
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -196,5 +198,44 @@ final class FullDiskTest {
     assertThat(test.replica.fault()).isEmpty();
     assertThat(test.applyOne(execute(5, "INSERT INTO t(v) VALUES (1)")))
         .isInstanceOf(Executed.class);
+  }
+
+  @Test
+  void aFullDiskThatUndoesANewTableIsNoResult() throws Exception {
+    test.applyOne(execute(2, BIG));
+    pagesMax(200);
+    CompletableFuture<List<CommandResult>> applied =
+        applyElsewhere(execute(3, "CREATE TABLE u(v)", "INSERT INTO u(v) SELECT v FROM t"));
+    await().atMost(PATIENCE).until(() -> applied.isDone() || test.replica.diskFull().isPresent());
+    assertThat(applied).isNotDone();
+    pagesMax(1_000_000);
+    assertThat(applied.get()).allMatch(Executed.class::isInstance);
+    assertThat(test.query("SELECT count(*) FROM u")).containsExactly("1");
+  }
+
+  @Test
+  void sessionsWithoutRoomAreStoredWhenThereIsSome() throws Exception {
+    pagesMax(1);
+    CompletableFuture<List<CommandResult>> applied =
+        applyElsewhere(
+            LongStream.range(0, 300)
+                .mapToObj(id -> open(new SessionId(77, id)))
+                .toArray(Command[]::new));
+    awaitFull();
+    pagesMax(1_000_000);
+    assertThat(applied.get()).hasSize(300);
+    assertThat(test.replica.fault()).isEmpty();
+  }
+
+  @Test
+  void runningOutOfRowidsInANewTableIsNotAFullDiskEither() {
+    CommandResult result =
+        test.applyOne(
+            execute(
+                2,
+                "CREATE TABLE auto(id INTEGER PRIMARY KEY AUTOINCREMENT, v)",
+                "INSERT INTO auto(id) VALUES (9223372036854775806)",
+                "INSERT INTO auto(v) VALUES (1), (2)"));
+    assertThat(((Failed) result).sqlState()).isEqualTo("2200H");
   }
 }

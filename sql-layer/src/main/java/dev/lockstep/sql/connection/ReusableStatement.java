@@ -48,7 +48,8 @@ public final class ReusableStatement {
     Stepping.reset(statement);
   }
 
-  private PreparedStatement open() throws SQLException {
+  /** Returns the statement for one execution. The caller must not keep or close it. */
+  public PreparedStatement open() throws SQLException {
     if (isFinalized(statement)) {
       statement = connection.prepareStatement(sql);
     }
