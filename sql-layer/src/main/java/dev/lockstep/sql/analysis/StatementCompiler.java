@@ -22,6 +22,7 @@ import dev.lockstep.sql.rules.CompoundRules;
 import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
+import dev.lockstep.sql.rules.ReturningRules;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.rules.ValuesRules;
 import dev.lockstep.sql.rules.WindowRules;
@@ -485,9 +486,7 @@ public final class StatementCompiler {
     if (program.touches(internalRoots) || (program.touches(feedRoots) && namesFeedStorage(shape))) {
       throw TextRules.internal();
     }
-    if (program.touchesOutsideTriggers(feedRoots)) {
-      TextRules.checkReaderOfFeed(shape);
-    }
+    ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
     if (shape.kind() == StatementKind.DML && program.writes(statisticsRoots)) {
       throw TextRules.statistics();
     }

@@ -125,12 +125,7 @@ public final class FeedCapture {
    * the sequence's table without that call.
    */
   public void checkSequenceTriggers() throws SQLException, StatementException {
-    String triggered =
-        "SELECT name FROM main.sqlite_schema WHERE "
-            + SequenceUpdate.IS_SEQUENCE
-            + " AND lower(name) IN (SELECT lower(tbl_name) FROM main.sqlite_schema WHERE type ="
-            + " 'trigger')";
-    for (String sequence : Feeds.texts(connection, triggered)) {
+    for (String sequence : Feeds.texts(connection, SequenceUpdate.WITH_TRIGGERS)) {
       if (beginReplace(SequenceUpdate.ofOne(sequence))) {
         endReplace();
       }

@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,6 +123,25 @@ public final class VirtualTables {
     return found;
   }
 
+  /**
+   * Whether the statement uses one of these root pages itself, or as a full-text table's content.
+   */
+  public boolean reaches(Program program, Set<Integer> rootPages) throws SQLException {
+    return reaches(program, rootPages, new HashSet<>());
+  }
+
+  private boolean reaches(Program program, Set<Integer> rootPages, Set<String> visited)
+      throws SQLException {
+    for (String name : named(program.virtualTables())) {
+      int place = query("SELECT name" + VIRTUAL_TABLES).indexOf(name);
+      Program content = contentQuery(query("SELECT sql" + VIRTUAL_TABLES).get(place));
+      if (content != null && visited.add(name) && reaches(content, rootPages, visited)) {
+        return true;
+      }
+    }
+    return program.touchesOutsideTriggers(rootPages);
+  }
+
   /** Whether the statement reads or orders by the rank of a full-text search. */
   public boolean readsRank(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
@@ -178,15 +198,19 @@ public final class VirtualTables {
     if (SqlNames.same(module(definition), PAGES)) {
       return PAGES;
     }
-    String content = content(definition);
-    Program program =
-        content.isEmpty()
-            ? null
-            : explainIfPossible("SELECT * FROM main." + SqlNames.quoted(content));
+    Program program = contentQuery(definition);
     if (program == null) {
       return null;
     }
     return program.readsRootPages() ? "sqlite_schema.rootpage" : nameAmong(known, program);
+  }
+
+  /** Returns a compiled query of a full-text table's external content, or null if it has none. */
+  private Program contentQuery(String definition) throws SQLException {
+    String content = content(definition);
+    return content.isEmpty()
+        ? null
+        : explainIfPossible("SELECT * FROM main." + SqlNames.quoted(content));
   }
 
   /** Returns a full-text table's option {@code content}, which may be abbreviated; or "". */

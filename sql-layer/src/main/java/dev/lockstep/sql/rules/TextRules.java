@@ -195,25 +195,6 @@ public final class TextRules {
                 || Set.of("TABLE", "EXISTS", "ON").contains(definition.word(at - 1))));
   }
 
-  /**
-   * Refuses a write that reads a change feed and has a subquery in its RETURNING clause. SQLite may
-   * run that subquery before or after the TEMP triggers that fill the feed, depending on a memory
-   * address. Replicas could therefore return different rows.
-   */
-  public static void checkReaderOfFeed(StatementShape shape) throws StatementException {
-    boolean returning = false;
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      String word = shape.word(i);
-      returning |= word.equals("RETURNING");
-      if (returning
-          && (word.equals("SELECT") || (word.equals("IN") && !shape.isSymbol(i + 1, '(')))) {
-        throw Refusal.unsupported(
-            "a write that reads a feed cannot have a subquery in RETURNING; query the feed"
-                + " afterwards");
-      }
-    }
-  }
-
   public static StatementException shadow() {
     return Refusal.notAllowed(
         "the internal tables of a virtual table cannot be changed; change the virtual table"

@@ -19,6 +19,13 @@ public final class SequenceUpdate {
   public static final String IS_SEQUENCE =
       "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
 
+  /** A query for the names of the sequences that have triggers. */
+  public static final String WITH_TRIGGERS =
+      "SELECT name FROM main.sqlite_schema WHERE "
+          + IS_SEQUENCE
+          + " AND lower(name) IN"
+          + " (SELECT lower(tbl_name) FROM main.sqlite_schema WHERE type = 'trigger')";
+
   /**
    * The SET and RETURNING clauses of the UPDATE that takes one value from a sequence. SQLite turns
    * an integer sum into a REAL when it overflows, so the SQL fails if the sum is a REAL.

@@ -169,6 +169,18 @@ final class FeedStatementsIT {
   }
 
   @Test
+  void returningReachesNoFeedIndirectly() throws SQLException {
+    sql.run("CREATE TABLE ind (a); CREATE FEED indf ON ind KEEP 1 HOUR; CREATE SEQUENCE inds");
+    sql.run("CREATE VIRTUAL TABLE indt USING fts5(new_row, content=indf, content_rowid=position)");
+    assertThat(sql.run("INSERT INTO ind VALUES (1) RETURNING nextval('inds')")).hasSize(1);
+    sql.run("CREATE TRIGGER indg AFTER UPDATE ON inds BEGIN INSERT INTO ind VALUES (0); END");
+
+    sql.assertRefused("0AL01", "INSERT INTO ind VALUES (1) RETURNING (SELECT count(*) FROM indt)");
+    sql.assertRefused("0AL01", "INSERT INTO ind VALUES (1) RETURNING nextval('inds')");
+    sql.run("DROP TABLE indt; DROP SEQUENCE inds; DROP FEED indf");
+  }
+
+  @Test
   void feedStatementCanBeExplained() throws SQLException {
     assertThat(sql.run("EXPLAIN LOCKSTEP CREATE FEED x ON ALL TABLES KEEP 1 DAY"))
         .contains("writes yes");
