@@ -218,42 +218,43 @@ final class MergeStatement {
       selected.append(name.equals(keys.get(0)) ? checkedKey(keyList, inserted) : quoted(name));
     }
     StringBuilder set = new StringBuilder();
-    for (String name : names.subList(keys.size(), names.size())) {
+    for (String name : updated.keySet()) {
       set.append(set.isEmpty() ? "" : ", ");
       set.append(quoted(name)).append(" = excluded.").append(quoted(name));
     }
-    return "INSERT INTO "
-        + quoted(table)
-        + " ("
-        + columnList
-        + ") WITH "
-        + ROWS
-        + "("
-        + MATCHED
-        + ", "
-        + columnList
-        + ") AS (SELECT "
-        + matched()
-        + rows
-        + " FROM "
-        + source()
-        + (inserted == null ? " JOIN " : " LEFT JOIN ")
-        + target()
-        + " ON "
-        + condition()
-        + ") SELECT "
-        + selected
-        + " FROM "
-        + ROWS
-        + " WHERE true ON CONFLICT ("
-        + keyList
-        + (set.isEmpty() ? ") DO NOTHING" : ") DO UPDATE SET " + set);
+    String join =
+        source() + (inserted == null ? " JOIN " : " LEFT JOIN ") + target() + " ON " + condition();
+    return "WITH %s(%s, %s) AS MATERIALIZED (SELECT %s%s FROM %s)"
+            .formatted(ROWS, MATCHED, columnList, matched(), rows, join)
+        + " INSERT INTO %s (%s) SELECT %s FROM %s WHERE true"
+            .formatted(quoted(table), columnList, selected, ROWS)
+        + " ON CONFLICT (%s) DO UPDATE SET %s".formatted(keyList, set)
+        + (givesKeys(inserted) ? onlyIfMatched(keyList) : "");
+  }
+
+  /**
+   * Returns a WHERE clause that keeps one inserted row from updating another. Their keys may differ
+   * until the column's type or collation applies, as {@code '7'} and {@code 7} do.
+   */
+  private String onlyIfMatched(String keyList) {
+    return " WHERE CASE WHEN (%1$s) IN (SELECT %1$s FROM %2$s WHERE %3$s) THEN 1 ELSE lockstep_error(%4$s) END"
+        .formatted(keyList, ROWS, MATCHED, duplicateKeyMessage());
+  }
+
+  private boolean givesKeys(Map<String, String> inserted) {
+    return inserted != null
+        && (withoutRowid || inserted.keySet().stream().anyMatch(keys::contains));
+  }
+
+  private String duplicateKeyMessage() {
+    return "'UNIQUE constraint failed: " + (table + "." + keys.get(0)).replace("'", "''") + "'";
   }
 
   /**
    * Returns an SQL expression that checks one row of the MERGE. The expression raises an error if
    * the row would be updated twice, or inserted with a key that already exists. Otherwise it yields
-   * the row's first key column.
+   * the row's first key column. Its window puts new rows without a key last, so that no generated
+   * key equals a given one.
    */
   private String checkedKey(String keyList, Map<String, String> inserted) {
     String first = quoted(keys.get(0));
@@ -263,22 +264,21 @@ final class MergeStatement {
       same.append("lockstep_other.").append(quoted(key)).append(" = ");
       same.append(ROWS).append('.').append(quoted(key));
     }
-    String unique =
-        "'UNIQUE constraint failed: " + (table + "." + keys.get(0)).replace("'", "''") + "'";
-    boolean newKeys =
-        inserted != null && (withoutRowid || inserted.keySet().stream().anyMatch(keys::contains));
+    String unique = duplicateKeyMessage();
     return "CASE WHEN "
         + first
         + " IS NOT NULL AND row_number() OVER (PARTITION BY "
         + MATCHED
         + ", "
+        + first
+        + " IS NULL, "
         + keyList
         + ") > 1 THEN lockstep_error(CASE WHEN "
         + MATCHED
         + " THEN 'cardinality violation: MERGE would change a row twice' ELSE "
         + unique
         + " END)"
-        + (newKeys
+        + (givesKeys(inserted)
             ? " WHEN NOT "
                 + MATCHED
                 + " AND EXISTS (SELECT 1 FROM "

@@ -101,7 +101,8 @@ final class ModeCompiler {
    * standard mode, the {@link #schemaDigest} serves instead.
    */
   int tableDigest(String typed, AnalyzedStatement analyzed) throws SQLException {
-    if (standard || analyzed.kind() != StatementKind.DML || analyzed.sql().equals(typed)) {
+    boolean writes = analyzed.kind() == StatementKind.DML || analyzed.kind() == StatementKind.DDL;
+    if (standard || !writes || analyzed.sql().equals(typed)) {
       return 0;
     }
     String table = TableDigests.reliedOnBy(StatementShape.of(typed));

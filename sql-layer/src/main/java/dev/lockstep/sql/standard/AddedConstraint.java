@@ -1,5 +1,7 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +88,17 @@ final class AddedConstraint {
             + " ON "
             + words.text(table, table + 1)
             + " "
-            + words.text(open, words.size()));
+            + withBackticks(Words.of(words.text(open, words.size()))));
+  }
+
+  /** Requotes a key's columns. SQLite would take an unknown name in double quotes for a text. */
+  private static String withBackticks(Words key) {
+    List<Integer> columns = key.items(1, key.size() - 1).stream().map(Words.Range::begin).toList();
+    return key.replaceEach(
+        i ->
+            columns.contains(i) && key.is(i, SqlToken.Type.QUOTED)
+                ? Words.name(key.unquoted(i))
+                : null);
   }
 
   private List<String> foreignKey() throws UntranslatableException, SQLException {
@@ -115,7 +127,8 @@ final class AddedConstraint {
   private List<String> statements(
       TableDefinition present, String key, String constraint, int columns, int columnsEnd)
       throws InvalidStatementException, SQLException {
-    String check = Words.name(schema.unusedName(present.name() + "_foreign_key"));
+    String scratch = schema.unusedName(present.name() + "_foreign_key");
+    String check = Words.name(scratch);
     // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
     // as a string literal.
     String list =
@@ -123,9 +136,7 @@ final class AddedConstraint {
             .map(item -> Words.name(words.unquoted(item.begin())))
             .collect(Collectors.joining(", "));
     String changed = present.with(constraint);
-    // Check that the changed table definition compiles before storing it. A stored definition that
-    // SQLite cannot parse would make the whole database unreadable.
-    schema.check("CREATE TABLE " + check + " " + changed);
+    present.checkSyntax(present.beginning() + changed, schema);
     List<String> statements = new ArrayList<>();
     statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");
     statements.add(
@@ -135,9 +146,24 @@ final class AddedConstraint {
             + list
             + " FROM "
             + Words.name(present.name()));
+    statements.add(requireParents(scratch));
     statements.add("DROP TABLE " + check);
     statements.addAll(present.replacedBy(present.beginning() + changed));
     return statements;
+  }
+
+  /**
+   * Returns a check for the case that keys are deferred, when DROP TABLE would hide a violation.
+   */
+  private static String requireParents(String table) {
+    return ("DELETE FROM %s WHERE (SELECT CASE WHEN NOT foreign_keys THEN 0"
+            + " WHEN EXISTS (SELECT 1 FROM pragma_foreign_key_check(%s)) THEN %s END"
+            + " FROM pragma_foreign_keys)")
+        .formatted(
+            Words.name(table),
+            Words.string(table),
+            TableDefinition.error(
+                SqlState.FOREIGN_KEY_VIOLATION.code(), "FOREIGN KEY constraint failed"));
   }
 
   /**

@@ -82,7 +82,7 @@ final class ChangedDefault {
   }
 
   /** Returns the table's definition with the column's DEFAULT clause replaced by {@code value}. */
-  private String changed(String value) {
+  private String changed(String value) throws InvalidStatementException {
     int begin = column.begin() + 1;
     // Find the column's DEFAULT clause. The DEFAULT in a foreign key's ON DELETE SET DEFAULT or ON
     // UPDATE SET DEFAULT does not count.
@@ -90,11 +90,18 @@ final class ChangedDefault {
       begin = table.isSymbol(begin, '(') ? table.close(begin) + 1 : begin + 1;
     }
     boolean has = begin < column.end();
-    int before = table.tokens().get(begin - 1).end();
+    int before = CommentOn.endOfComment(table.sql(), table.tokens().get(begin - 1).end());
     int after = has ? table.tokens().get(defaultEnd(begin + 1) - 1).end() : before;
     // A word may follow directly, as in DEFAULT(0)NOT NULL.
     String gap = Character.isLetter(table.sql().charAt(after)) ? " " : "";
-    return table.sql().substring(0, before) + value + gap + table.sql().substring(after);
+    String head = table.sql().substring(0, before);
+    String tail = gap + table.sql().substring(after);
+    // SQLite accepts several defaults, and uses the last.
+    TableElements rest = new TableElements(head + tail);
+    String name = table.unquoted(column.begin());
+    return has && rest.clause(TableElements.Kind.DEFAULT, name) != null
+        ? new ChangedDefault(rest.words(), rest.column(name).tokens()).changed(value)
+        : head + value + tail;
   }
 
   /**

@@ -130,9 +130,9 @@ final class ChangedType {
 
   private String withType(String declaration) throws UntranslatableException, SQLException {
     String changed =
-        table
-            .words()
-            .replace(column.type(), column.type().size() == 0 ? " " + declaration : declaration);
+        column.type().size() == 0
+            ? table.withInserted(column.type().begin(), " " + declaration)
+            : table.words().replace(column.type(), declaration);
     present.checkSyntax(changed, schema);
     if (new TableElements(changed).column(column.name()).type().size()
         != Words.of(declaration).size()) {

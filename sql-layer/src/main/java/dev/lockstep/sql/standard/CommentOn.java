@@ -49,15 +49,26 @@ final class CommentOn {
         words.are(is + 1, "NULL") ? "" : OPEN + words.unquoted(is + 1).replace("*/", "* /") + CLOSE;
     String sql = present.sql();
     int begin = table.words().tokens().get(anchor).end();
-    int end = sql.startsWith(OPEN, begin) ? sql.indexOf("*/", begin) + "*/".length() : begin;
+    int end = endOfComment(sql, begin);
     if (ofColumn
         && comment.isEmpty()
         && !Character.isWhitespace(sql.charAt(end))
-        && table.words().is(anchor + 1, SqlToken.Type.WORD)) {
+        && !table.words().isSymbol(anchor + 1, ',')
+        && !table.words().isSymbol(anchor + 1, ')')) {
       // The comment may have been all that separated the column's name from its type.
       comment = " ";
     }
     return present.checkedAndReplacedBy(
         sql.substring(0, begin) + comment + sql.substring(end), schema);
+  }
+
+  /**
+   * Returns the offset after the stored comment at {@code begin}, or {@code begin} if there is
+   * none.
+   */
+  static int endOfComment(String definition, int begin) {
+    return definition.startsWith(OPEN, begin)
+        ? definition.indexOf("*/", begin) + "*/".length()
+        : begin;
   }
 }

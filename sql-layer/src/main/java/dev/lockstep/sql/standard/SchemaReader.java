@@ -21,7 +21,7 @@ public final class SchemaReader {
    *
    * @param primaryKey the 1-based position in the primary key, or 0
    * @param generated whether this is a generated column
-   * @param defaultText the default as declared, or null
+   * @param defaultText the default as an expression, or null
    */
   public record TableColumn(
       String name, String declaredType, int primaryKey, boolean generated, String defaultText) {}
@@ -104,11 +104,22 @@ public final class SchemaReader {
                   row.getString(2),
                   row.getInt(3),
                   row.getInt(4) >= GENERATED_VIRTUAL,
-                  row.getString(5)));
+                  asExpression(row.getString(5))));
         }
       }
     }
     return columns;
+  }
+
+  /** Quotes a default that is a name, because SQLite takes it for a text. */
+  private static String asExpression(String declared) {
+    Words words = Words.of(declared == null ? "" : declared);
+    boolean isName =
+        words.size() == 1
+            && words.tokens().get(0).isName()
+            && !words.isOneOf(
+                0, "NULL", "TRUE", "FALSE", "CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+    return isName ? Words.string(words.unquoted(0)) : declared;
   }
 
   /**

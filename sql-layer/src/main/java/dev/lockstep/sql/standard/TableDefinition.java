@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.SQLException;
@@ -47,7 +48,12 @@ public record TableDefinition(String name, String sql) {
    * definition matches the rows as stored (sqlite.org/lang_altertable.html, "Making Other Kinds Of
    * Table Schema Changes").
    */
-  public List<String> replacedBy(String changed) {
+  public List<String> replacedBy(String changed) throws InvalidStatementException, SQLException {
+    if (!TableLayout.of(name, changed).equals(TableLayout.of(name, sql))) {
+      throw new InvalidStatementException(
+          SqlState.NOT_SUPPORTED.code(),
+          "the changed definition of " + name + " does not fit its rows; rebuild the table");
+    }
     return List.of(
         "PRAGMA writable_schema = ON",
         "UPDATE sqlite_schema SET sql = CASE sql WHEN "
@@ -94,12 +100,13 @@ public record TableDefinition(String name, String sql) {
   }
 
   /**
-   * Checks that SQLite can compile the changed CREATE TABLE statement. Storing an invalid statement
-   * would make the database unreadable.
+   * Checks that SQLite can compile and load the changed CREATE TABLE statement. Storing an invalid
+   * statement would make the database unreadable.
    */
   public void checkSyntax(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     schema.check(new TableDefinition(name, changed).renamed(schema.unusedName(name + "_new")));
+    TableLayout.of(name, changed);
   }
 
   /**

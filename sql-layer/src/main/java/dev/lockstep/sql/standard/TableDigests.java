@@ -8,19 +8,20 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * Computes for each table a checksum of its definition, its triggers and the foreign keys that
- * refer to it. A write whose translation relies on these carries the checksum, because DDL may
+ * Computes for each table and view a checksum of its definition, its triggers and the foreign keys
+ * that refer to it. A write whose translation relies on these carries the checksum, because DDL may
  * reach the log first. The checksums are part of the log format, and never 0.
  */
 public final class TableDigests {
   private static final String FACTS =
       """
       SELECT lower(tbl_name), sql FROM main.sqlite_schema
-      WHERE type IN ('table', 'trigger') AND name NOT GLOB 'sqlite_*'
+      WHERE type IN ('table', 'view', 'trigger') AND name NOT GLOB 'sqlite_*'
       UNION ALL
       SELECT lower(k."table"), quote(t.name) || quote(k."from") || k.on_delete
       FROM main.sqlite_schema AS t CROSS JOIN temp.pragma_foreign_key_list(t.name, 'main') AS k
@@ -47,7 +48,7 @@ public final class TableDigests {
   /**
    * Returns the lower-case name of the table on which a write's translation relies, or null.
    * TRUNCATE relies on foreign keys, MERGE on triggers, and DEFAULT in one of several rows is
-   * replaced by the column's default.
+   * replaced by the column's default. DDL may rely on all of these.
    */
   public static String reliedOnBy(StatementShape write) {
     int name;
@@ -55,10 +56,25 @@ public final class TableDigests {
       name = write.word(1).equals("TABLE") ? 2 : 1;
     } else if (write.word(0).equals("MERGE") || hasDefaultAmongRows(write)) {
       name = positionsOf(write, "INTO").findFirst().orElse(0) + 1;
+    } else if (write.word(0).equals("COMMENT")) {
+      // The statement ends with: table [. column] IS text
+      name = Math.max(0, write.tokens().size() - (write.word(2).equals("COLUMN") ? 5 : 3));
+      return SqlNames.lower(write.text(name));
+    } else if (Set.of("CREATE", "ALTER", "DROP").contains(write.word(0))) {
+      name = definedName(write);
     } else {
       return null;
     }
     return SqlNames.lower(write.text(write.isSymbol(name + 1, '.') ? name + 2 : name));
+  }
+
+  /** Returns the position of the name in CREATE, ALTER or DROP. */
+  private static int definedName(StatementShape definition) {
+    int name = definition.word(1).equals("OR") ? 4 : 2;
+    if (definition.word(name).equals("IF")) {
+      name += definition.word(name + 1).equals("NOT") ? 3 : 2;
+    }
+    return definition.word(name).equals("ONLY") ? name + 1 : name;
   }
 
   private static boolean hasDefaultAmongRows(StatementShape write) {

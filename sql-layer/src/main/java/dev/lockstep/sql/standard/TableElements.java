@@ -234,7 +234,17 @@ public final class TableElements {
   /** Returns the CREATE TABLE statement with a column definition appended. */
   public String withColumn(String definition) {
     int end = columns.get(columns.size() - 1).tokens().end();
-    return words.replace(new Words.Range(end, end), ", " + definition);
+    return withInserted(end, ", " + definition);
+  }
+
+  /** Inserts a text ahead of the token at {@code index}, but after a column's stored comment. */
+  String withInserted(int index, String text) {
+    String sql = words.sql();
+    int at = CommentOn.endOfComment(sql, words.tokens().get(index - 1).end());
+    return sql.substring(0, at)
+        + text
+        + (Character.isLetter(sql.charAt(at)) ? " " : "")
+        + sql.substring(at);
   }
 
   /** Returns the CREATE TABLE statement with the given clause removed. */

@@ -190,6 +190,10 @@ final class TableRebuild {
           ("UPDATE sqlite_sequence SET seq = (SELECT max(seq) FROM sqlite_sequence"
                   + " WHERE name IN (%1$s, %2$s)) WHERE name = %1$s")
               .formatted(table, Words.string(newTable)));
+      statements.add(
+          ("UPDATE sqlite_sequence SET name = %1$s WHERE name = %2$s AND seq > 0"
+                  + " AND NOT EXISTS (SELECT 1 FROM sqlite_sequence WHERE name = %1$s)")
+              .formatted(table, Words.string(newTable)));
       statements.add("DELETE FROM sqlite_sequence WHERE name = " + Words.string(newTable));
     } else if (new TableElements(present.sql()).hasAutoincrement()) {
       statements.add("DELETE FROM sqlite_sequence WHERE name = " + table);

@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements that migrations for other databases contain, on tables with rows and children. */
@@ -356,5 +358,108 @@ class OrdinaryMigrationsIT {
     sql.run("COMMENT ON COLUMN d.a IS NULL");
 
     assertThat(sql.query("SELECT a FROM d")).isEqualTo("7");
+  }
+
+  @Test
+  void removedCommentKeepsQuotedWordsApart() throws Exception {
+    sql.run("CREATE TABLE d (`a` /* COMMENT x */`INTEGER` PRIMARY KEY); INSERT INTO d VALUES (7)");
+
+    sql.run("COMMENT ON COLUMN d.a IS NULL");
+
+    assertThat(sql.query("SELECT a FROM d")).isEqualTo("7");
+  }
+
+  @Test
+  void commentsStayWithColumnsWithoutAType() throws Exception {
+    sql.run("CREATE TABLE d (a /* COMMENT A */ DEFAULT 1, b /* COMMENT B */, c /* COMMENT C */)");
+
+    sql.run("ALTER TABLE d ALTER a SET DEFAULT 2, ALTER b TYPE TEXT, ADD e INT DEFAULT (1 + 1)");
+
+    assertThat(sql.query("SELECT sql FROM sqlite_schema WHERE name = 'd'"))
+        .contains("a /* COMMENT A */", "b /* COMMENT B */", "c /* COMMENT C */");
+  }
+
+  @Test
+  void definitionThatCannotBeLoadedIsRefused() throws Exception {
+    sql.assertRefused(
+        "ALTER TABLE album ADD z INT DEFAULT (1 + 1) CHECK (album_new.id > 0)",
+        "42703",
+        "album_new.id");
+    assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
+  }
+
+  @Test
+  void newDefaultReplacesAllOthers() throws Exception {
+    sql.run("CREATE TABLE d (a INT DEFAULT 1 DEFAULT 2); ALTER TABLE d ALTER a SET DEFAULT 3");
+
+    assertThat(sql.query("INSERT INTO d DEFAULT VALUES RETURNING a")).isEqualTo("3");
+  }
+
+  @Test
+  void addedAutoincrementReusesNoKey() throws Exception {
+    sql.run("CREATE TABLE d (id INTEGER); INSERT INTO d VALUES (9)");
+    sql.run("ALTER TABLE d ADD PRIMARY KEY (id AUTOINCREMENT); DELETE FROM d");
+
+    assertThat(sql.query("INSERT INTO d DEFAULT VALUES RETURNING id")).isEqualTo("10");
+  }
+
+  @Test
+  void uniqueKeyNeedsItsColumn() {
+    sql.assertRefused("ALTER TABLE album ADD UNIQUE (\"typo\")", "42703", "typo");
+  }
+
+  @Test
+  void addedForeignKeyIsCheckedWhileKeysAreDeferred() throws Exception {
+    sql.run("BEGIN");
+    sql.run("PRAGMA defer_foreign_keys = ON");
+
+    sql.assertRefused("ALTER TABLE album ADD FOREIGN KEY (id) REFERENCES artist", "23503", "");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          DROP TABLE p CASCADE | ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE
+          ALTER TABLE p DROP PRIMARY KEY | ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES p
+          ALTER TABLE ONLY p ALTER id TYPE INT USING 2 | ALTER TABLE c ADD q INT REFERENCES p
+          ALTER TABLE p ADD COLUMN IF NOT EXISTS n INT | ALTER TABLE p DROP n
+          COMMENT ON COLUMN p.n IS 'x' | ALTER TABLE p RENAME TO q
+          CREATE SEQUENCE IF NOT EXISTS s | DROP SEQUENCE s
+          CREATE OR REPLACE VIEW v AS SELECT 2 | CREATE TRIGGER g INSTEAD OF DELETE ON v BEGIN SELECT 1; END
+          """)
+  void definitionIsNotCommittedWithAnOutdatedTranslation(String own, String others)
+      throws Exception {
+    sql.run("CREATE TABLE p (id INTEGER PRIMARY KEY, n INT); CREATE TABLE c (p INT)");
+    sql.run("CREATE VIEW v AS SELECT 1; CREATE SEQUENCE s");
+    try (SqlSession migration = SqlSession.open(cluster.jdbcUrl() + urlOptions())) {
+      migration.run("BEGIN");
+      migration.run(own);
+      sql.run(others);
+
+      migration.assertRefused("COMMIT", "40001", "");
+    }
+  }
+
+  @Test
+  void mergeSetsOnlyItsColumnsAndLosesNoRow() throws Exception {
+    sql.run("CREATE TABLE m (id INTEGER PRIMARY KEY, v TEXT, w TEXT DEFAULT \"v\")");
+    sql.run("CREATE TRIGGER g AFTER UPDATE OF w ON m BEGIN SELECT RAISE(ABORT, 'w is set'); END");
+    UnaryOperator<String> merge =
+        rows ->
+            "MERGE INTO m USING (VALUES "
+                + rows
+                + ") AS s (id, x) ON m.id = s.id WHEN MATCHED THEN UPDATE SET v = s.x"
+                + " WHEN NOT MATCHED THEN INSERT (id, v) VALUES (s.id, s.x)";
+
+    sql.run(merge.apply("(1, 'a'), (NULL, 'b')"));
+    sql.run(merge.apply("(1, 'c')"));
+
+    assertThat(sql.query("SELECT group_concat(id || v || w) FROM m")).isEqualTo("1cv,2bv");
+
+    sql.run(
+        "DROP TABLE m; CREATE TABLE m (id TEXT COLLATE NOCASE PRIMARY KEY, v TEXT) WITHOUT ROWID");
+    sql.assertRefused(merge.apply("('x', 'd'), ('X', 'e')"), "23505", "m.id");
   }
 }
