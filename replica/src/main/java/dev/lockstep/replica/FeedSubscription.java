@@ -113,7 +113,9 @@ final class FeedSubscription implements AutoCloseable {
       return true;
     }
     readSchema();
-    return copy.file().isCopyOf(origin());
+    // A feed that was created anew with an older clock ends before the copy.
+    return copy.file().isCopyOf(origin())
+        && ChangeFeed.endPosition(node, feedName) >= copy.position();
   }
 
   /**

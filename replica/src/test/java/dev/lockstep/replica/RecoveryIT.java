@@ -72,6 +72,23 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
+  void feedThatStartsAgainAtAnEarlierPositionCausesANewCopy() throws SQLException {
+    String recreate = "DROP FEED catalog; CREATE FEED catalog ON product, price KEEP 1 HOUR";
+    try (Connection early = connect(plainUrl())) {
+      early.setAutoCommit(false);
+      execute(early, "SELECT 1");
+      execute(node, "UPDATE product SET name = name", recreate);
+      try (Connection replica = readyReplica()) {
+        execute(early, recreate);
+        early.commit();
+        execute(replica, "UPDATE product SET name = upper(name)");
+
+        assertThat(localRows(replica, NAMES)).containsExactly("TEA", "TOAST");
+      }
+    }
+  }
+
+  @Test
   void rowChangedInAClosedFileCausesANewCopy() throws SQLException {
     readyReplica().close();
     changeFile("UPDATE product SET name = 'wrong' WHERE id = 1");

@@ -46,7 +46,12 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   private void connect(Path file) throws SQLException {
-    cache = new AnalysisCache(pool.open(file));
+    AnalysisCache before = cache;
+    int opened = pool.open(file);
+    synchronized (this) {
+      // DDL may have been applied to the file since its version was read.
+      cache = new AnalysisCache(cache == before ? opened : Math.max(opened, cache.schemaVersion()));
+    }
   }
 
   /** Returns the schema version that the cached results are valid for. */
