@@ -289,7 +289,7 @@ final class StateWriter {
    */
   void restart() {
     StateConnection former = access.connection();
-    access.use(null);
+    access.disconnect(this::readAgain);
     if (former != null) {
       closeFormer(former);
     }

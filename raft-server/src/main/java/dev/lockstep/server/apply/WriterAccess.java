@@ -27,6 +27,9 @@ public final class WriterAccess {
   private StateConnection connection;
   private ScriptRunner runner;
 
+  /** Opens the connection that was closed for lack of memory; null in all other cases. */
+  private Runnable reopen;
+
   /** The owner of the open SQLite transaction, or null. */
   private volatile Object user;
 
@@ -58,6 +61,22 @@ public final class WriterAccess {
     return connection;
   }
 
+  /**
+   * Returns whether there is a connection. Tries to reopen one that a lack of memory has closed.
+   */
+  public boolean connect() {
+    if (reopen != null) {
+      reopen.run();
+    }
+    return connection != null;
+  }
+
+  /** Gives up the connection, until {@link #connect} calls {@code howToReopen}. */
+  void disconnect(Runnable howToReopen) {
+    use(null);
+    reopen = howToReopen;
+  }
+
   public ScriptRunner runner() {
     return runner;
   }
@@ -65,6 +84,7 @@ public final class WriterAccess {
   /** Switches to another connection, or to none. The caller must close the previous one. */
   void use(StateConnection newConnection) {
     connection = newConnection;
+    reopen = null;
     runner = newConnection == null ? null : new ScriptRunner(newConnection, room);
     closed();
   }

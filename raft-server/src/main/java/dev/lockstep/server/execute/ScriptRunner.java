@@ -321,6 +321,7 @@ public final class ScriptRunner {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
       checkNotInterrupted();
+      connection.writer().checkTransaction();
       checkAdministrator(list);
       if (mayTake != null && !numbers.lacking().isEmpty()) {
         checkNumbers(mayTake);
@@ -565,6 +566,7 @@ public final class ScriptRunner {
    * cannot be undone without restarting the transaction.
    */
   private boolean isUndone(boolean savepoint, StatementRunner.Run run) throws SQLException {
+    connection.writer().checkTransaction();
     if (savepoint) {
       boolean undone = connection.rollbackToSavepoint();
       if (connection.isBeingDefined()) {

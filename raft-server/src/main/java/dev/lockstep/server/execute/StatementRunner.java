@@ -301,6 +301,7 @@ public final class StatementRunner {
       connection.beginStatement(
           run.script.clockMillis(), run.script.seed(), run.script.nextStatement());
       checkCount(statement, parameters);
+      connection.checkTransaction();
       connection.countOperations(true);
       connection.deferCaptureErrors(command.kind() == Kind.CHANGE);
       try {

@@ -241,6 +241,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
     writer.enforceForeignKeys(foreignKeys);
     writer.control(BEGIN);
+    writer.forgetRollbacks();
   }
 
   public void commit() throws SQLException {
@@ -260,6 +261,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
         throw e;
       }
     }
+    writer.forgetRollbacks();
     forgetSchema();
   }
 
@@ -349,6 +351,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   /** Begins a savepoint. Savepoints may be nested. */
   public void savepoint() throws SQLException {
+    writer.checkTransaction();
     writer.control(SAVEPOINT);
   }
 
@@ -394,6 +397,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   public void writeApplied(AppliedState state) throws SQLException {
+    writer.checkTransaction();
     PreparedStatement statement = writeApplied.open();
     statement.setLong(1, state.index());
     statement.setLong(2, state.term());

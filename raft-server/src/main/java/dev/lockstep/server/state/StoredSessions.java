@@ -73,6 +73,7 @@ public final class StoredSessions {
   }
 
   void writeSession(Session session) throws SQLException {
+    writer.checkTransaction();
     if (session.result() == null && session.lastSequence() > 0) {
       // The session's last write result exists only on disk, and rewriting the whole row would
       // erase it. Update just the last-use time.
@@ -96,6 +97,7 @@ public final class StoredSessions {
   }
 
   void deleteSession(long opened) throws SQLException {
+    writer.checkTransaction();
     PreparedStatement statement = deleteSession.open();
     statement.setLong(1, opened);
     statement.execute();
@@ -133,6 +135,7 @@ public final class StoredSessions {
   }
 
   void writeLock(NamedLockTable.Lock lock) throws SQLException {
+    writer.checkTransaction();
     PreparedStatement statement = writeLock.open();
     statement.setString(1, lock.name());
     statement.setBytes(2, StateConnection.bytesOf(lock.session().high(), lock.session().low()));
@@ -142,6 +145,7 @@ public final class StoredSessions {
   }
 
   void deleteLock(String name) throws SQLException {
+    writer.checkTransaction();
     PreparedStatement statement = deleteLock.open();
     statement.setString(1, name);
     statement.execute();

@@ -74,7 +74,7 @@ public record DryRun(Verdict verdict, CommandResult result) {
       return BUSY;
     }
     try {
-      if (access.connection() == null) {
+      if (!access.connect()) {
         throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);

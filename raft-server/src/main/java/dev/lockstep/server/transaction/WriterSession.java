@@ -265,7 +265,7 @@ final class WriterSession {
     longWork.lockWriter();
     try {
       state.check();
-      if (access.connection() == null) {
+      if (!access.connect()) {
         throw state.lose(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       return undoneOnFailure(work);

@@ -12,6 +12,9 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.SessionValues;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -237,5 +240,24 @@ final class FullDiskTest {
                 "INSERT INTO auto(id) VALUES (9223372036854775806)",
                 "INSERT INTO auto(v) VALUES (1), (2)"));
     assertThat(((Failed) result).sqlState()).isEqualTo("2200H");
+  }
+
+  @Test
+  void nothingIsWrittenAfterASilentRollback() throws Exception {
+    WriterAccess access = test.replica.access();
+    access.lock().lock();
+    try {
+      access.begin(this, true);
+      access.connection().writer().execute("ROLLBACK");
+      ScriptContext script = new ScriptContext(0, 0, new SessionValues(0, 0, 0));
+
+      assertThatThrownBy(() -> access.runner().runStep(execute(2, BIG).statements(), script))
+          .isInstanceOfSatisfying(
+              ReplicaFault.class, fault -> assertThat(fault.isDiskFull()).isTrue());
+    } finally {
+      access.lock().unlock();
+    }
+    assertThat(test.applyOne(execute(2, BIG))).isInstanceOf(Executed.class);
+    assertThat(test.query("SELECT count(*) FROM t")).containsExactly("1");
   }
 }

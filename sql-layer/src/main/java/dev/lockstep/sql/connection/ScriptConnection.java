@@ -86,4 +86,7 @@ public interface ScriptConnection {
 
   /** Returns the number of rows changed since the connection was opened. */
   long totalChanges() throws SQLException;
+
+  /** Throws if SQLite has silently rolled back the writing transaction. Call before a write. */
+  default void checkTransaction() throws SQLException {}
 }

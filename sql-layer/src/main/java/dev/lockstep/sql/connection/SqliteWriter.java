@@ -61,6 +61,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private final StatementContext context = new StatementContext();
   private final OperationCount operations = new OperationCount();
 
+  private final RollbackWatch rollbacks = new RollbackWatch();
   private boolean reconfigured;
   private boolean closed;
 
@@ -72,6 +73,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   /** Whether foreign keys are enforced, as they are on a new connection. */
   private boolean foreignKeys = true;
+
+  /** Whether a switch of {@link #foreignKeys} has failed, and so may have taken effect or not. */
+  private boolean foreignKeysInDoubt;
 
   private ReplacedFunctions functions;
   private StatementCache statements;
@@ -111,6 +115,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private void prepareOwn() throws SQLException {
     context.begin(0, 0, 0);
     context.stopWhen(operations::isStopping);
+    connection.addCommitListener(rollbacks);
     ProgressHandler.setHandler(connection, OperationCount.OPERATIONS_PER_CHECK, operations);
     functions =
         ReplacedFunctions.register(
@@ -165,7 +170,19 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   @Override
+  public void checkTransaction() throws SQLException {
+    rollbacks.check();
+  }
+
+  /** Makes {@link #checkTransaction} ignore the rollbacks so far, of which the caller knows. */
+  public void forgetRollbacks() {
+    rollbacks.reset();
+  }
+
+  @Override
   public SQLException causeOf(SQLException failure) {
+    // A statement that reports an error may have rolled back on purpose, as with RAISE(ROLLBACK).
+    forgetRollbacks();
     SQLException fault = context.takeFault();
     return fault == null ? failure : fault;
   }
@@ -251,9 +268,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * @throws SQLException if the setting did not take effect
    */
   public void enforceForeignKeys(boolean enforced) throws SQLException {
-    if (foreignKeys == enforced) {
+    if (foreignKeys == enforced && !foreignKeysInDoubt) {
       return;
     }
+    foreignKeysInDoubt = true;
     // Some statements compile only without foreign keys. A cached one would fail later than a new
     // one, after taking a statement number, and random() would then differ between nodes.
     statements.closeKept();
@@ -266,6 +284,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
       }
     }
     foreignKeys = enforced;
+    foreignKeysInDoubt = false;
   }
 
   public boolean enforcesForeignKeys() {
@@ -613,6 +632,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
       // Closing the connection finalizes any statements still open, and frees the SQL functions.
       try (connection) {
         ProgressHandler.clearHandler(connection);
+        connection.removeCommitListener(rollbacks);
       } finally {
         if (functions != null) {
           functions.close();

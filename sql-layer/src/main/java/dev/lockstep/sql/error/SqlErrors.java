@@ -253,6 +253,8 @@ public final class SqlErrors {
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
       // SQLite reports this code when the disk has no room to grow the WAL index.
       case SQLITE_IOERR_SHMSIZE -> SqlFailure.Kind.DISK_FULL;
+      // A nested statement has rolled back the transaction, and its error was hidden.
+      case SQLITE_ABORT_ROLLBACK -> SqlFailure.Kind.DISK_FULL;
       default -> primaryKind(code);
     };
   }

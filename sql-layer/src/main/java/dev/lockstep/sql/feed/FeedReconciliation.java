@@ -58,6 +58,7 @@ public final class FeedReconciliation {
       return null;
     }
     FeedReconciliation reconciliation = new FeedReconciliation(writer, capture, editsSchema);
+    writer.checkTransaction();
     writer.expectDefinition();
     if (shape.word(0).equals("ALTER") && shape.word(1).equals("TABLE")) {
       // Drop the table's capture triggers until the ALTER TABLE is done. They would make DROP
@@ -104,6 +105,7 @@ public final class FeedReconciliation {
     capture.forgetSchema();
     List<Feed> feeds = capture.feeds();
     Map<String, CapturedTable> tables = CapturedTable.read(connection, feeds);
+    writer.checkTransaction();
     renewTriggers(tables);
     for (Feed feed : feedsBefore) {
       if (!hasNamesake(feeds, feed)) {
