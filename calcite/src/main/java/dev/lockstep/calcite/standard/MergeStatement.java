@@ -5,6 +5,7 @@ import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.ColumnType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import org.apache.calcite.sql.SqlUpdate;
 final class MergeStatement {
   private static final String ROWS = Queries.INNER;
   private static final String MATCHED = "lockstep_matched";
+  private static final String TARGET = "lockstep_target";
 
   private final Rewriter rewriter;
   private final SqlMerge merge;
@@ -226,19 +228,26 @@ final class MergeStatement {
         source() + (inserted == null ? " JOIN " : " LEFT JOIN ") + target() + " ON " + condition();
     return "WITH %s(%s, %s) AS MATERIALIZED (SELECT %s%s FROM %s)"
             .formatted(ROWS, MATCHED, columnList, matched(), rows, join)
-        + " INSERT INTO %s (%s) SELECT %s FROM %s WHERE true"
-            .formatted(quoted(table), columnList, selected, ROWS)
+        + " INSERT INTO %s AS %s (%s) SELECT %s FROM %s WHERE true"
+            .formatted(quoted(table), TARGET, columnList, selected, ROWS)
         + " ON CONFLICT (%s) DO UPDATE SET %s".formatted(keyList, set)
         + (givesKeys(inserted) ? onlyIfMatched(keyList) : "");
   }
 
   /**
-   * Returns a WHERE clause that keeps one inserted row from updating another. Their keys may differ
-   * until the column's type or collation applies, as {@code '7'} and {@code 7} do.
+   * Returns a WHERE clause that keeps an inserted row from updating another row. Their keys may
+   * differ until the column's type or collation applies, as {@code '7'} and {@code 7} do.
    */
   private String onlyIfMatched(String keyList) {
-    return " WHERE CASE WHEN (%1$s) IN (SELECT %1$s FROM %2$s WHERE %3$s) THEN 1 ELSE lockstep_error(%4$s) END"
-        .formatted(keyList, ROWS, MATCHED, duplicateKeyMessage());
+    StringBuilder matched =
+        new StringBuilder(
+            "(%1$s) IN (SELECT %1$s FROM %2$s WHERE %3$s)".formatted(keyList, ROWS, MATCHED));
+    for (String key : keys) {
+      matched.append(
+          " AND excluded.%1$s = %2$s.%1$s COLLATE BINARY".formatted(quoted(key), TARGET));
+    }
+    return " WHERE CASE WHEN %s THEN 1 ELSE lockstep_error(%s) END"
+        .formatted(matched, duplicateKeyMessage());
   }
 
   private boolean givesKeys(Map<String, String> inserted) {
@@ -262,7 +271,7 @@ final class MergeStatement {
     for (String key : keys) {
       same.append(same.isEmpty() ? "" : " AND ");
       same.append("lockstep_other.").append(quoted(key)).append(" = ");
-      same.append(ROWS).append('.').append(quoted(key));
+      same.append(asStored(key));
     }
     String unique = duplicateKeyMessage();
     return "CASE WHEN "
@@ -292,6 +301,22 @@ final class MergeStatement {
         + " ELSE "
         + first
         + " END";
+  }
+
+  /** Returns a key column of a new row, rounded as the standard mode will store it. */
+  private String asStored(String key) {
+    String value = ROWS + "." + quoted(key);
+    String type =
+        columns.stream()
+            .filter(column -> column.name().equals(key) && rewriter.schema().convertsValues())
+            .map(SchemaReader.TableColumn::declaredType)
+            .findFirst()
+            .orElse("");
+    return switch (ColumnType.of(type).kind()) {
+      case INTEGER -> "CAST(" + value + " AS BIGINT)";
+      case DECIMAL, DATE, TIME, TIMESTAMP -> "CAST(" + value + " AS " + type + ")";
+      default -> value;
+    };
   }
 
   private String ofNewRow(String name) {

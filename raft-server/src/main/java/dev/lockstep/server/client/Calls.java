@@ -23,7 +23,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.log.Blocking;
-import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Cursors;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.ModeAnswers;
@@ -105,7 +105,7 @@ final class Calls {
   private final Outcomes outcomes;
   private final boolean hasDatabase;
   private final Permissions permissions;
-  private final ClientZone zone;
+  private final ClientTraits traits;
   private final Cursors cursors;
   private final Statements statements;
   private final Reads reads;
@@ -127,7 +127,7 @@ final class Calls {
       long connection,
       boolean hasDatabase,
       Permissions permissions,
-      ClientZone zone) {
+      ClientTraits traits) {
     Freshness freshness = shared.freshness();
     ReaderPool readers = shared.readers();
     this.shared = shared;
@@ -136,16 +136,17 @@ final class Calls {
     this.outcomes = writes.outcomes();
     this.hasDatabase = hasDatabase;
     this.permissions = permissions;
-    this.zone = zone;
+    this.traits = traits;
     this.cursors = new Cursors(database.limits().cursorsPerConnectionMax());
     this.statements = new Statements(database, permissions, freshness);
-    QueryRunner runner = new QueryRunner(database, shared.system(), statements, permissions, zone);
+    QueryRunner runner =
+        new QueryRunner(database, shared.system(), statements, permissions, traits);
     this.reads =
         new Reads(
             database, freshness, readers, shared.results(), shared.statistics(), runner, cursors);
     this.spooled =
         new SpooledResults(cursors, shared.results(), shared.statistics(), shared.workers());
-    Steps steps = new Steps(database, shared.system(), freshness, writes, permissions, zone);
+    Steps steps = new Steps(database, shared.system(), freshness, writes, permissions, traits);
     this.transactions =
         new Transactions(
             database,
@@ -326,7 +327,7 @@ final class Calls {
         ModeAnswers.attach(request, known);
       }
       if (plan.writes()) {
-        writes.execute(request, execute, plan, zone, foreignKeys, known == null);
+        writes.execute(request, execute, plan, traits, foreignKeys, known == null);
         return ANSWERED_ELSEWHERE;
       }
     } catch (RefusedException e) {

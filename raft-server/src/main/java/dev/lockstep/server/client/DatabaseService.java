@@ -14,7 +14,7 @@ import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.ClientMode;
-import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.ReaderPool;
@@ -194,9 +194,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
               + options.database()
               + "\"");
     }
-    ClientZone zone;
+    ClientTraits traits;
     try {
-      zone = new ClientZone(database, hello);
+      traits = new ClientTraits(database, hello);
     } catch (ProtocolException e) {
       return refusal(
           FailureKind.STATEMENT,
@@ -207,7 +207,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     long cancelKey = random.nextLong();
     ClientMode mode = new ClientMode(database, hello);
     Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
-    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, zone);
+    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, traits);
     DatabaseConversation conversation =
         new DatabaseConversation(
             shared,

@@ -521,8 +521,10 @@ public record Plan(
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param zone the client's time zone; null for UTC
+   * @param guardsDefinitions whether translated DDL is refused if its table changes first
    */
-  public List<StatementCommand> commands(long maxRows, ZoneOffsets zone, int agreedFormat) {
+  List<StatementCommand> commands(
+      long maxRows, ZoneOffsets zone, int agreedFormat, boolean guardsDefinitions) {
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     for (Statement statement : statements) {
       StatementCommand command =
@@ -534,7 +536,8 @@ public record Plan(
               zone == null || statement.analyzed().dates() != DateUse.NONE
                   ? zone
                   : ZoneOffsets.LEFT_OUT);
-      commands.add(command.withTableDigest(statement.tableDigest(), agreedFormat));
+      boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
+      commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
     }
     if (schemaDigest != 0 && writes) {
       commands.set(0, commands.get(0).withSchemaDigest(schemaDigest));

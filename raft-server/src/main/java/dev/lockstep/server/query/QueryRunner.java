@@ -19,19 +19,19 @@ public final class QueryRunner {
   private final SystemContent system;
   private final Statements statements;
   private final Permissions permissions;
-  private final ClientZone zone;
+  private final ClientTraits traits;
 
   public QueryRunner(
       ServedDatabase database,
       SystemContent system,
       Statements statements,
       Permissions permissions,
-      ClientZone zone) {
+      ClientTraits traits) {
     this.database = database;
     this.system = system;
     this.statements = statements;
     this.permissions = permissions;
-    this.zone = zone;
+    this.traits = traits;
   }
 
   /** Supplies the clock and random seed for the statements of a read-only transaction. */
@@ -70,7 +70,7 @@ public final class QueryRunner {
     Plan.Purpose purpose = clock == null ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
     Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
     results.setPlan(plan);
-    zone.use(reader);
+    traits.useZone(reader);
     if (plan.usesSession()) {
       setSession(reader, execute);
     }

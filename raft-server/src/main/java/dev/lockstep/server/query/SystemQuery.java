@@ -39,14 +39,14 @@ public final class SystemQuery {
 
   private final ServedDatabase database;
   private final SystemContent system;
-  private final ClientZone zone;
+  private final ClientTraits traits;
   private SqliteReader running;
   private boolean interrupted;
 
-  public SystemQuery(ServedDatabase database, SystemContent system, ClientZone zone) {
+  public SystemQuery(ServedDatabase database, SystemContent system, ClientTraits traits) {
     this.database = database;
     this.system = system;
-    this.zone = zone;
+    this.traits = traits;
   }
 
   /**
@@ -93,7 +93,7 @@ public final class SystemQuery {
     showSystem(reader, statement.analyzed().systemRead());
     try {
       PinnedState state = PinnedState.of(database, reader, 0);
-      zone.use(reader);
+      traits.useZone(reader);
       StatementResult result =
           reader.within(
               transaction.room(),

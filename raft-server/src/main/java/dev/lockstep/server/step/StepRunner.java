@@ -12,7 +12,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StepResult;
-import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.ModeAnswers;
 import dev.lockstep.server.query.Plan;
@@ -44,19 +44,19 @@ final class StepRunner {
   private final StepPlanner planner;
   private final Freshness freshness;
   private final Writes writes;
-  private final ClientZone zone;
+  private final ClientTraits traits;
 
   StepRunner(
       ServedDatabase database,
       StepPlanner planner,
       Freshness freshness,
       Writes writes,
-      ClientZone zone) {
+      ClientTraits traits) {
     this.database = database;
     this.planner = planner;
     this.freshness = freshness;
     this.writes = writes;
-    this.zone = zone;
+    this.traits = traits;
   }
 
   /** Runs a new step, and returns its answer with the receipt that a resumption needs. */
@@ -102,10 +102,9 @@ final class StepRunner {
     if (isSystemQuery(plan, provisional)) {
       return runSystemQuery(execute, plan, transaction, query);
     }
-    writes.check(plan, zone);
+    writes.check(plan, traits);
     List<StatementCommand> commands =
-        StatementCommand.withNumbers(
-            plan.commands(execute.maxRows(), zone.offsets(), database.replica().format()), numbers);
+        StatementCommand.withNumbers(traits.commands(plan, execute.maxRows()), numbers);
     if (StatementCommand.format(commands) > database.replica().format()) {
       return Failures.formatNotAgreed(
           "nextval() is available when all members run a version that has it");
@@ -159,9 +158,7 @@ final class StepRunner {
       List<StatementCommand> commands =
           plan.joinsSystemTables()
               ? NodeValueRule.PLACEHOLDER
-              : StatementCommand.withNumbers(
-                  plan.commands(step.maxRows(), zone.offsets(), database.replica().format()),
-                  step.numbers());
+              : StatementCommand.withNumbers(traits.commands(plan, step.maxRows()), step.numbers());
       if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
         return false;
       }

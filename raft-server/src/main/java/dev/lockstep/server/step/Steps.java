@@ -9,7 +9,7 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Descriptions;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.Permissions;
@@ -51,7 +51,7 @@ public final class Steps {
   private final SystemContent system;
   private final Writes writes;
   private final Permissions permissions;
-  private final ClientZone zone;
+  private final ClientTraits traits;
   private final StepPlanner planner;
   private final StepRunner runner;
 
@@ -61,14 +61,14 @@ public final class Steps {
       Freshness freshness,
       Writes writes,
       Permissions permissions,
-      ClientZone zone) {
+      ClientTraits traits) {
     this.database = database;
     this.system = system;
     this.writes = writes;
     this.permissions = permissions;
-    this.zone = zone;
+    this.traits = traits;
     this.planner = new StepPlanner(database, permissions);
-    this.runner = new StepRunner(database, planner, freshness, writes, zone);
+    this.runner = new StepRunner(database, planner, freshness, writes, traits);
   }
 
   /**
@@ -123,7 +123,7 @@ public final class Steps {
       return null;
     }
     permissions.check(List.of(earlyPlan.analysis()));
-    writes.check(plan, zone);
+    writes.check(plan, traits);
     if (query != null) {
       return sequences.answer(query);
     }
@@ -143,7 +143,7 @@ public final class Steps {
       boolean reads,
       OpenTransaction transaction)
       throws RefusedException {
-    SystemQuery query = new SystemQuery(database, system, zone);
+    SystemQuery query = new SystemQuery(database, system, traits);
     Runnable interrupt =
         () -> {
           transaction.provisional().cancel();

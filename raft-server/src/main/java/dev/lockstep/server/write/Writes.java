@@ -16,7 +16,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.metrics.Measurements;
-import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
@@ -125,13 +125,13 @@ public final class Writes implements AutoCloseable {
       Request request,
       Execute execute,
       Plan plan,
-      ClientZone zone,
+      ClientTraits traits,
       boolean foreignKeys,
       boolean mayBlock)
       throws RefusedException {
     SequenceUpdate.Query query = queryOfNumber(plan);
     if (query == null) {
-      write(request, execute, plan, zone, foreignKeys, mayBlock);
+      write(request, execute, plan, traits, foreignKeys, mayBlock);
       return;
     }
     request.park(why -> outcomes.notDone(request, why));
@@ -141,7 +141,7 @@ public final class Writes implements AutoCloseable {
         range -> request.answer(draws.answer(query, range.first())),
         () -> {
           try {
-            write(request, execute, plan, zone, foreignKeys, false);
+            write(request, execute, plan, traits, foreignKeys, false);
           } catch (RefusedException e) {
             outcomes.refuse(request, e.failure());
           }
@@ -160,7 +160,7 @@ public final class Writes implements AutoCloseable {
       Request request,
       Execute execute,
       Plan plan,
-      ClientZone zone,
+      ClientTraits traits,
       boolean foreignKeys,
       boolean mayBlock)
       throws RefusedException {
@@ -169,9 +169,8 @@ public final class Writes implements AutoCloseable {
       throw new RefusedException(Failures.sessionRequired());
     }
     Outcomes.requireSequence(execute.sequence());
-    check(plan, zone);
-    List<StatementCommand> statements =
-        plan.commands(execute.maxRows(), zone.offsets(), database.replica().format());
+    check(plan, traits);
+    List<StatementCommand> statements = traits.commands(plan, execute.maxRows());
     SchemaStamp schema = database.replica().access().schema();
     ExecuteCommand command =
         command(execute, plan, statements, foreignKeys, false)
@@ -212,9 +211,9 @@ public final class Writes implements AutoCloseable {
    * Rejects statements that would grow a full database, or that need a newer log format than the
    * cluster has agreed on.
    */
-  public void check(Plan plan, ClientZone zone) throws RefusedException {
+  public void check(Plan plan, ClientTraits traits) throws RefusedException {
     Failure full = size.refusal();
-    RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : zone.refusal(plan));
+    RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : traits.refusal(plan));
     if (database.replica().format() < ValueFunctions.FORMAT
         && plan.statements().stream()
             .anyMatch(each -> ValueFunctions.areCalledBy(each.call().sql()))) {

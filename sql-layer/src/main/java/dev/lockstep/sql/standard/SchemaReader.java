@@ -55,6 +55,11 @@ public final class SchemaReader {
     this.typing = typing;
   }
 
+  /** Whether values are converted to their columns' types, as in the standard mode. */
+  public boolean convertsValues() {
+    return typing != ColumnTyping.NONE;
+  }
+
   ColumnTyping typing() {
     return typing;
   }

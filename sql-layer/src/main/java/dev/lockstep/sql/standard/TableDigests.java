@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -60,12 +59,32 @@ public final class TableDigests {
       // The statement ends with: table [. column] IS text
       name = Math.max(0, write.tokens().size() - (write.word(2).equals("COLUMN") ? 5 : 3));
       return SqlNames.lower(write.text(name));
-    } else if (Set.of("CREATE", "ALTER", "DROP").contains(write.word(0))) {
+    } else if (isDependentDefinition(write)) {
       name = definedName(write);
     } else {
       return null;
     }
     return SqlNames.lower(write.text(write.isSymbol(name + 1, '.') ? name + 2 : name));
+  }
+
+  /** Whether translated DDL relies on its table. New tables, indexes and most added keys do not. */
+  private static boolean isDependentDefinition(StatementShape definition) {
+    return switch (definition.word(0)) {
+      case "CREATE" ->
+          definition.word(1).equals("OR")
+              || (definition.word(1).equals("SEQUENCE") && definition.word(2).equals("IF"));
+      case "ALTER" -> !onlyAddsKey(Words.of(definition.sql()), definedName(definition));
+      case "DROP" -> true;
+      default -> false;
+    };
+  }
+
+  private static boolean onlyAddsKey(Words alter, int name) {
+    int action = alter.afterName(name);
+    int key = alter.are(action + 1, "CONSTRAINT") ? action + 3 : action + 1;
+    return alter.are(action, "ADD")
+        && alter.isOneOf(key, "UNIQUE", "FOREIGN")
+        && alter.items(action, alter.size()).size() == 1;
   }
 
   /** Returns the position of the name in CREATE, ALTER or DROP. */

@@ -462,4 +462,21 @@ class OrdinaryMigrationsIT {
         "DROP TABLE m; CREATE TABLE m (id TEXT COLLATE NOCASE PRIMARY KEY, v TEXT) WITHOUT ROWID");
     sql.assertRefused(merge.apply("('x', 'd'), ('X', 'e')"), "23505", "m.id");
   }
+
+  @Test
+  void mergeTellsANewRowFromAMatchedOne() throws Exception {
+    sql.run("CREATE TABLE excluded (k TEXT, v INT, PRIMARY KEY (k COLLATE NOCASE)) WITHOUT ROWID");
+    sql.run("INSERT INTO excluded VALUES ('a', 0)");
+    UnaryOperator<String> merge =
+        rows ->
+            "MERGE INTO excluded t USING (VALUES "
+                + rows
+                + ") AS s (k) ON t.k = s.k WHEN MATCHED THEN UPDATE SET v = 1"
+                + " WHEN NOT MATCHED THEN INSERT VALUES (s.k, 2)";
+
+    sql.assertRefused(merge.apply("('a'), ('A')"), "23505", "excluded.k");
+    sql.run(merge.apply("('a')"));
+
+    assertThat(sql.query("SELECT k, v FROM excluded")).isEqualTo("a 1");
+  }
 }

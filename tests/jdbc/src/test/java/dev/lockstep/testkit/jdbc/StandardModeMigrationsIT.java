@@ -39,4 +39,15 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
     sql.assertRefused("INSERT INTO item DEFAULT VALUES", "23502", "code");
     sql.assertRefused("ALTER TABLE item ALTER sold SET DEFAULT 'maybe'", "22P02", "maybe");
   }
+
+  @Test
+  void mergeRefusesANewKeyThatIsRoundedToAMatchedOne() throws Exception {
+    sql.run("CREATE TABLE m (id INTEGER PRIMARY KEY, v INT); INSERT INTO m VALUES (1, 0)");
+
+    sql.assertRefused(
+        "MERGE INTO m USING (VALUES (1), (1.2)) AS s (k) ON m.id = s.k"
+            + " WHEN MATCHED THEN UPDATE SET v = 1 WHEN NOT MATCHED THEN INSERT VALUES (s.k, 2)",
+        "23505",
+        "m.id");
+  }
 }

@@ -3,32 +3,45 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
+import java.util.List;
 
-/** The time zone that {@code localtime} means in the statements of one connection. */
-public final class ClientZone {
+/**
+ * What a client's greeting means for its statements: its time zone, and which errors it retries.
+ */
+public final class ClientTraits {
   private final ServedDatabase database;
   private final ZoneOffsets offsets;
+
+  /** Whether the client resends a statement after {@link SqlModes#SCHEMA_CHANGED}. */
+  private final boolean resends;
 
   /**
    * @throws dev.lockstep.protocol.ProtocolException if the client's time zone is malformed
    */
-  public ClientZone(ServedDatabase database, Hello hello) {
+  public ClientTraits(ServedDatabase database, Hello hello) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
     this.database = database;
     this.offsets = text == null ? null : ZoneOffsets.parse(text);
+    this.resends = hello.versionMax() >= SqlModes.VERSION;
+  }
+
+  /** Converts a plan of this client to the form that is stored in a log entry. */
+  public List<StatementCommand> commands(Plan plan, long maxRows) {
+    return plan.commands(maxRows, offsets(), database.replica().format(), resends);
   }
 
   /**
    * Returns the client's time zone, to be stored in the log entries of its writes. Returns null for
    * UTC, or if the cluster's log format is too old to store time zones.
    */
-  public ZoneOffsets offsets() {
+  private ZoneOffsets offsets() {
     return isAgreed() ? offsets : null;
   }
 
@@ -54,7 +67,7 @@ public final class ClientZone {
    * Sets the client's time zone on a read-only SQLite connection. Call after opening the
    * connection's snapshot.
    */
-  void use(SqliteReader reader) throws SQLException {
+  void useZone(SqliteReader reader) throws SQLException {
     reader.setZone(offsets == null ? null : offsets::at);
   }
 }
