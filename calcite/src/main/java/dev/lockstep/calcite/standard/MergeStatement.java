@@ -303,7 +303,7 @@ final class MergeStatement {
         + " END";
   }
 
-  /** Returns a key column of a new row, rounded as the standard mode will store it. */
+  /** Returns a key column of a new row, rounded or trimmed as the standard mode will store it. */
   private String asStored(String key) {
     String value = ROWS + "." + quoted(key);
     String type =
@@ -315,6 +315,7 @@ final class MergeStatement {
     return switch (ColumnType.of(type).kind()) {
       case INTEGER -> "CAST(" + value + " AS BIGINT)";
       case DECIMAL, DATE, TIME, TIMESTAMP -> "CAST(" + value + " AS " + type + ")";
+      case TEXT -> type.contains("(") ? "CAST(" + value + " AS " + type + ")" : value;
       default -> value;
     };
   }

@@ -312,10 +312,12 @@ final class StateWriter {
       return true;
     } catch (SQLException e) {
       if (SqlErrors.isNoMemory(e)) {
+        access.disconnect(this::readAgain);
         return false;
       }
       throw ReplicaFault.of(e);
     } catch (OutOfMemoryError e) {
+      access.disconnect(this::readAgain);
       return false;
     } finally {
       access.lock().unlock();

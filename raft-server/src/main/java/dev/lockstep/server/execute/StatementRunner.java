@@ -311,6 +311,10 @@ public final class StatementRunner {
           throw new StatementRefused(refusal.sqlState(), refusal.getMessage());
         }
       } catch (SQLException e) {
+        if (!query) {
+          // A failed write may roll back on all replicas alike, as with an exhausted counter.
+          connection.forgetRollbacks();
+        }
         throw connection.causeOf(e);
       } finally {
         connection.deferCaptureErrors(false);

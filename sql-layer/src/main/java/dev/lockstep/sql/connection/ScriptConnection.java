@@ -89,4 +89,7 @@ public interface ScriptConnection {
 
   /** Throws if SQLite has silently rolled back the writing transaction. Call before a write. */
   default void checkTransaction() throws SQLException {}
+
+  /** Makes {@link #checkTransaction} ignore the rollbacks so far, of which the caller knows. */
+  default void forgetRollbacks() {}
 }

@@ -174,15 +174,14 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     rollbacks.check();
   }
 
-  /** Makes {@link #checkTransaction} ignore the rollbacks so far, of which the caller knows. */
+  @Override
   public void forgetRollbacks() {
     rollbacks.reset();
   }
 
   @Override
   public SQLException causeOf(SQLException failure) {
-    // A statement that reports an error may have rolled back on purpose, as with RAISE(ROLLBACK).
-    forgetRollbacks();
+
     SQLException fault = context.takeFault();
     return fault == null ? failure : fault;
   }

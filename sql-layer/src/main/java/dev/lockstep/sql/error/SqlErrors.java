@@ -222,7 +222,9 @@ public final class SqlErrors {
           || sqlite.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_NOMEM
           || isNoHeap(sqlite);
     }
-    return failure instanceof SQLException && "Out of memory".equals(failure.getMessage());
+    return failure instanceof SQLException
+        && ("Out of memory".equals(failure.getMessage())
+            || "error creating function".equals(failure.getMessage()));
   }
 
   private static boolean isNoHeap(SQLiteException failure) {

@@ -3,6 +3,8 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same migrations in the standard mode, where they must also renew the checks of types. */
 final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
@@ -49,5 +51,20 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
             + " WHEN MATCHED THEN UPDATE SET v = 1 WHEN NOT MATCHED THEN INSERT VALUES (s.k, 2)",
         "23505",
         "m.id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"VARCHAR(2)", "CHAR(2)", "NVARCHAR(2)", "CHARACTER VARYING(2)"})
+  void mergeRefusesANewKeyThatIsTrimmedToAMatchedOne(String type) throws Exception {
+    sql.run("CREATE TABLE m (id " + type + " PRIMARY KEY, v INT) WITHOUT ROWID");
+    sql.run("INSERT INTO m VALUES ('ab', 1)");
+    String merge =
+        "MERGE INTO m USING (VALUES (1), (2)) AS s (v) ON m.v = s.v"
+            + " WHEN MATCHED THEN UPDATE SET v = 1 WHEN NOT MATCHED THEN INSERT VALUES ";
+
+    sql.assertRefused(merge + "('ab  ', 2)", "23505", "m.id");
+    sql.run(merge + "('a', 2)");
+
+    assertThat(sql.query("SELECT count(*) FROM m")).isEqualTo("2");
   }
 }
