@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -364,6 +365,27 @@ final class StatementIT {
       statement.cancel();
       assertThat(work.get()).isTrue();
       assertThat(sentBeforeTheCancel).hasValue(1);
+    }
+  }
+
+  @Test
+  void aCancelThatMissesOnePartOfABatchStopsTheNext() throws SQLException {
+    try (PreparedStatement insert = connection.prepareStatement("INSERT ?")) {
+      // Open the session first, so that no request of the batch is repeated.
+      insert.setInt(1, 0);
+      insert.executeUpdate();
+      for (int i = 0; i < 40; i++) {
+        insert.setBytes(1, new byte[1 << 20]);
+        insert.addBatch();
+      }
+      cluster.next(
+          Execute.class,
+          (client, id, normal) -> {
+            assertThatCode(insert::cancel).doesNotThrowAnyException();
+            return normal.carryOut();
+          });
+
+      assertState(insert::executeBatch, "57014");
     }
   }
 

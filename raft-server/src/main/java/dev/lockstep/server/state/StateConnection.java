@@ -69,7 +69,6 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   private final SqliteWriter writer;
   private final ChangeCapture capture;
-
   private final ReusableStatement writeApplied;
   private final StoredSessions sessions;
   private final FeedCapture feeds;

@@ -260,4 +260,16 @@ final class FullDiskTest {
     assertThat(test.applyOne(execute(2, BIG))).isInstanceOf(Executed.class);
     assertThat(test.query("SELECT count(*) FROM t")).containsExactly("1");
   }
+
+  @Test
+  void anExhaustedCounterIsRecognisedAfterItsCreationWasUndone() {
+    CommandResult result =
+        test.applyOne(
+            execute(
+                2,
+                "CREATE TABLE auto(id INTEGER PRIMARY KEY AUTOINCREMENT, v NOT NULL)",
+                "INSERT OR IGNORE INTO auto VALUES (9223372036854775807, NULL)",
+                "INSERT INTO auto(v) VALUES (1)"));
+    assertThat(((Failed) result).sqlState()).isEqualTo("2200H");
+  }
 }

@@ -181,7 +181,6 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   @Override
   public SQLException causeOf(SQLException failure) {
-
     SQLException fault = context.takeFault();
     return fault == null ? failure : fault;
   }

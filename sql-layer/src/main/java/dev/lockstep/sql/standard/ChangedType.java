@@ -54,7 +54,7 @@ final class ChangedType {
     String changed =
         wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
     boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());
-    boolean checksTypes = schema.typing() != ColumnTyping.NONE;
+    boolean checksTypes = schema.convertsValues();
     boolean onlyDeclares =
         changed.equals(present.sql())
             || (!checksTypes
@@ -84,7 +84,7 @@ final class ChangedType {
               .formatted(probe, Words.name(present.name()), value));
       statements.add("DROP TABLE " + probe);
     }
-    if (type.kind() == ColumnType.Kind.TEXT && schema.typing() != ColumnTyping.NONE) {
+    if (type.kind() == ColumnType.Kind.TEXT && schema.convertsValues()) {
       // Cast to TEXT while the column still has its old type. A stored 1 must become 'true' for a
       // BOOLEAN, but '1.00' for a DECIMAL(10,2).
       value = "CAST(" + value + " AS TEXT)";
