@@ -219,7 +219,8 @@ final class DateTimes {
     return switch (unit) {
       case SECOND, MINUTE, HOUR, DAY, WEEK ->
           Template.fill(
-              "(unixepoch(?1) - unixepoch(?2)) / ?3",
+              "CAST(trunc(round(unixepoch(?1, 'subsec') - unixepoch(?2, 'subsec'), 3)) AS BIGINT)"
+                  + " / ?3",
               first,
               second,
               Nodes.number(unit.multiplier.longValue() / 1_000));

@@ -45,7 +45,8 @@ final class Functions {
           Map.entry("lpad/3", pad("?3", true)),
           Map.entry("rpad/2", pad("' '", false)),
           Map.entry("rpad/3", pad("?3", false)),
-          Map.entry("chr/1", "char(?1)"),
+          // SQLite's char() takes NULL for 0.
+          Map.entry("chr/1", "CASE WHEN (?1) IS NOT NULL THEN char(?1) END"),
           Map.entry("ascii/1", "coalesce(unicode(?1), length(?1))"),
           Map.entry("truncate/1", "trunc(?1)"),
           Map.entry("truncate/2", truncate()),
@@ -123,7 +124,7 @@ final class Functions {
 
   /** Translates LOCALTIMESTAMP and LOCALTIME, which are parsed as identifiers. */
   static SqlNode identifier(SqlIdentifier identifier) {
-    if (!identifier.isSimple()) {
+    if (!identifier.isSimple() || identifier.isComponentQuoted(0)) {
       return identifier;
     }
     return switch (SqlNames.upper(identifier.getSimple())) {
@@ -151,6 +152,9 @@ final class Functions {
     List<SqlNode> operands = operands(call);
     String template = TEMPLATES.get(name + "/" + operands.size());
     if (template != null) {
+      if (name.equals("substring") && isPattern(operands.get(1))) {
+        throw new UntranslatableException("SUBSTRING with a pattern");
+      }
       if (name.equals("lpad") || name.equals("overlay")) {
         operands.replaceAll(Volatility::repeatableIfRandomDigits);
       }
@@ -176,6 +180,11 @@ final class Functions {
 
       default -> call;
     };
+  }
+
+  private static boolean isPattern(SqlNode start) {
+    String text = Casts.textOf(start);
+    return text != null && !text.strip().matches("[+-]?\\d+");
   }
 
   private static List<SqlNode> operands(SqlCall call) {

@@ -6,7 +6,9 @@ import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -145,8 +147,14 @@ final class GroupingSets {
       throw new UntranslatableException("GROUP BY " + ordinal);
     }
     if (ordinal > 0) {
-      return List.of(Rewriter.expression(select.getSelectList().get(ordinal - 1)));
+      return List.of(
+          OrderItem.with(item, Rewriter.expression(select.getSelectList().get(ordinal - 1))));
     }
+    return List.of(withoutAlias(item));
+  }
+
+  /** Returns the selected expression if the item is its alias and no column, or else the item. */
+  private SqlNode withoutAlias(SqlNode item) {
     if (item instanceof SqlIdentifier identifier
         && identifier.isSimple()
         && !columns.contains(identifier.getSimple())) {
@@ -154,11 +162,11 @@ final class GroupingSets {
         SqlNode expression = Rewriter.expression(selected);
         if (SqlNames.same(identifier.getSimple(), Rewriter.alias(selected))
             && !(expression instanceof SqlIdentifier)) {
-          return List.of(expression);
+          return expression;
         }
       }
     }
-    return List.of(item);
+    return item;
   }
 
   private static List<List<SqlNode>> product(List<List<SqlNode>> left, List<List<SqlNode>> right)
@@ -225,7 +233,11 @@ final class GroupingSets {
       if (SqlNames.same(function, "GROUPING") || SqlNames.same(function, "GROUPING_ID")) {
         long bits = 0;
         for (SqlNode operand : call.getOperandList()) {
-          bits = bits * 2 + (contains(set, operand) ? 0 : 1);
+          SqlNode key = withoutAlias(operand);
+          if (!contains(all, key)) {
+            unknown = rewriter.write(operand);
+          }
+          bits = bits * 2 + (contains(set, key) ? 0 : 1);
         }
         return Nodes.number(bits);
       }
@@ -233,10 +245,19 @@ final class GroupingSets {
         unknown = "a window";
         return call;
       }
-      if (contains(set, call) || isAggregate(call) || call.isA(SqlKind.QUERY)) {
+      if (contains(set, call) || isAggregate(call)) {
         return call;
       }
-      return contains(all, call) ? Nodes.nothing() : super.visit(call);
+      if (contains(all, call)) {
+        return Nodes.nothing();
+      }
+      return call.isA(SqlKind.QUERY)
+          ? OuterReferences.replace(call, this::inSubquery)
+          : super.visit(call);
+    }
+
+    private SqlNode inSubquery(SqlIdentifier column) {
+      return contains(all, column) && !contains(set, column) ? Nodes.nothing() : column;
     }
 
     private boolean contains(List<SqlNode> expressions, SqlNode wanted) {
@@ -254,8 +275,22 @@ final class GroupingSets {
         }
         return true;
       }
-      return left.getKind() == right.getKind()
-          && SqlNames.same(rewriter.write(left), rewriter.write(right));
+      if (left == null || right == null || left.getKind() != right.getKind()) {
+        return left == right;
+      }
+      if (left instanceof SqlCall first
+          && right instanceof SqlCall second
+          && !SqlNames.same(first.getOperator().getName(), second.getOperator().getName())) {
+        return false;
+      }
+      List<SqlNode> these = Nodes.children(left);
+      List<SqlNode> those = Nodes.children(right);
+      if (these.isEmpty()) {
+        return Objects.equals(Casts.textOf(left), Casts.textOf(right))
+            && SqlNames.same(rewriter.write(left), rewriter.write(right));
+      }
+      return these.size() == those.size()
+          && IntStream.range(0, these.size()).allMatch(i -> isSame(these.get(i), those.get(i)));
     }
   }
 

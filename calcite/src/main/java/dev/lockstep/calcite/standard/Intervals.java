@@ -261,7 +261,8 @@ record Intervals(List<Amount> amounts) {
       }
     }
     return Template.fill(
-        "CASE WHEN ?1 LIKE '____-__-__' THEN ?2 WHEN ?1 LIKE '__:__%' THEN ?3"
+        "CASE WHEN ?1 LIKE '____-__-__' THEN ?2 WHEN ?1 LIKE '__:__:__.%' THEN '%H:%M:%f'"
+            + " WHEN ?1 LIKE '__:__%' THEN ?3"
             + " WHEN ?1 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE ?4 END",
         moment,
         Nodes.text(date),

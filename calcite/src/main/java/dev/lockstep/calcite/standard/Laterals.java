@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
@@ -83,8 +84,12 @@ final class Laterals {
 
   private SqlNode source(SqlNode from) throws UntranslatableException, SQLException {
     if (from instanceof SqlJoin join) {
+      boolean hasLateral = contains(join);
       join.setLeft(source(join.getLeft()));
       join.setRight(source(join.getRight()));
+      if (hasLateral && (join.isNatural() || usesLateralColumn(join))) {
+        throw new UntranslatableException("LATERAL in a join with NATURAL or USING; use ON");
+      }
       if (join.getCondition() != null && join.getConditionType().name().equals("ON")) {
         join.setOperand(5, in(rewriter.rewrite(join.getCondition())));
       }
@@ -108,6 +113,11 @@ final class Laterals {
     laterals.put(name, columns);
     sources.put(name, columns);
     return Nodes.as(rows(rewritten, columns.size()), name);
+  }
+
+  private boolean usesLateralColumn(SqlJoin join) {
+    return join.getCondition() instanceof SqlNodeList using
+        && using.stream().anyMatch(name -> lateralValue((SqlIdentifier) name) != name);
   }
 
   private static String nameOf(SqlNode source) throws UntranslatableException {
@@ -195,41 +205,63 @@ final class Laterals {
     return Nodes.list(result);
   }
 
+  /** Translates an ORDER BY list, in which a bare name means a selected alias if there is one. */
+  SqlNodeList order(SqlNodeList order, SqlNodeList items) {
+    List<String> aliases =
+        items.stream().filter(item -> item.getKind() == SqlKind.AS).map(Rewriter::alias).toList();
+    List<SqlNode> result = new ArrayList<>();
+    for (SqlNode item : order) {
+      boolean isAlias =
+          OrderItem.expression(item) instanceof SqlIdentifier name
+              && name.isSimple()
+              && indexOf(aliases, name.getSimple()) >= 0;
+      result.add(isAlias ? item : in(item));
+    }
+    return Nodes.list(result);
+  }
+
   private List<SqlNode> all(SqlIdentifier star) {
     String only = star.names.size() > 1 ? star.names.get(star.names.size() - 2) : null;
     List<SqlNode> items = new ArrayList<>();
     sources.forEach(
         (name, columns) -> {
           if (only == null || SqlNames.same(only, name)) {
-            columns.forEach(column -> items.add(Nodes.as(in(Nodes.name(name, column)), column)));
+            for (int i = 0; i < columns.size(); i++) {
+              String label = Objects.requireNonNullElse(columns.get(i), "column" + (i + 1));
+              items.add(
+                  Nodes.as(
+                      laterals.containsKey(name) ? value(name, i) : Nodes.name(name, label),
+                      label));
+            }
           }
         });
     return items;
   }
 
-  private final class Substitution extends SqlShuttle {
-    private int depth;
+  /** Returns the value of the LATERAL subquery's column of this name, or else the name itself. */
+  private SqlNode lateralValue(SqlIdentifier name) {
+    int size = name.names.size();
+    if (name.isStar() || size > 2) {
+      return name;
+    }
+    for (Map.Entry<String, List<String>> lateral : laterals.entrySet()) {
+      int place = indexOf(lateral.getValue(), name.names.get(size - 1));
+      if (place >= 0 && (size == 1 || SqlNames.same(name.names.get(0), lateral.getKey()))) {
+        return value(lateral.getKey(), place);
+      }
+    }
+    return name;
+  }
 
+  private final class Substitution extends SqlShuttle {
     @Override
-    public SqlNode visit(SqlIdentifier identifier) {
-      int size = identifier.names.size();
-      if (identifier.isStar() || size > 2) {
-        return identifier;
-      }
-      String column = identifier.names.get(size - 1);
-      for (Map.Entry<String, List<String>> lateral : laterals.entrySet()) {
-        // Decide whether the name can refer to this LATERAL subquery. An unqualified name counts
-        // only outside nested queries, because inside one it may be that query's own column.
-        boolean meant =
-            size == 2 ? SqlNames.same(identifier.names.get(0), lateral.getKey()) : depth == 0;
-        int place = indexOf(lateral.getValue(), column);
-        if (meant && place >= 0) {
-          return value(lateral.getKey(), place);
-        }
-      }
-      return size == 1 && depth == 0 && JSON_COLUMNS.contains(SqlNames.lower(column))
-          ? qualified(identifier)
-          : identifier;
+    public SqlNode visit(SqlIdentifier name) {
+      SqlNode value = lateralValue(name);
+      return value == name
+              && name.isSimple()
+              && JSON_COLUMNS.contains(SqlNames.lower(name.getSimple()))
+          ? qualified(name)
+          : value;
     }
 
     private SqlNode qualified(SqlIdentifier column) {
@@ -252,13 +284,9 @@ final class Laterals {
             : SqlStdOperatorTable.AS.createCall(
                 call.getParserPosition(), replaced, call.operand(1));
       }
-      boolean query = call.isA(SqlKind.QUERY);
-      depth += query ? 1 : 0;
-      try {
-        return super.visit(call);
-      } finally {
-        depth -= query ? 1 : 0;
-      }
+      return call.isA(SqlKind.QUERY)
+          ? OuterReferences.replace(call, this::visit)
+          : super.visit(call);
     }
   }
 

@@ -6,24 +6,26 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Helpers for ORDER BY items, which Calcite represents as an expression wrapped in optional DESC,
- * NULLS FIRST or NULLS LAST nodes.
+ * Helpers for ORDER BY items, which Calcite represents as an expression wrapped in optional
+ * COLLATE, DESC, NULLS FIRST or NULLS LAST nodes.
  */
 final class OrderItem {
   private OrderItem() {}
 
-  /** Returns the sort expression without DESC, NULLS FIRST or NULLS LAST. */
+  /** Returns the sort expression without COLLATE, DESC, NULLS FIRST or NULLS LAST. */
   static SqlNode expression(SqlNode item) {
-    return isDirection(item) ? expression(((SqlBasicCall) item).operand(0)) : item;
+    return isModifier(item) ? expression(((SqlBasicCall) item).operand(0)) : item;
   }
 
-  /** Returns an ORDER BY item with the same direction and the given expression. */
+  /** Returns an ORDER BY item with the same collation and direction, and the given expression. */
   static SqlNode with(SqlNode item, SqlNode expression) {
-    if (!isDirection(item)) {
+    if (!isModifier(item)) {
       return expression;
     }
     SqlBasicCall call = (SqlBasicCall) item;
-    return call.getOperator().createCall(Nodes.POS, with(call.operand(0), expression));
+    SqlNode[] operands = call.getOperandList().toArray(SqlNode[]::new);
+    operands[0] = with(operands[0], expression);
+    return call.getOperator().createCall(Nodes.POS, operands);
   }
 
   /**
@@ -43,12 +45,13 @@ final class OrderItem {
 
   static boolean isDescending(SqlNode item) {
     return item.getKind() == SqlKind.DESCENDING
-        || (isDirection(item) && isDescending(((SqlBasicCall) item).operand(0)));
+        || (isModifier(item) && isDescending(((SqlBasicCall) item).operand(0)));
   }
 
-  private static boolean isDirection(SqlNode item) {
+  private static boolean isModifier(SqlNode item) {
     return switch (item.getKind()) {
       case DESCENDING, NULLS_FIRST, NULLS_LAST -> true;
+      case ITEM -> Casts.typeOf(item) == null;
       default -> false;
     };
   }

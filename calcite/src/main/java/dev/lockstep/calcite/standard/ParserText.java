@@ -166,6 +166,8 @@ public record ParserText(String text, List<Slot> slots) {
             return index + 1;
           }
         }
+        // Calcite would drop the point of "100.", which makes the number an integer.
+        case NUMBER -> out.append(source(index, index).replaceFirst("\\.$", ".0"));
         default -> out.append(sql, token.start(), token.end());
       }
       return index;

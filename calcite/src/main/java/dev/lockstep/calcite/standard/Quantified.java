@@ -2,11 +2,15 @@ package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.standard.UntranslatableException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -18,15 +22,18 @@ import org.apache.calcite.util.Util;
  * query} is therefore renamed, so that it cannot hide a column that {@code x} refers to.
  */
 final class Quantified {
+  private static final String ROWS = "lockstep_compared";
   private static final String VALUE = "lockstep_value";
 
   private final SqlKind comparison;
   private final boolean all;
   private final SqlNode value;
   private final SqlNode rows;
+  private final boolean inUpdate;
 
   /** Creates a translator for a comparison whose operands are already rewritten. */
-  Quantified(SqlCall call) {
+  Quantified(SqlCall call, boolean inUpdate) throws UntranslatableException {
+    this.inUpdate = inUpdate;
     SqlQuantifyOperator operator = (SqlQuantifyOperator) call.getOperator();
     this.comparison = operator.comparisonKind;
     this.all = operator.getKind() == SqlKind.ALL;
@@ -34,7 +41,22 @@ final class Quantified {
     this.rows = call.operand(1) instanceof SqlNodeList list ? values(list) : call.operand(1);
   }
 
-  private static SqlNode values(SqlNodeList list) {
+  /** Whether a SELECT was built here, and so has no columns that could hide those of the user. */
+  static boolean isComparison(SqlSelect select) {
+    return select.getFrom() instanceof SqlIdentifier table && table.names.equals(List.of(ROWS));
+  }
+
+  private static boolean mayBeArray(SqlNode value) {
+    String text = Casts.textOf(value);
+    return value.getKind() == SqlKind.DYNAMIC_PARAM
+        || (text != null && text.strip().startsWith("{"));
+  }
+
+  private static SqlNode values(SqlNodeList list) throws UntranslatableException {
+    if (list.size() == 1 && mayBeArray(list.get(0))) {
+      throw new UntranslatableException(
+          "ANY or ALL of an array; use IN with a list, or IN (SELECT value FROM json_each(?))");
+    }
     return SqlStdOperatorTable.VALUES.createCall(
         Nodes.POS,
         list.stream()
@@ -60,12 +82,20 @@ final class Quantified {
 
   private SqlNode byRow() throws UntranslatableException {
     SqlNode compared = compared(Nodes.name(VALUE));
-    return Nodes.cases(
-        exists(all ? not(compared) : compared),
-        Nodes.number(all ? 0 : 1),
-        exists(Nodes.isNull(compared)),
-        Nodes.nothing(),
-        Nodes.number(all ? 1 : 0));
+    UnaryOperator<SqlNode> exists =
+        inUpdate
+            ? condition -> SqlStdOperatorTable.EXISTS.createCall(Nodes.POS, where(condition))
+            : this::exists;
+    SqlNode result =
+        Nodes.cases(
+            exists.apply(all ? not(compared) : compared),
+            Nodes.number(all ? 0 : 1),
+            exists.apply(Nodes.isNull(compared)),
+            Nodes.nothing(),
+            Nodes.number(all ? 1 : 0));
+    // SQLite materializes a common table that is used twice. That hides an UPDATE's own changes,
+    // but also the indexes.
+    return inUpdate ? Nodes.all(withRows(Nodes.select(Nodes.list(result), null, null))) : result;
   }
 
   /**
@@ -116,22 +146,26 @@ final class Quantified {
   }
 
   private SqlNode scalar(String aggregate) {
-    return Nodes.with(
-        Queries.INNER,
-        List.of(VALUE),
-        rows,
-        Nodes.select(
-            Nodes.list(Nodes.call(aggregate, Nodes.name(VALUE))), Nodes.name(Queries.INNER), null));
+    return withRows(
+        Nodes.select(Nodes.list(Nodes.call(aggregate, Nodes.name(VALUE))), Nodes.name(ROWS), null));
   }
 
   private SqlNode exists(SqlNode condition) {
-    return SqlStdOperatorTable.EXISTS.createCall(
-        Nodes.POS,
-        Nodes.with(
-            Queries.INNER,
-            List.of(VALUE),
-            rows,
-            Nodes.select(Nodes.list(Nodes.number(1)), Nodes.name(Queries.INNER), condition)));
+    return SqlStdOperatorTable.EXISTS.createCall(Nodes.POS, withRows(where(condition)));
+  }
+
+  private static SqlNode where(SqlNode condition) {
+    return Nodes.select(Nodes.list(Nodes.number(1)), Nodes.name(ROWS), condition);
+  }
+
+  private SqlNode withRows(SqlNode query) {
+    // An OFFSET keeps SQLite from inlining the rows.
+    SqlNode source =
+        inUpdate
+            ? new SqlOrderBy(
+                Nodes.POS, Nodes.all(rows), SqlNodeList.EMPTY, Nodes.number(0), Nodes.number(-1))
+            : rows;
+    return Nodes.with(ROWS, List.of(VALUE), source, query);
   }
 
   private static SqlNode not(SqlNode condition) {

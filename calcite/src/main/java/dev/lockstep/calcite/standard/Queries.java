@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 
 /** Helpers for copying and wrapping queries. */
@@ -61,5 +62,10 @@ final class Queries {
    */
   static SqlNode member(SqlNode query) {
     return query instanceof SqlSelect ? query : Nodes.all(query);
+  }
+
+  /** Gives a query the ORDER BY, OFFSET and FETCH clauses of {@code model}. */
+  static SqlOrderBy orderedLike(SqlOrderBy model, SqlNode query) {
+    return new SqlOrderBy(Nodes.POS, query, model.orderList, model.offset, model.fetch);
   }
 }

@@ -22,6 +22,8 @@ import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlPivot;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnpivot;
+import org.apache.calcite.sql.SqlUpdate;
+import org.apache.calcite.sql.SqlWindow;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlCase;
 
@@ -38,7 +40,11 @@ final class Rewriter {
   private final SqliteDialect dialect;
   private final SchemaReader schema;
   private final ExpansionBudget budget = new ExpansionBudget();
+  private final CommonTables commonTables = new CommonTables(this);
   private int depth;
+
+  /** Whether the SET clause of an UPDATE is being rewritten, which runs between its changes. */
+  private boolean assigning;
 
   Rewriter(SqliteDialect dialect, SchemaReader schema) {
     this.dialect = dialect;
@@ -56,7 +62,9 @@ final class Rewriter {
       return Functions.identifier(identifier);
     }
     if (node instanceof SqlOrderBy ordered) {
-      return rewriteOrdered(ordered);
+      return ordered.query instanceof SqlWith with
+          ? commonTables.rewrite(with, Queries.orderedLike(ordered, with.body))
+          : rewriteOrdered(ordered);
     }
     if (node instanceof SqlSelect select) {
       rewriteParts(select, SqlNodeList.EMPTY);
@@ -106,6 +114,14 @@ final class Rewriter {
       // subtraction that contains it.
       return call;
     }
+    if (call instanceof SqlWith with) {
+      return commonTables.rewrite(with, with.body);
+    }
+    SqlNode regrouped = BitOperators.regroup(call);
+    if (regrouped != call) {
+      return rewrite(regrouped);
+    }
+
     SqlNode duration = DateTimes.asTwoEpochs(call);
     if (duration != null) {
       return rewrite(duration);
@@ -116,6 +132,9 @@ final class Rewriter {
     }
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
+      if (call instanceof SqlUpdate update) {
+        assigning = operand == update.getSourceExpressionList();
+      }
       if (operand != null && !isName(call, i)) {
         SqlNode rewritten = rewrite(operand);
         if (rewritten != operand) {
@@ -123,7 +142,7 @@ final class Rewriter {
         }
       }
     }
-    if (call instanceof SqlJoin || call instanceof SqlWith) {
+    if (call instanceof SqlJoin) {
       return call;
     }
     SqlNode translation = translate(call);
@@ -140,7 +159,7 @@ final class Rewriter {
       case AS -> DerivedColumns.rewrite(call);
       case UNION, EXCEPT, INTERSECT -> new SetOperations(this).rewrite(call);
       case ITEM -> Casts.typeOf(call) == null ? call : Casts.translate(call);
-      case SOME, ALL -> new Quantified(call).rewrite();
+      case SOME, ALL -> new Quantified(call, assigning).rewrite();
       case PLUS, MINUS, TIMESTAMP_ADD, TIMESTAMP_DIFF, EXTRACT, FLOOR, CEIL, MINUS_PREFIX ->
           DateTimes.call(call);
       default -> Functions.call(call);
@@ -214,7 +233,12 @@ final class Rewriter {
     }
     select.setHaving(laterals.in(select.getHaving()));
     select.setQualify(laterals.in(select.getQualify()));
-    return laterals.in(order);
+    for (SqlNode named : select.getWindowList()) {
+      SqlWindow window = (SqlWindow) named;
+      window.setPartitionList(laterals.in(window.getPartitionList()));
+      window.setOrderList(laterals.in(window.getOrderList()));
+    }
+    return laterals.order(order, select.getSelectList());
   }
 
   private SqlNode rewriteOptional(SqlNode node) throws UntranslatableException, SQLException {
@@ -223,7 +247,7 @@ final class Rewriter {
 
   /** Returns the column labels of a rewritten query, by having SQLite compile the query. */
   List<String> columns(SqlNode query) throws UntranslatableException, SQLException {
-    return schema.labels(dialect.write(query));
+    return schema.labels(dialect.write(commonTables.standalone(query)));
   }
 
   /**

@@ -25,6 +25,7 @@ final class SingleUseTemplates {
   static String of(String name, List<SqlNode> operands) {
     return switch (name + "/" + operands.size()) {
       case "left/2" -> "substr(?1, likely(" + CUT + "), " + ALL_BEFORE + ")";
+      case "chr/1" -> "nullif(\"char\"(?1), \"char\"(0))";
       case "right/2" -> right(operands.get(1));
       case "repeat/2" ->
           "replace(substr(printf('.%' || max(CAST(?2 AS BIGINT), 0) || 's', ''), 2), ' ', ?1)";

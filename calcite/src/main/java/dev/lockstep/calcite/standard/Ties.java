@@ -44,7 +44,8 @@ final class Ties {
             SqlStdOperatorTable.LESS_THAN_OR_EQUAL.createCall(Nodes.POS, Nodes.name(RANK), last));
     return offset == null
         ? counted
-        : Nodes.call("max", Nodes.minus(counted, offset), Nodes.number(0));
+        : Template.fill(
+            "CASE WHEN ?3 + 0 = 0 THEN 0 ELSE max(?1 - ?2, 0) END", counted, offset, fetch);
   }
 
   /**

@@ -36,6 +36,8 @@ final class ParenthesesTest {
             "*",
             "/",
             "%",
+            "&",
+            "<<",
             "+",
             "-",
             "<",
@@ -55,6 +57,21 @@ final class ParenthesesTest {
     return all;
   }
 
+  /** Returns all pairs with parentheses, and those with a bit operator also without. */
+  private static List<String> expressions() {
+    List<String> all = new ArrayList<>();
+    for (String outer : OPERATIONS) {
+      for (String inner : OPERATIONS) {
+        String operand = inner.replace("#", "a");
+        all.add(outer.replace("#", "(" + operand + ")"));
+        if (inner.contains("&") || inner.contains("<<")) {
+          all.add(outer.replace("#", operand));
+        }
+      }
+    }
+    return all;
+  }
+
   @Test
   void everyPairOfOperatorsKeepsItsResult(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("data.db");
@@ -64,15 +81,12 @@ final class ParenthesesTest {
           "CREATE TABLE t AS WITH n(v) AS (VALUES (0), (1), (2), (-3), (NULL)) SELECT x.v a, y.v b,"
               + " z.v c FROM n x, n y, n z");
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
-        for (String outer : OPERATIONS) {
-          for (String inner : OPERATIONS) {
-            String expression = outer.replace("#", "(" + inner.replace("#", "a") + ")");
-            String query = "SELECT group_concat(quote(" + expression + ")) FROM t";
-            String translated =
-                analyzer.analyze(query + " FETCH FIRST ROW ONLY").statements().get(0).sql();
-            if (!valueOf(translated, writer).equals(valueOf(query, writer))) {
-              different.add(expression);
-            }
+        for (String expression : expressions()) {
+          String query = "SELECT group_concat(quote(" + expression + ")) FROM t";
+          String translated =
+              analyzer.analyze(query + " FETCH FIRST ROW ONLY").statements().get(0).sql();
+          if (!valueOf(translated, writer).equals(valueOf(query, writer))) {
+            different.add(expression);
           }
         }
       }
