@@ -5,13 +5,16 @@ import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.Span;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Rewrites one INSERT, UPDATE or DELETE for the standard SQL mode, converting each assigned value
@@ -84,9 +87,31 @@ final class ChangeRewriter {
     List<Expression> conditions = queries.from(update.from(), joined, outer);
     joined.add(target.alias(), columns, List.of());
     expressions.rewriteAll(conditions, joined);
+    Set<String> named = Set.copyOf(context.tables);
+    context.tables.clear();
     set(update.assignments(), joined);
+    if (update.from().isEmpty() && mayReadTarget(update.assignments(), context.tables)) {
+      // With a FROM clause, SQLite computes all new values before it changes the first row.
+      Span last = update.assignments().get(update.assignments().size() - 1).value().span();
+      context.text.replace(last, context.text.current(last) + " FROM (SELECT 1 AS lockstep_one)");
+    }
+    context.tables.addAll(named);
     expressions.rewriteAll(update.clauses(), joined);
     return queries.returning(update.returning(), scopeOfTable(target.table()));
+  }
+
+  /** Whether a SET clause that names these tables may read the table that it updates. */
+  private boolean mayReadTarget(List<Assignment> assignments, Set<String> tables)
+      throws StatementException, SQLException {
+    for (String name : tables) {
+      if (SqlNames.same(name, table.name()) || schema.table(name).view() != null) {
+        return true;
+      }
+    }
+    return !target.with().isEmpty()
+        && assignments.stream()
+            .map(assignment -> context.text.original(assignment.value().span()))
+            .anyMatch(value -> SqlNames.upper(value).contains("SELECT"));
   }
 
   private NameScope scopeOfTable(String alias) {
