@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.List;
@@ -107,13 +108,26 @@ final class Definitions {
     // Refuse DROP TABLE … CASCADE or RESTRICT if something refers to the table. In standard SQL,
     // CASCADE drops the referencing foreign keys, whereas SQLite would delete the referencing rows.
     String table = words.unquoted(end - 1);
-    String dependent = behaves && schema.isUsed(table) ? schema.dependent(table) : null;
-    if (dependent != null) {
+    String dependent = behaves ? schema.dependent(table) : null;
+    if (dependent != null && schema.isUsed(table)) {
       throw new UntranslatableException(
           "dropping a table that " + dependent + " refers to; drop " + dependent + " first");
     }
     String condition = name > 2 || afterExists > end ? " IF EXISTS " : " ";
-    return List.of("DROP " + words.text(1, 2) + condition + words.text(name, end));
+    String drop = "DROP " + words.text(1, 2) + condition + words.text(name, end);
+    return behaves && dependent == null ? List.of(drop, requireUnreferenced(table)) : List.of(drop);
+  }
+
+  /** Returns a statement that fails if another client has added a foreign key to the table. */
+  private static String requireUnreferenced(String table) {
+    String error =
+        TableDefinition.error(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),
+            "a new foreign key refers to table " + table + "; drop it first");
+    return ("SELECT %s FROM main.sqlite_schema AS t CROSS JOIN temp.pragma_foreign_key_list(t.name,"
+            + " 'main') AS k WHERE t.type = 'table' AND t.rootpage > 0 AND k.`table` = %s"
+            + " COLLATE NOCASE")
+        .formatted(error, Words.string(table));
   }
 
   /**

@@ -47,7 +47,10 @@ final class DefinitionsTest {
 
   /** Executes a text as a command: all of it or nothing. */
   private void execute(String text) throws StatementException, SQLException {
-    List<AnalyzedStatement> statements = analyzer.analyze(text).statements();
+    execute(analyzer.analyze(text).statements());
+  }
+
+  private void execute(List<AnalyzedStatement> statements) throws SQLException {
     writer.control("BEGIN IMMEDIATE");
     writer.control("SAVEPOINT command");
     try {
@@ -352,6 +355,29 @@ final class DefinitionsTest {
         "DROP VIEW pets; DROP TABLE IF EXISTS pet CASCADE; DROP TABLE type IF EXISTS CASCADE;"
             + "DROP TABLE IF EXISTS nope CASCADE");
     assertThat(query("SELECT name FROM sqlite_schema WHERE name IN ('pet', 'type')")).isEmpty();
+  }
+
+  @Test
+  void cascadeNoticesATableAndItsChildThatCameAfterItsTranslation() throws Exception {
+    List<AnalyzedStatement> drop =
+        analyzer.analyze("DROP TABLE IF EXISTS owner CASCADE").statements();
+    execute("CREATE TABLE owner (id INTEGER PRIMARY KEY); INSERT INTO owner VALUES (1)");
+    execute(
+        "CREATE TABLE visit (id REFERENCES Owner ON DELETE CASCADE); INSERT INTO visit VALUES (1)");
+
+    assertThatThrownBy(() -> execute(drop)).hasMessageContaining("a new foreign key refers to");
+    assertThat(query("SELECT id FROM visit")).containsExactly("1");
+  }
+
+  /**
+   * SQLite 3.55 refuses the orphan, so with it a replay would lose a write that was acknowledged.
+   */
+  @Test
+  void sqliteStillAcceptsTheOrphansThatALogMayHold() throws Exception {
+    execute(
+        "CREATE TABLE tree (id INTEGER PRIMARY KEY, parent REFERENCES tree ON DELETE SET NULL)");
+    execute("REPLACE INTO tree VALUES (1, 99)");
+    assertThat(query("SELECT parent FROM tree")).containsExactly("99");
   }
 
   @Test
