@@ -95,17 +95,15 @@ final class ApplyLoop {
       // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
       int count =
           shortage.noMemory().isPresent() || shortage.diskFull().isPresent() ? 1 : commands.size();
-      Throwable missing = null;
+
       try {
         writer.apply(commands.subList(0, count));
       } catch (ReplicaFault | OutOfMemoryError e) {
-        missing = e;
-      }
-      commands = taken.after(writer.applied());
-      if (missing != null) {
-        awaitMissing(missing, commands.isEmpty() ? taken.lastIndex() : commands.get(0).index());
+        awaitMissing(e, firstUnapplied(commands));
         commands.forEach(command -> command.setInPlace(null));
       }
+      // A failure can come just after a commit. Only the reopened file then tells what is applied.
+      commands = taken.after(writer.applied());
       writer.tellChanges();
       if (!commands.isEmpty() && health.distrust() == null) {
         taken.end(writer.applied().index());
@@ -113,6 +111,15 @@ final class ApplyLoop {
       }
     }
     shortage.end(writer.applied().index());
+  }
+
+  /** Returns the index of the command that has probably failed. Allocates no memory. */
+  private long firstUnapplied(List<PendingCommand> commands) {
+    int next = 0;
+    while (next < commands.size() - 1 && commands.get(next).index() <= writer.applied().index()) {
+      next++;
+    }
+    return commands.get(next).index();
   }
 
   private List<PendingCommand> decode(EntryBatch taken) {

@@ -198,6 +198,9 @@ final class BatchApplier {
    *     back
    */
   void apply(List<PendingCommand> batch) {
+    if (batch.get(0).index() <= state.index()) {
+      throw new ReplicaFault("the entry at index " + batch.get(0).index() + " is applied already");
+    }
     resultBytes = 0;
     try {
       int from = 0;

@@ -46,6 +46,10 @@ final class ReplicaHealth {
     return condemnation;
   }
 
+  boolean hasStopped() {
+    return fault != null;
+  }
+
   boolean isClosed() {
     return closed;
   }

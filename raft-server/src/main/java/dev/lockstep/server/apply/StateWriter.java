@@ -16,9 +16,11 @@ import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.WalCheckpoints;
 import dev.lockstep.server.state.snapshot.SnapshotInstall;
 import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.SqlErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -380,11 +382,25 @@ final class StateWriter {
       checkpoints.close();
       contents.close();
     } finally {
-      try {
+      try (Connection last = health.hasStopped() ? walKeeper() : null) {
         closeConnection();
-      } catch (ReplicaFault e) {
+      } catch (ReplicaFault | SQLException e) {
         LOG.warn("the state of {} stays open: {}", options.database(), e.getMessage());
       }
+    }
+  }
+
+  /**
+   * Opens a reader that keeps the WAL by being closed last, or returns null if that is impossible.
+   * A failed fsync may have dropped pages that SQLite counts as checkpointed. The next start copies
+   * the whole WAL again.
+   */
+  private Connection walKeeper() {
+    try {
+      return Connections.reader(currentFile);
+    } catch (SQLException e) {
+      LOG.warn("the WAL of {} cannot be kept", options.database(), e);
+      return null;
     }
   }
 }

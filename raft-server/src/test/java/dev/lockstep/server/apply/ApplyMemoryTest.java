@@ -7,12 +7,17 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.transaction.TransactionLostException;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
@@ -49,8 +54,28 @@ final class ApplyMemoryTest {
     }
   }
 
-  @Test
-  void whatWasStoredBeforeItWasNotedIsNotAppliedAgain() throws Exception {
+  /** Makes the next use of the database's path run out of memory. */
+  private void failNextReopening() throws ReflectiveOperationException {
+    Field writerField = Replica.class.getDeclaredField("writer");
+    Field fileField = StateWriter.class.getDeclaredField("currentFile");
+    writerField.setAccessible(true);
+    fileField.setAccessible(true);
+    StateWriter writer = (StateWriter) writerField.get(cluster.leader.replica);
+    Path file = writer.currentFile();
+    InvocationHandler failsOnce =
+        (proxy, method, arguments) -> {
+          fileField.set(writer, file);
+          throw new OutOfMemoryError("for a test");
+        };
+    fileField.set(writer, Proxy.newProxyInstance(null, new Class<?>[] {Path.class}, failsOnce));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatWasStoredBeforeItWasNotedIsNotAppliedAgain(boolean reopeningFails) throws Exception {
+    if (reopeningFails) {
+      failNextReopening();
+    }
     connection()
         .addCommitListener(
             new SQLiteCommitListener() {

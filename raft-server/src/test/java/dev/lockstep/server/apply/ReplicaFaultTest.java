@@ -168,4 +168,15 @@ final class ReplicaFaultTest {
   private static SQLException failure(SQLiteErrorCode code) {
     return new SQLiteException("for a test", code);
   }
+
+  @Test
+  void aStoppedReplicaLeavesItsWalToTheNextStart() throws Exception {
+    test.applyOne(execute(2, "INSERT INTO t(v) VALUES ('kept')"));
+    test.replica.stopped("a checkpoint of the WAL failed");
+    test.replica.close();
+
+    assertThat(Path.of(test.replica.currentFile() + "-wal")).isNotEmptyFile();
+    test.reopen();
+    assertThat(test.query("SELECT v FROM t")).containsExactly("kept");
+  }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
@@ -57,12 +58,11 @@ final class SnapshotReplacement {
       fill(writer, state, index, term, members);
       complete = true;
     } finally {
-      // Keep the new snapshot only if it was written completely.
-      if (complete) {
-        writer.close();
-      } else {
-        writer.close(false);
+      // Closing the writer publishes its snapshot, unless the writer has an error.
+      if (!complete) {
+        writer.setError(RaftError.EINTERNAL, "the snapshot is incomplete");
       }
+      writer.close();
     }
     if (!writer.isOk() || storage.getLastSnapshotIndex() != index) {
       throw new IOException("the snapshot at index " + index + " was not written: " + writer);

@@ -120,7 +120,7 @@ final class VoteFile implements RaftMetaStorage {
     }
     try {
       write(newTerm, newVote);
-    } catch (IOException e) {
+    } catch (IOException | OutOfMemoryError e) {
       broken = true;
       owner.notWritten();
       LOG.error("the vote in term {} cannot be stored in {}", newTerm, file, e);
