@@ -72,6 +72,12 @@ final class LockingQueryTest {
             + " # SELECT id, `room`.`id` FROM room WHERE window = 1",
         "SELECT state FROM job, lock FOR UPDATE OF state"
             + " # SELECT state, `job`.`id` FROM job, lock",
+        "SELECT 1 FROM job JOIN (lock JOIN room) FOR UPDATE"
+            + " # SELECT 1, `job`.`id`, `lock`.`rowid`, `room`.`id` FROM job JOIN (lock JOIN room)",
+        "SELECT 1 FROM job, room, lock FOR UPDATE OF job FOR SHARE OF lock FOR UPDATE OF room"
+            + " # SELECT 1, `job`.`id`, `room`.`id` FROM job, room, lock",
+        "SELECT 1 FROM job, job parent FOR UPDATE OF job"
+            + " # SELECT 1, `job`.`id` FROM job, job parent",
         "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
             + " # SELECT `id`, `job`.`id` FROM `job` LIMIT 2",
       })
@@ -118,6 +124,12 @@ final class LockingQueryTest {
         "SELECT id FROM job UNION SELECT 1 FOR UPDATE",
         "SELECT id FROM jobs FOR UPDATE",
         "SELECT 1 FOR UPDATE",
+        "SELECT median(id) FROM job FOR UPDATE SKIP LOCKED",
+        "SELECT id FROM job FOR UPDATE OF job, nope",
+        "SELECT 1 FROM room, jobs FOR UPDATE OF room, jobs",
+        "SELECT 1 FROM job, room FOR UPDATE OF job NOWAIT FOR UPDATE OF room",
+        "WITH job AS (SELECT id FROM room) SELECT id FROM job FOR UPDATE",
+        "UPDATE job SET state = (SELECT id FROM room WHERE id = \"owner\" FOR UPDATE)",
         "WITH job AS (SELECT state FROM jobs) SELECT state FROM job FOR UPDATE",
       })
   void rowsThatAreMadeOfSeveralCannotBeLocked(String sql) {

@@ -153,9 +153,16 @@ public final class LockManager {
     }
   }
 
-  /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
+  /**
+   * Returns the pinned (irrevocable) row locks that other owners hold or wait for in the table. A
+   * request for several rows would starve if SKIP LOCKED took each of them as it comes free.
+   */
   public synchronized List<Lock> pinnedByOthers(LockOwner owner, String tableName) {
-    return table.pinnedByOthers(owner, tableName);
+    List<Lock> pinned = new ArrayList<>(table.pinnedByOthers(owner, tableName));
+    for (LockRequest request : queue) {
+      pinned.addAll(request.rowsKeptFrom(owner, tableName));
+    }
+    return pinned;
   }
 
   /**
@@ -205,8 +212,13 @@ public final class LockManager {
    */
   public synchronized void tick() {
     alarmSet = false;
+    setAlarm();
     long now = nanoTime.getAsLong();
     for (LockRequest request : List.copyOf(queue)) {
+      if (request.conflict != null && request.conflict.blocker().closed) {
+        // Memory has run out while the blocker released its locks.
+        close(request.conflict.blocker());
+      }
       long waited = now - request.sinceNanos;
       if (request.conflict == null && waited >= 2 * PINNED_WAIT_NANOS) {
         leaveQueue(request.owner, Outcome.WITHDRAWN);
@@ -245,9 +257,13 @@ public final class LockManager {
       }
     }
     waiting = queue.size();
+    setAlarm();
+  }
+
+  private void setAlarm() {
     if (waiting > 0 && !alarmSet) {
-      alarmSet = true;
       alarm.after(TICK_NANOS, this::tick);
+      alarmSet = true;
     }
   }
 

@@ -117,6 +117,18 @@ public final class LockRequest {
     return find(held, wanted -> wanted.waitsFor(held)) != null;
   }
 
+  /**
+   * Returns the wanted rows of a table, or none if this request waits for a row of {@code other}.
+   */
+  List<Lock> rowsKeptFrom(LockOwner other, String table) {
+    if (other == owner
+        || byRow.isEmpty()
+        || other.locks.stream().anyMatch(held -> held.mode().isPinned() && waitsFor(held))) {
+      return List.of();
+    }
+    return byRow.values().stream().filter(row -> table.equals(row.range().table())).toList();
+  }
+
   /** Whether this request overtakes an earlier one, because waiting behind it would deadlock. */
   boolean passes(LockRequest earlier) {
     return passed.contains(earlier.owner)

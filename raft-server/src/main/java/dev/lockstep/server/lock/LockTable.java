@@ -72,10 +72,8 @@ final class LockTable {
       if (!filter.test(lock)) {
         continue;
       }
-      each.remove();
       if (lock.mode() == LockMode.ROW) {
         rows.remove(lock.row());
-        continue;
       }
       Map<String, RangeIndex<Held>> tables = ranges.get(lock.mode());
       RangeIndex<Held> list = tables.get(tableOf(lock));
@@ -85,6 +83,8 @@ final class LockTable {
           tables.remove(tableOf(lock));
         }
       }
+      // The owner forgets the lock last, so that a release without memory can be repeated.
+      each.remove();
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
@@ -16,6 +15,7 @@ import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowLockedException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,14 +80,17 @@ final class LockingWriteSteps {
   /** Returns the write with the rows that its subquery has found in place of the subquery. */
   private static StatementCommand withRows(
       StatementCommand write, RowLock lock, StatementResult.RowSet found) throws RefusedException {
-    List<String> labels = found.columns().stream().map(Column::label).toList();
+    List<ColumnInfo> columns =
+        found.columns().stream()
+            .map(column -> new ColumnInfo(column.label(), column.table(), column.declaredType()))
+            .toList();
     List<Object[]> rows = new ArrayList<>();
-    RowReader row = new RowReader(found.batch(), labels.size());
+    RowReader row = new RowReader(found.batch(), columns.size());
     while (row.next()) {
-      rows.add(IntStream.range(0, labels.size()).mapToObj(row::value).toArray());
+      rows.add(IntStream.range(0, columns.size()).mapToObj(row::value).toArray());
     }
     List<Object> parameters = new ArrayList<>(Arrays.asList(write.call().parameterRows().get(0)));
-    String sql = lock.write().withRows(labels, rows, parameters);
+    String sql = lock.write().withRows(columns, rows, parameters);
     if (parameters.size() > Limits.PARAMETERS_MAX) {
       throw new RefusedException(
           Failures.statement(

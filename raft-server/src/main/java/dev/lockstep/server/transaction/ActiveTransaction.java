@@ -106,9 +106,12 @@ public final class ActiveTransaction {
   }
 
   private void release(Host host) {
-    host.ended(locks.owner().id());
-    context.keys.release(locks.owner());
-    locks.close();
+    try {
+      host.ended(locks.owner().id());
+      context.keys.release(locks.owner());
+    } finally {
+      locks.close();
+    }
     interrupt();
     view.dropSnapshot();
     context.writer.abandon(session);

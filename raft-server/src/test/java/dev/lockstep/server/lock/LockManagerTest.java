@@ -1,12 +1,15 @@
 package dev.lockstep.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.lock.LockRequest.Outcome;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -442,5 +445,35 @@ final class LockManagerTest {
     clock.pass(20);
     assertThat(waiter).isCompletedWithValue(Outcome.GRANTED);
     assertThat(bob.wasRevoked()).isTrue();
+  }
+
+  @Test
+  void freeRowOfAWaitingRequestIsSkippedExceptByItsBlocker() {
+    holds(alice, LockMode.ROW, "a");
+    manager.acquire(bob, List.of(lock(LockMode.ROW, "a"), lock(LockMode.ROW, "b")));
+
+    assertThat(manager.pinnedByOthers(carol, "b")).containsExactly(lock(LockMode.ROW, "b"));
+    assertThat(manager.pinnedByOthers(alice, "a")).isEmpty();
+    assertThat(manager.pinnedByOthers(alice, "b")).isEmpty();
+  }
+
+  @Test
+  void releaseThatRanOutOfMemoryIsFinishedLater() {
+    holds(alice, LockMode.COMMIT, "a");
+    CompletableFuture<Outcome> read = waits(bob, LockMode.SHARED, "a");
+    AtomicInteger calls = new AtomicInteger();
+    Predicate<LockMode> failsHalfway =
+        mode -> {
+          if (calls.incrementAndGet() == 2) {
+            throw new OutOfMemoryError("for a test");
+          }
+          return true;
+        };
+    alice.closed = true;
+    assertThatThrownBy(() -> manager.release(alice, failsHalfway)).hasMessage("for a test");
+
+    manager.tick();
+
+    assertThat(read).isCompletedWithValue(Outcome.GRANTED);
   }
 }

@@ -3,19 +3,18 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A query with a locking clause such as {@code FOR UPDATE}, which SQLite lacks.
@@ -30,22 +29,6 @@ record LockingQuery(
     String query, boolean shared, RowLock.WhenTaken whenTaken, List<String> tables) {
   private static final Set<String> ENDS_OF_SOURCE =
       Set.of("WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
-
-  private static final Set<String> NO_ALIAS =
-      Set.of(
-          "ON", "USING", "JOIN", "LEFT", "RIGHT", "FULL", "INNER", "OUTER", "CROSS", "NATURAL",
-          "INDEXED", "NOT", "WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
-
-  private static final Set<String> AGGREGATES =
-      Set.of(
-          "COUNT",
-          "SUM",
-          "AVG",
-          "TOTAL",
-          "GROUP_CONCAT",
-          "STRING_AGG",
-          "JSON_GROUP_ARRAY",
-          "JSON_GROUP_OBJECT");
 
   /**
    * Parses the locking clause; returns null if there is none.
@@ -98,8 +81,26 @@ record LockingQuery(
       return null;
     }
     String before = shape.sql().substring(0, shape.tokens().get(begin - 1).end());
-    return new LockingQuery(
-        at < size ? before + " " + text(shape, at, size) : before, shared, whenTaken, tables);
+    String query = at < size ? before + " " + text(shape, at, size) : before;
+    return new LockingQuery(query, shared, whenTaken, tables).after(of(StatementShape.of(query)));
+  }
+
+  /** Combines this clause with the query's preceding locking clause, which may be null. */
+  private LockingQuery after(LockingQuery earlier) throws StatementException {
+    if (earlier == null) {
+      return this;
+    } else if (shared) {
+      return earlier;
+    } else if (earlier.shared) {
+      return new LockingQuery(earlier.query, false, whenTaken, tables);
+    } else if (earlier.whenTaken != whenTaken) {
+      throw Refusal.unsupported("FOR UPDATE clauses that differ in NOWAIT or SKIP LOCKED");
+    }
+    List<String> both =
+        tables.isEmpty() || earlier.tables.isEmpty()
+            ? List.of()
+            : Stream.concat(earlier.tables.stream(), tables.stream()).toList();
+    return new LockingQuery(earlier.query, false, whenTaken, both);
   }
 
   /**
@@ -139,18 +140,7 @@ record LockingQuery(
     int conditionEnd = where ? next(shape, sourceEnd + 1, ENDS_OF_SOURCE) : sourceEnd;
     int size = shape.tokens().size();
     checkRows(shape, from, conditionEnd);
-    List<RowLock.Key> keys = new ArrayList<>();
-    for (int i = from; i < sourceEnd; i++) {
-      boolean table = i == from || shape.isSymbol(i, ',') || shape.word(i).equals("JOIN");
-      if (shape.isSymbol(i, '(')) {
-        i = shape.endsOfParentheses()[i];
-      } else if (table && i + 1 < sourceEnd && shape.tokens().get(i + 1).isName()) {
-        RowLock.Key key = key(shape, i + 1, connection);
-        if (key != null) {
-          keys.add(key);
-        }
-      }
-    }
+    List<RowLock.Key> keys = LockedTables.keys(shape.sql(), tables, connection);
     RowLock lock =
         new RowLock(
             whenTaken,
@@ -166,12 +156,7 @@ record LockingQuery(
     return lock;
   }
 
-  /**
-   * Returns whether SQLite can compile the query. The caller uses this to tell a real table from a
-   * common table expression of the same name: it adds the table's key columns to the query, which
-   * then fails to compile if the name does not refer to that table.
-   */
-  private static boolean compiles(String sql, Connection connection) throws SQLException {
+  static boolean compiles(String sql, Connection connection) throws SQLException {
     try {
       connection.prepareStatement(sql).close();
       return true;
@@ -204,7 +189,9 @@ record LockingQuery(
         i = ends[i];
       } else if (shape.isSymbol(i + 1, '(')) {
         boolean extreme = Set.of("MIN", "MAX").contains(shape.word(i));
-        if (AGGREGATES.contains(shape.word(i)) || extreme && hasOneArgument(shape, i + 1, ends)) {
+        if (extreme
+            ? hasOneArgument(shape, i + 1, ends)
+            : AggregateNames.ALL.contains(SqlNames.lower(shape.text(i)))) {
           return true;
         }
       }
@@ -218,78 +205,6 @@ record LockingQuery(
       i = shape.isSymbol(i, '(') ? ends[i] + 1 : i + 1;
     }
     return i >= ends[open];
-  }
-
-  /**
-   * Describes the key that identifies the rows of one table in the query's FROM clause, so that
-   * those rows can be locked. Returns null if they are not to be locked, for example because FOR
-   * UPDATE OF names only other tables.
-   *
-   * @param index the token index of the table's name
-   */
-  private RowLock.Key key(StatementShape shape, int index, Connection connection)
-      throws SQLException {
-    int name = shape.isSymbol(index + 1, '.') ? index + 2 : index;
-    int next = shape.word(name + 1).equals("AS") ? name + 2 : name + 1;
-    boolean hasAlias =
-        next < shape.tokens().size()
-            && shape.tokens().get(next).isName()
-            && !NO_ALIAS.contains(shape.word(next));
-    String alias = shape.text(hasAlias ? next : name);
-    String table = shape.text(name);
-    boolean meant = tables.isEmpty();
-    for (String wanted : tables) {
-      meant |=
-          SqlNames.same(wanted, alias)
-              || SqlNames.same(wanted, table)
-              || !namesTable(shape, wanted) && hasColumn(table, wanted, connection);
-    }
-    InsertTarget target = meant ? InsertTarget.ofTable(connection, table) : null;
-    if (target == null || target.keyColumns().isEmpty()) {
-      return null;
-    }
-    return new RowLock.Key(
-        SqlNames.lower(table), key(target, "`" + alias.replace("`", "``") + "`."), key(target, ""));
-  }
-
-  /**
-   * Whether the query uses the name as a table. In {@code FOR UPDATE OF x}, a table named x takes
-   * precedence over a column named x.
-   */
-  private static boolean namesTable(StatementShape shape, String name) {
-    for (int i = 1; i < shape.tokens().size(); i++) {
-      boolean asTable =
-          shape.isSymbol(i + 1, '.') || Set.of("FROM", "JOIN").contains(shape.word(i - 1));
-      if (asTable && SqlNames.same(shape.text(i), name)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean hasColumn(String table, String column, Connection connection)
-      throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT 1 FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE")) {
-      statement.setString(1, table);
-      statement.setString(2, column);
-      try (ResultSet row = statement.executeQuery()) {
-        return row.next();
-      }
-    }
-  }
-
-  private static String key(InsertTarget target, String prefix) {
-    List<String> columns =
-        target.keyColumns().stream()
-            .map(column -> prefix + "`" + column.label().replace("`", "``") + "`")
-            .toList();
-    return target.keyColumns().get(0).declaredType().equals("INTEGER") && columns.size() == 1
-        ? columns.get(0)
-        : "("
-            + String.join(" || ',' || ", columns.stream().map(c -> "quote(" + c + ")").toList())
-            + ")";
   }
 
   /**

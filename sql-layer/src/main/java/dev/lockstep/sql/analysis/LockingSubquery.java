@@ -5,14 +5,20 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rewrite.ScalarSubquery;
+import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.types.NumberedText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -84,6 +90,21 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
             || Set.of("AND", "RETURNING").contains(shape.word(after)));
   }
 
+  /**
+   * Whether {@code column =} precedes the subquery, so that the column decides how values compare.
+   */
+  private static boolean followsColumnAndEquals(StatementShape shape, int open) {
+    if (!shape.isSymbol(open - 1, '=')
+        || !Set.of(SqlToken.Type.WORD, SqlToken.Type.QUOTED)
+            .contains(shape.tokens().get(open - 2).type())) {
+      return false;
+    }
+    int before = shape.isSymbol(open - 3, '.') ? open - 5 : open - 3;
+    return Set.of("WHERE", "AND", "OR", "SET").contains(shape.word(before))
+        || shape.isSymbol(before, ',')
+        || shape.isSymbol(before, '(');
+  }
+
   private static int[] selects(StatementShape shape) {
     Set<Integer> added = ScalarSubquery.addedSelects(shape);
     return IntStream.range(1, shape.tokens().size())
@@ -109,12 +130,20 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
     String subquery = shape.sql().substring(begin, end);
     RowLock lock = query.lock(StatementShape.of(subquery), connection);
     LockingWrite.Use use =
-        shape.isSymbol(open - 1, '=')
+        followsColumnAndEquals(shape, open)
             ? LockingWrite.Use.VALUE
             : isPlainFilter(shape, open) ? LockingWrite.Use.LIST : LockingWrite.Use.TABLE;
     if (Program.explain(connection, subquery).calls(NextValueFunction.NAME)) {
       throw Refusal.unsupported(
           "a subquery with FOR UPDATE cannot call nextval(); call it in SET instead");
+    }
+    // On its own, the subquery would take an outer column in double quotes for a text.
+    String strict = withBackticks(subquery);
+    if (!strict.equals(subquery)
+        && !LockingQuery.compiles(strict, connection)
+        && LockingQuery.compiles(
+            shape.sql().substring(0, begin) + strict + shape.sql().substring(end), connection)) {
+      throw LockingQuery.inSubquery();
     }
     try (PreparedStatement alone = connection.prepareStatement(subquery)) {
       return lock.within(
@@ -122,7 +151,47 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
               shape.sql().substring(0, begin),
               shape.sql().substring(end),
               use,
-              alone.getParameterMetaData().getParameterCount()));
+              alone.getParameterMetaData().getParameterCount(),
+              collations(lock, alone.getMetaData().getColumnCount(), connection)));
+    }
+  }
+
+  private static String withBackticks(String sql) {
+    Words words = Words.of(sql);
+    return words.replaceEach(
+        i ->
+            sql.charAt(words.tokens().get(i).start()) == '"'
+                ? Words.name(words.unquoted(i))
+                : null);
+  }
+
+  /** Finds the collation of each column by how it compares a sample. Reads no stored row. */
+  private static List<String> collations(RowLock lock, int count, Connection connection)
+      throws SQLException {
+    List<String> columns = IntStream.range(0, count).mapToObj(i -> "c" + i).toList();
+    String tests =
+        columns.stream()
+            .map(
+                "CASE %s WHEN 'A' THEN 'NOCASE' WHEN 'a ' THEN 'RTRIM' ELSE 'BINARY' END"
+                    ::formatted)
+            .collect(Collectors.joining(", "));
+    String sql =
+        ("WITH lockstep_sample(%s) AS MATERIALIZED (SELECT * FROM (%s %s LIMIT 0)"
+                + " UNION ALL SELECT 'a'%s) SELECT %s FROM lockstep_sample")
+            .formatted(
+                String.join(", ", columns),
+                lock.items(),
+                lock.source(),
+                ", 'a'".repeat(count - 1),
+                tests);
+    try (PreparedStatement query = connection.prepareStatement(sql);
+        ResultSet row = query.executeQuery()) {
+      row.next();
+      List<String> collations = new ArrayList<>();
+      for (int i = 1; i <= count; i++) {
+        collations.add(row.getString(i));
+      }
+      return collations;
     }
   }
 }

@@ -160,7 +160,7 @@ public final class KeyRange {
       return false;
     }
     if (!hasAxesOf(other)) {
-      return true;
+      return !limitsRowid() || !other.limitsRowid() || intervals[0].meets(other.intervals[0]);
     }
     return ((pointBits ^ other.pointBits) & pointMask & other.pointMask) == 0
         && intervalsMeet(other);
@@ -172,6 +172,10 @@ public final class KeyRange {
    */
   private boolean hasAxesOf(KeyRange other) {
     return axes != null && axes.equals(other.axes);
+  }
+
+  private boolean limitsRowid() {
+    return layout != null && layout.isRowid(0) && intervals[0] != null;
   }
 
   private boolean intervalsMeet(KeyRange other) {

@@ -69,29 +69,34 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     if (shape.isSymbol(name + 1, '.')) {
       name += 2;
     }
-    return read(connection, shape.text(name));
+    return read(connection, shape.text(name), true);
   }
 
-  /** Reads the columns and key of the named table; returns null if there is no such table. */
+  /**
+   * Reads the named table, or returns null if there is none. Its key is the rowid even if a
+   * sequence fills the primary key: every index has the rowid, so selecting it changes no plan.
+   */
   public static InsertTarget ofTable(Connection connection, String name) throws SQLException {
-    return read(connection, name);
+    return read(connection, name, false);
   }
 
-  private static InsertTarget read(Connection connection, String name) throws SQLException {
+  private static InsertTarget read(Connection connection, String name, boolean bySequence)
+      throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT name, type, wr FROM pragma_table_list(?) WHERE schema = 'main'")) {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         return row.next()
-            ? read(connection, row.getString(1), row.getString(2), row.getInt(3) != 0)
+            ? read(connection, row.getString(1), row.getString(2), row.getInt(3) != 0, bySequence)
             : null;
       }
     }
   }
 
   private static InsertTarget read(
-      Connection connection, String table, String type, boolean withoutRowid) throws SQLException {
+      Connection connection, String table, String type, boolean withoutRowid, boolean bySequence)
+      throws SQLException {
     List<ColumnInfo> columns = new ArrayList<>();
     List<ColumnInfo> primaryKey = new ArrayList<>();
     boolean numbered = false;
@@ -106,7 +111,7 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
           columns.add(column);
           if (row.getInt(3) > 0) {
             primaryKey.add(column);
-            numbered |= NextValueFunction.isCalledBy(row.getString(4));
+            numbered |= bySequence && NextValueFunction.isCalledBy(row.getString(4));
           }
         }
       }

@@ -14,8 +14,10 @@ import java.util.stream.IntStream;
  * @param before the SQL before the subquery
  * @param after the SQL after the subquery
  * @param queryParameterCount the highest parameter number in the subquery
+ * @param collations the collation of each column of the subquery
  */
-public record LockingWrite(String before, String after, Use use, int queryParameterCount) {
+public record LockingWrite(
+    String before, String after, Use use, int queryParameterCount, List<String> collations) {
   /**
    * How the UPDATE or DELETE uses the subquery's result: as a VALUE after {@code =}, as a LIST
    * after {@code IN}, or as a TABLE anywhere else.
@@ -31,10 +33,10 @@ public record LockingWrite(String before, String after, Use use, int queryParame
    *
    * @param parameters the write's parameters, to which the values of the rows are added
    */
-  public String withRows(List<String> labels, List<Object[]> rows, List<Object> parameters) {
+  public String withRows(List<ColumnInfo> columns, List<Object[]> rows, List<Object> parameters) {
     List<Object[]> bound =
         rows.isEmpty()
-            ? List.<Object[]>of(new Object[labels.size()])
+            ? List.<Object[]>of(new Object[columns.size()])
             : use == Use.VALUE ? rows.subList(0, 1) : rows;
     StringJoiner values = new StringJoiner(", ");
     for (Object[] row : bound) {
@@ -45,20 +47,31 @@ public record LockingWrite(String before, String after, Use use, int queryParame
       }
       values.add(tuple.toString());
     }
-    if (labels.size() == 1 && use != Use.TABLE) {
+    if (columns.size() == 1 && use != Use.TABLE) {
       return before + values + after;
     }
-    String columns =
-        IntStream.range(0, labels.size())
-            .mapToObj(i -> "column" + (i + 1) + " AS " + SqlNames.quoted(labels.get(i)))
+    String items =
+        IntStream.range(0, columns.size())
+            .mapToObj(i -> item(i, columns.get(i), rows))
             .collect(Collectors.joining(", "));
-    return before
-        + "SELECT "
-        + columns
-        + " FROM (VALUES "
-        + values
-        + ")"
-        + (rows.isEmpty() ? " WHERE 0" : "")
-        + after;
+    // The outer SELECT turns explicit collations into those of columns, which have less precedence.
+    return "%sSELECT * FROM (SELECT %s FROM (VALUES %s))%s%s"
+        .formatted(before, items, values, rows.isEmpty() ? " WHERE 0" : "", after);
+  }
+
+  /**
+   * Selects a column of VALUES with the name, affinity and collation that it had in the subquery.
+   */
+  private String item(int index, ColumnInfo column, List<Object[]> rows) {
+    String value = "column" + (index + 1);
+    String type = SqlNames.upper(column.declaredType());
+    boolean isText = !type.contains("INT") && type.matches(".*(CHAR|CLOB|TEXT).*");
+    Class<?> unchangedByCast = isText ? String.class : Number.class;
+    if (!type.matches("|ANY|.*BLOB.*")
+        && rows.stream()
+            .allMatch(row -> row[index] == null || unchangedByCast.isInstance(row[index]))) {
+      value = "CAST(" + value + (isText ? " AS TEXT)" : " AS NUMERIC)");
+    }
+    return value + " COLLATE " + collations.get(index) + " AS " + SqlNames.quoted(column.label());
   }
 }

@@ -423,4 +423,56 @@ final class ForUpdateIT {
     }
     return taken;
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE job SET state = 'x' WHERE id || '' IN (SELECT id FROM tag %s)",
+        "UPDATE job SET state = 'x' WHERE id || '' = (SELECT id FROM tag %s)",
+        "UPDATE job SET state = 'x' WHERE id + 0 IN (SELECT code FROM tag %s)",
+        "DELETE FROM job WHERE id < 3 AND id || '' NOT IN (SELECT id FROM tag %s)",
+        "DELETE FROM job WHERE id = 1 AND state NOT IN (SELECT name FROM tag %s)",
+        "WITH x AS (SELECT name FROM tag %s)"
+            + " UPDATE job SET state = 'x' FROM x WHERE x.name = state AND id = 1"
+      })
+  void lockingSubqueryComparesLikeAPlainOne(String write) throws SQLException {
+    try (Connection connection = transaction();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "DROP TABLE IF EXISTS tag; CREATE TABLE tag (id INT, code TEXT, name TEXT COLLATE"
+              + " NOCASE); INSERT INTO tag VALUES (1, '1', 'NEW')");
+      connection.commit();
+      assertThat(statement.executeUpdate(write.formatted(""))).isOne();
+      connection.rollback();
+      assertThat(statement.executeUpdate(write.formatted("FOR UPDATE"))).isOne();
+    }
+  }
+
+  @Test
+  void returnedRowIsTheLockedOneIfASequenceFillsTheKey() throws SQLException {
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement statement = holder.createStatement()) {
+      statement.execute(
+          "DROP TABLE job; CREATE SEQUENCE job_ids; CREATE TABLE job"
+              + " (id BIGINT PRIMARY KEY DEFAULT nextval('job_ids'), name TEXT UNIQUE, body TEXT);"
+              + " INSERT INTO job (id, name) VALUES (1, 'b'), (2, 'a')");
+      holder.commit();
+      assertThat(state(holder, "SELECT name FROM job LIMIT 1 FOR UPDATE")).isEqualTo("a");
+      assertThat(state(other, "SELECT name FROM job FOR UPDATE SKIP LOCKED")).isEqualTo("b");
+    }
+  }
+
+  @Test
+  void skipLockedPassesARowThatWasChangedBeforeANewIndex() throws SQLException {
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Connection migration = DriverManager.getConnection(nodes.jdbcUrl());
+        Statement statement = migration.createStatement()) {
+      finish(holder, 1);
+      statement.execute("CREATE INDEX job_state ON job (state)");
+      assertThat(state(other, "SELECT id FROM job ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("2");
+    }
+  }
 }
