@@ -39,7 +39,13 @@ final class CommonTables {
   /** Puts the tables in scope before a query, so that SQLite can compile it alone. */
   SqlNode standalone(SqlNode query) {
     Map<String, SqlNode> visible = new TreeMap<>(SqlNames.ORDER);
-    scope.forEach(table -> visible.put(table.name.getSimple(), table));
+    for (SqlWithItem table : scope) {
+      if (visible.containsKey(table.name.getSimple())) {
+        // Earlier tables may mean the one that is hidden now, so they cannot share its WITH.
+        visible.clear();
+      }
+      visible.put(table.name.getSimple(), table);
+    }
     return visible.isEmpty() ? query : prepend(List.copyOf(visible.values()), query);
   }
 

@@ -252,12 +252,13 @@ final class GroupingSets {
         return Nodes.nothing();
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(call, this::inSubquery)
+          ? OuterReferences.replace(call, this::inSubquery, GroupingSets::isAggregate)
           : super.visit(call);
     }
 
     private SqlNode inSubquery(SqlIdentifier column) {
-      return contains(all, column) && !contains(set, column) ? Nodes.nothing() : column;
+      boolean isOwn = column.isSimple() || OuterReferences.hasTableOf(select, column);
+      return isOwn && contains(all, column) && !contains(set, column) ? Nodes.nothing() : column;
     }
 
     private boolean contains(List<SqlNode> expressions, SqlNode wanted) {
@@ -285,7 +286,7 @@ final class GroupingSets {
       }
       List<SqlNode> these = Nodes.children(left);
       List<SqlNode> those = Nodes.children(right);
-      if (these.isEmpty()) {
+      if (these.isEmpty() || left.isA(SqlKind.QUERY)) {
         return Objects.equals(Casts.textOf(left), Casts.textOf(right))
             && SqlNames.same(rewriter.write(left), rewriter.write(right));
       }

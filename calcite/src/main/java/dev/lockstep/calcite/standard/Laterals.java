@@ -285,7 +285,7 @@ final class Laterals {
                 call.getParserPosition(), replaced, call.operand(1));
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(call, this::visit)
+          ? OuterReferences.replace(call, this::visit, inner -> false)
           : super.visit(call);
     }
   }

@@ -17,6 +17,13 @@ final class OrderItem {
     return isModifier(item) ? expression(((SqlBasicCall) item).operand(0)) : item;
   }
 
+  /** Returns the sort expression with its COLLATE, if it has one. */
+  static SqlNode collated(SqlNode item) {
+    return isModifier(item) && item.getKind() != SqlKind.ITEM
+        ? collated(((SqlBasicCall) item).operand(0))
+        : item;
+  }
+
   /** Returns an ORDER BY item with the same collation and direction, and the given expression. */
   static SqlNode with(SqlNode item, SqlNode expression) {
     if (!isModifier(item)) {

@@ -4,12 +4,16 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
@@ -18,26 +22,55 @@ import org.apache.calcite.sql.util.SqlShuttle;
  */
 final class OuterReferences extends SqlShuttle {
   private final Function<SqlIdentifier, SqlNode> replacement;
+  private final Predicate<SqlCall> kept;
   private final Deque<SqlSelect> scopes = new ArrayDeque<>();
 
-  private OuterReferences(Function<SqlIdentifier, SqlNode> replacement) {
+  private OuterReferences(Function<SqlIdentifier, SqlNode> replacement, Predicate<SqlCall> kept) {
     this.replacement = replacement;
+    this.kept = kept;
   }
 
-  static SqlNode replace(SqlNode subquery, Function<SqlIdentifier, SqlNode> replacement) {
-    return subquery.accept(new OuterReferences(replacement));
+  /**
+   * Returns the subquery with its references replaced, except those inside the {@code kept} calls.
+   */
+  static SqlNode replace(
+      SqlNode subquery, Function<SqlIdentifier, SqlNode> replacement, Predicate<SqlCall> kept) {
+    return subquery.accept(new OuterReferences(replacement, kept));
   }
 
   @Override
   public SqlNode visit(SqlCall call) {
-    SqlNode query = call instanceof SqlOrderBy ordered ? ordered.query : call;
-    if (!(query instanceof SqlSelect select)) {
-      return super.visit(call);
+    if (kept.test(call)) {
+      return call;
     }
-    scopes.push(select);
-    SqlNode replaced = super.visit(call);
-    scopes.pop();
+    SqlSelect innermost = scopes.peek();
+    SqlNode replaced;
+    if (ordered(call) instanceof SqlSelect select && select != innermost) {
+      scopes.push(select);
+      replaced = super.visit(call);
+      scopes.pop();
+    } else if (innermost != null && isDerivedTable(call, innermost)) {
+      // A derived table does not see the FROM clause in which it stands.
+      scopes.pop();
+      replaced = super.visit(call);
+      scopes.push(innermost);
+    } else {
+      replaced = super.visit(call);
+    }
     return replaced;
+  }
+
+  /** Returns the query whose names an ORDER BY sees, or any other call unchanged. */
+  private static SqlNode ordered(SqlCall call) {
+    if (call instanceof SqlOrderBy ordered) {
+      return ordered.query instanceof SqlWith with ? with.body : ordered.query;
+    }
+    return call;
+  }
+
+  private static boolean isDerivedTable(SqlCall call, SqlSelect select) {
+    return Rewriter.expression(call).isA(SqlKind.QUERY)
+        && sources(select.getFrom()).anyMatch(source -> source == call);
   }
 
   @Override
@@ -49,14 +82,19 @@ final class OuterReferences extends SqlShuttle {
     if (name.isSimple()) {
       return !scopes.isEmpty() && scopes.stream().allMatch(Quantified::isComparison);
     }
-    String table = name.names.get(name.names.size() - 2);
-    return scopes.stream().noneMatch(select -> defines(select.getFrom(), table));
+    return scopes.stream().noneMatch(select -> hasTableOf(select, name));
   }
 
-  private static boolean defines(SqlNode from, String table) {
-    if (from instanceof SqlJoin join) {
-      return defines(join.getLeft(), table) || defines(join.getRight(), table);
-    }
-    return from != null && SqlNames.same(table, Rewriter.alias(from));
+  /** Whether the table of a qualified name is in the FROM clause of a SELECT. */
+  static boolean hasTableOf(SqlSelect select, SqlIdentifier name) {
+    String table = name.names.get(name.names.size() - 2);
+    return sources(select.getFrom())
+        .anyMatch(source -> SqlNames.same(table, Rewriter.alias(source)));
+  }
+
+  private static Stream<SqlNode> sources(SqlNode from) {
+    return from instanceof SqlJoin join
+        ? Stream.concat(sources(join.getLeft()), sources(join.getRight()))
+        : Stream.ofNullable(from);
   }
 }

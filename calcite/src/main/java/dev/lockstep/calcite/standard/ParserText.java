@@ -134,7 +134,7 @@ public record ParserText(String text, List<Slot> slots) {
           } else if (token.isWord(sql, "COLLATE") && isName(index + 1)) {
             out.append("['")
                 .append(COLLATE)
-                .append(tokens.get(index + 1).unquoted(sql))
+                .append(SqlNames.upper(tokens.get(index + 1).unquoted(sql)))
                 .append("']");
             return index + 1;
           } else if (token.isWord(sql, "INTERVAL") && isIntervalText(index + 1)) {

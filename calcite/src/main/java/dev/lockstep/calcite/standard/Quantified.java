@@ -1,16 +1,17 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
-import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlPostfixOperator;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUpdate;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -25,15 +26,24 @@ final class Quantified {
   private static final String ROWS = "lockstep_compared";
   private static final String VALUE = "lockstep_value";
 
+  /** Calcite's UPDATE has no FROM clause, so this operator prints one after the last value. */
+  private static final SqlOperator FROM_ONE_ROW =
+      new SqlPostfixOperator(
+          TwoPhaseUpdate.FROM,
+          SqlKind.OTHER,
+          SqlStdOperatorTable.AS.getLeftPrec(),
+          null,
+          null,
+          null);
+
   private final SqlKind comparison;
   private final boolean all;
   private final SqlNode value;
   private final SqlNode rows;
-  private final boolean inUpdate;
 
   /** Creates a translator for a comparison whose operands are already rewritten. */
-  Quantified(SqlCall call, boolean inUpdate) throws UntranslatableException {
-    this.inUpdate = inUpdate;
+  Quantified(SqlCall call) throws UntranslatableException {
+
     SqlQuantifyOperator operator = (SqlQuantifyOperator) call.getOperator();
     this.comparison = operator.comparisonKind;
     this.all = operator.getKind() == SqlKind.ALL;
@@ -44,6 +54,24 @@ final class Quantified {
   /** Whether a SELECT was built here, and so has no columns that could hide those of the user. */
   static boolean isComparison(SqlSelect select) {
     return select.getFrom() instanceof SqlIdentifier table && table.names.equals(List.of(ROWS));
+  }
+
+  /** Keeps the translated comparisons in a SET clause from seeing the UPDATE's own changes. */
+  static void isolate(SqlUpdate update) {
+    SqlNodeList values = update.getSourceExpressionList();
+    if (hasComparison(values)) {
+      int last = values.size() - 1;
+      values.set(last, FROM_ONE_ROW.createCall(Nodes.POS, values.get(last)));
+    }
+  }
+
+  private static boolean hasComparison(SqlNode node) {
+    for (SqlNode child : Nodes.children(node)) {
+      if (hasComparison(child)) {
+        return true;
+      }
+    }
+    return node instanceof SqlSelect select && isComparison(select);
   }
 
   private static boolean mayBeArray(SqlNode value) {
@@ -82,20 +110,12 @@ final class Quantified {
 
   private SqlNode byRow() throws UntranslatableException {
     SqlNode compared = compared(Nodes.name(VALUE));
-    UnaryOperator<SqlNode> exists =
-        inUpdate
-            ? condition -> SqlStdOperatorTable.EXISTS.createCall(Nodes.POS, where(condition))
-            : this::exists;
-    SqlNode result =
-        Nodes.cases(
-            exists.apply(all ? not(compared) : compared),
-            Nodes.number(all ? 0 : 1),
-            exists.apply(Nodes.isNull(compared)),
-            Nodes.nothing(),
-            Nodes.number(all ? 1 : 0));
-    // SQLite materializes a common table that is used twice. That hides an UPDATE's own changes,
-    // but also the indexes.
-    return inUpdate ? Nodes.all(withRows(Nodes.select(Nodes.list(result), null, null))) : result;
+    return Nodes.cases(
+        exists(all ? not(compared) : compared),
+        Nodes.number(all ? 0 : 1),
+        exists(Nodes.isNull(compared)),
+        Nodes.nothing(),
+        Nodes.number(all ? 1 : 0));
   }
 
   /**
@@ -146,26 +166,16 @@ final class Quantified {
   }
 
   private SqlNode scalar(String aggregate) {
-    return withRows(
-        Nodes.select(Nodes.list(Nodes.call(aggregate, Nodes.name(VALUE))), Nodes.name(ROWS), null));
+    return select(Nodes.call(aggregate, Nodes.name(VALUE)), null);
   }
 
   private SqlNode exists(SqlNode condition) {
-    return SqlStdOperatorTable.EXISTS.createCall(Nodes.POS, withRows(where(condition)));
+    return SqlStdOperatorTable.EXISTS.createCall(Nodes.POS, select(Nodes.number(1), condition));
   }
 
-  private static SqlNode where(SqlNode condition) {
-    return Nodes.select(Nodes.list(Nodes.number(1)), Nodes.name(ROWS), condition);
-  }
-
-  private SqlNode withRows(SqlNode query) {
-    // An OFFSET keeps SQLite from inlining the rows.
-    SqlNode source =
-        inUpdate
-            ? new SqlOrderBy(
-                Nodes.POS, Nodes.all(rows), SqlNodeList.EMPTY, Nodes.number(0), Nodes.number(-1))
-            : rows;
-    return Nodes.with(ROWS, List.of(VALUE), source, query);
+  private SqlNode select(SqlNode item, SqlNode condition) {
+    return Nodes.with(
+        ROWS, List.of(VALUE), rows, Nodes.select(Nodes.list(item), Nodes.name(ROWS), condition));
   }
 
   private static SqlNode not(SqlNode condition) {

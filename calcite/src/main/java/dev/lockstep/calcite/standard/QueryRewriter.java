@@ -141,7 +141,7 @@ final class QueryRewriter {
       SqlNode compared = OrderItem.expression(item);
       int index = resultColumn(compared, labels);
       if (index < 0) {
-        hidden.add(compared);
+        hidden.add(OrderItem.collated(item));
       }
       String column =
           index >= 0

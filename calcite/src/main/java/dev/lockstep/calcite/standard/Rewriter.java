@@ -43,9 +43,6 @@ final class Rewriter {
   private final CommonTables commonTables = new CommonTables(this);
   private int depth;
 
-  /** Whether the SET clause of an UPDATE is being rewritten, which runs between its changes. */
-  private boolean assigning;
-
   Rewriter(SqliteDialect dialect, SchemaReader schema) {
     this.dialect = dialect;
     this.schema = schema;
@@ -132,15 +129,16 @@ final class Rewriter {
     }
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
-      if (call instanceof SqlUpdate update) {
-        assigning = operand == update.getSourceExpressionList();
-      }
+
       if (operand != null && !isName(call, i)) {
         SqlNode rewritten = rewrite(operand);
         if (rewritten != operand) {
           call.setOperand(i, rewritten);
         }
       }
+    }
+    if (call instanceof SqlUpdate update) {
+      Quantified.isolate(update);
     }
     if (call instanceof SqlJoin) {
       return call;
@@ -159,7 +157,7 @@ final class Rewriter {
       case AS -> DerivedColumns.rewrite(call);
       case UNION, EXCEPT, INTERSECT -> new SetOperations(this).rewrite(call);
       case ITEM -> Casts.typeOf(call) == null ? call : Casts.translate(call);
-      case SOME, ALL -> new Quantified(call, assigning).rewrite();
+      case SOME, ALL -> new Quantified(call).rewrite();
       case PLUS, MINUS, TIMESTAMP_ADD, TIMESTAMP_DIFF, EXTRACT, FLOOR, CEIL, MINUS_PREFIX ->
           DateTimes.call(call);
       default -> Functions.call(call);

@@ -76,6 +76,8 @@ final class LockingQueryTest {
             + " # SELECT 1, `job`.`id`, `lock`.`rowid`, `room`.`id` FROM job JOIN (lock JOIN room)",
         "SELECT 1 FROM job, room, lock FOR UPDATE OF job FOR SHARE OF lock FOR UPDATE OF room"
             + " # SELECT 1, `job`.`id`, `room`.`id` FROM job, room, lock",
+        "SELECT 1 FROM jobs, (room) r FOR UPDATE OF r, jobs"
+            + " # SELECT 1, `r`.`id` FROM jobs, (room) r",
         "SELECT 1 FROM job, job parent FOR UPDATE OF job"
             + " # SELECT 1, `job`.`id` FROM job, job parent",
         "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
@@ -126,7 +128,6 @@ final class LockingQueryTest {
         "SELECT 1 FOR UPDATE",
         "SELECT median(id) FROM job FOR UPDATE SKIP LOCKED",
         "SELECT id FROM job FOR UPDATE OF job, nope",
-        "SELECT 1 FROM room, jobs FOR UPDATE OF room, jobs",
         "SELECT 1 FROM job, room FOR UPDATE OF job NOWAIT FOR UPDATE OF room",
         "WITH job AS (SELECT id FROM room) SELECT id FROM job FOR UPDATE",
         "UPDATE job SET state = (SELECT id FROM room WHERE id = \"owner\" FOR UPDATE)",

@@ -173,7 +173,7 @@ final class ReplicaFaultTest {
   void aStoppedReplicaLeavesItsWalToTheNextStart() throws Exception {
     test.applyOne(execute(2, "INSERT INTO t(v) VALUES ('kept')"));
     test.replica.stopped("a checkpoint of the WAL failed");
-    test.replica.close();
+    test.close();
 
     assertThat(Path.of(test.replica.currentFile() + "-wal")).isNotEmptyFile();
     test.reopen();

@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.RowLock;
@@ -35,18 +36,19 @@ final class LockedTables {
     }
 
     boolean hasColumn(String name) {
-      return isLockable()
+      return table != null
           && table.columns().stream().anyMatch(column -> SqlNames.same(column.label(), name));
     }
 
-    RowLock.Key key() {
-      return new RowLock.Key(SqlNames.lower(table.table()), key(Words.name(alias) + "."), key(""));
+    boolean hasIntegerKey() {
+      return table.keyColumns().size() == 1
+          && table.keyColumns().get(0).declaredType().equals("INTEGER");
     }
 
-    private String key(String prefix) {
+    String key(String prefix) {
       List<String> columns =
           table.keyColumns().stream().map(column -> prefix + Words.name(column.label())).toList();
-      return table.keyColumns().get(0).declaredType().equals("INTEGER") && columns.size() == 1
+      return hasIntegerKey()
           ? columns.get(0)
           : columns.stream()
               .map(column -> "quote(" + column + ")")
@@ -75,18 +77,42 @@ final class LockedTables {
     }
     LockedTables tables = new LockedTables(read.query(), connection);
     tables.add(read.query().selects().get(0).from());
-    List<Source> locked =
-        new ArrayList<>(names.isEmpty() ? tables.where(Source::isLockable) : List.of());
+    List<Source> named = new ArrayList<>();
     for (String name : names) {
-      locked.addAll(tables.named(name));
+      named.addAll(tables.named(name));
     }
-    return locked.stream().map(Source::key).distinct().toList();
+    List<RowLock.Key> keys = new ArrayList<>();
+    for (Source source : tables.where(Source::isLockable)) {
+      if (names.isEmpty() || named.contains(source)) {
+        keys.add(tables.keyOf(source));
+      }
+    }
+    return keys;
+  }
+
+  private RowLock.Key keyOf(Source source) throws SQLException {
+    String table = source.table().table();
+    String alias = Words.name(source.alias());
+    String expression = source.key(alias + ".");
+    if (!source.hasIntegerKey()
+        && !source.hasColumn("rowid")
+        && !new SchemaReader(connection).isWithoutRowid(table)) {
+      // Selecting the key itself could rule out a covering index. The query would then get another
+      // plan, and other rows for its LIMIT. Every index has the rowid.
+      expression =
+          "(SELECT %s FROM main.%s AS lockstep_keyed WHERE lockstep_keyed.rowid = %s.rowid)"
+              .formatted(source.key(""), Words.name(table), alias);
+    }
+    return new RowLock.Key(SqlNames.lower(table), expression, source.key(""));
   }
 
   private void add(List<QueryTree.Join> joins) throws SQLException {
     for (QueryTree.Join join : joins) {
       if (join.source() instanceof QueryTree.Nested nested) {
         add(nested.joins());
+        if (nested.joins().size() == 1 && join.alias() != null) {
+          sources.add(new Source(join.alias(), sources.remove(sources.size() - 1).table()));
+        }
       } else if (join.source() instanceof QueryTree.Named named) {
         boolean isCommon =
             named.schema() == null
@@ -110,8 +136,8 @@ final class LockedTables {
     if (found.isEmpty()) {
       found = where(source -> source.hasColumn(name));
     }
-    if (found.isEmpty() || !found.stream().allMatch(Source::isLockable)) {
-      throw Refusal.unsupported("FOR UPDATE OF " + name + ", which is no table of the query");
+    if (found.isEmpty()) {
+      throw Refusal.unsupported("FOR UPDATE OF " + name + ", which is not in the FROM clause");
     }
     return found;
   }

@@ -10,6 +10,7 @@ import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.types.NumberedText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -108,7 +109,11 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   private static int[] selects(StatementShape shape) {
     Set<Integer> added = ScalarSubquery.addedSelects(shape);
     return IntStream.range(1, shape.tokens().size())
-        .filter(i -> shape.word(i).equals("SELECT") && !added.contains(i))
+        .filter(
+            i ->
+                shape.word(i).equals("SELECT")
+                    && !added.contains(i)
+                    && !TwoPhaseUpdate.hasAdded(shape, i))
         .toArray();
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.sql.syntax.Span;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.ParameterCoercion.Use;
@@ -90,10 +91,13 @@ final class ChangeRewriter {
     Set<String> named = Set.copyOf(context.tables);
     context.tables.clear();
     set(update.assignments(), joined);
-    if (update.from().isEmpty() && mayReadTarget(update.assignments(), context.tables)) {
-      // With a FROM clause, SQLite computes all new values before it changes the first row.
+    // With a LIMIT, SQLite would also compute values for the rows that it then leaves out.
+    if (update.from().isEmpty()
+        && !update.limited()
+        && mayReadTarget(update.assignments(), context.tables)) {
+
       Span last = update.assignments().get(update.assignments().size() - 1).value().span();
-      context.text.replace(last, context.text.current(last) + " FROM (SELECT 1 AS lockstep_one)");
+      context.text.replace(last, context.text.current(last) + " " + TwoPhaseUpdate.FROM);
     }
     context.tables.addAll(named);
     expressions.rewriteAll(update.clauses(), joined);

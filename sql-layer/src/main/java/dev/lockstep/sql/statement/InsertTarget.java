@@ -69,34 +69,29 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     if (shape.isSymbol(name + 1, '.')) {
       name += 2;
     }
-    return read(connection, shape.text(name), true);
+    return read(connection, shape.text(name));
   }
 
-  /**
-   * Reads the named table, or returns null if there is none. Its key is the rowid even if a
-   * sequence fills the primary key: every index has the rowid, so selecting it changes no plan.
-   */
+  /** Reads the columns and key of the named table; returns null if there is no such table. */
   public static InsertTarget ofTable(Connection connection, String name) throws SQLException {
-    return read(connection, name, false);
+    return read(connection, name);
   }
 
-  private static InsertTarget read(Connection connection, String name, boolean bySequence)
-      throws SQLException {
+  private static InsertTarget read(Connection connection, String name) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT name, type, wr FROM pragma_table_list(?) WHERE schema = 'main'")) {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         return row.next()
-            ? read(connection, row.getString(1), row.getString(2), row.getInt(3) != 0, bySequence)
+            ? read(connection, row.getString(1), row.getString(2), row.getInt(3) != 0)
             : null;
       }
     }
   }
 
   private static InsertTarget read(
-      Connection connection, String table, String type, boolean withoutRowid, boolean bySequence)
-      throws SQLException {
+      Connection connection, String table, String type, boolean withoutRowid) throws SQLException {
     List<ColumnInfo> columns = new ArrayList<>();
     List<ColumnInfo> primaryKey = new ArrayList<>();
     boolean numbered = false;
@@ -111,7 +106,7 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
           columns.add(column);
           if (row.getInt(3) > 0) {
             primaryKey.add(column);
-            numbered |= bySequence && NextValueFunction.isCalledBy(row.getString(4));
+            numbered |= NextValueFunction.isCalledBy(row.getString(4));
           }
         }
       }

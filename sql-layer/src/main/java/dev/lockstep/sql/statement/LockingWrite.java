@@ -3,8 +3,6 @@ package dev.lockstep.sql.statement;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * An UPDATE or DELETE that contains a {@code FOR UPDATE} subquery, split around that subquery. A
@@ -50,18 +48,18 @@ public record LockingWrite(
     if (columns.size() == 1 && use != Use.TABLE) {
       return before + values + after;
     }
-    String items =
-        IntStream.range(0, columns.size())
-            .mapToObj(i -> item(i, columns.get(i), rows))
-            .collect(Collectors.joining(", "));
+    StringJoiner items = new StringJoiner(", ");
+    StringJoiner labelled = new StringJoiner(", ");
+    for (int i = 0; i < columns.size(); i++) {
+      items.add(item(i, columns.get(i), rows) + " AS c" + i);
+      labelled.add("c" + i + " AS " + SqlNames.quoted(columns.get(i).label()));
+    }
     // The outer SELECT turns explicit collations into those of columns, which have less precedence.
-    return "%sSELECT * FROM (SELECT %s FROM (VALUES %s))%s%s"
-        .formatted(before, items, values, rows.isEmpty() ? " WHERE 0" : "", after);
+    return "%sSELECT %s FROM (SELECT %s FROM (VALUES %s))%s%s"
+        .formatted(before, labelled, items, values, rows.isEmpty() ? " WHERE 0" : "", after);
   }
 
-  /**
-   * Selects a column of VALUES with the name, affinity and collation that it had in the subquery.
-   */
+  /** Selects a column of VALUES with the affinity and collation that it had in the subquery. */
   private String item(int index, ColumnInfo column, List<Object[]> rows) {
     String value = "column" + (index + 1);
     String type = SqlNames.upper(column.declaredType());
@@ -72,6 +70,6 @@ public record LockingWrite(
             .allMatch(row -> row[index] == null || unchangedByCast.isInstance(row[index]))) {
       value = "CAST(" + value + (isText ? " AS TEXT)" : " AS NUMERIC)");
     }
-    return value + " COLLATE " + collations.get(index) + " AS " + SqlNames.quoted(column.label());
+    return value + " COLLATE " + collations.get(index);
   }
 }

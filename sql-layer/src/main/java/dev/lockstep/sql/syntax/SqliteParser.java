@@ -117,8 +117,10 @@ public final class SqliteParser {
     List<Expression> clauses = new ArrayList<>(expressions.conditionAfter("WHERE"));
     List<QueryTree.Output> returning = returning();
     clauses.addAll(expressions.orderBy());
-    clauses.addAll(queries.limits());
-    return new StatementTree.Update(target, assignments, from, clauses, returning);
+    List<Expression> limits = queries.limits();
+    clauses.addAll(limits);
+    return new StatementTree.Update(
+        target, assignments, from, clauses, returning, !limits.isEmpty());
   }
 
   private List<Assignment> assignments() throws StatementException {

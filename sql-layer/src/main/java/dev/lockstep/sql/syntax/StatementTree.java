@@ -28,13 +28,15 @@ public sealed interface StatementTree {
    * An UPDATE or DELETE statement. For a DELETE, {@code assignments} is empty.
    *
    * @param clauses the expressions of WHERE, ORDER BY and LIMIT
+   * @param limited whether it has a LIMIT
    */
   record Update(
       Target target,
       List<Assignment> assignments,
       List<QueryTree.Join> from,
       List<Expression> clauses,
-      List<QueryTree.Output> returning)
+      List<QueryTree.Output> returning,
+      boolean limited)
       implements StatementTree {}
 
   /** CREATE VIEW. {@code columns} is empty if there is no explicit column list. */

@@ -430,6 +430,7 @@ final class ForUpdateIT {
         "UPDATE job SET state = 'x' WHERE id || '' IN (SELECT id FROM tag %s)",
         "UPDATE job SET state = 'x' WHERE id || '' = (SELECT id FROM tag %s)",
         "UPDATE job SET state = 'x' WHERE id + 0 IN (SELECT code FROM tag %s)",
+        "DELETE FROM job WHERE (id, id) = (SELECT id, id FROM tag %s)",
         "DELETE FROM job WHERE id < 3 AND id || '' NOT IN (SELECT id FROM tag %s)",
         "DELETE FROM job WHERE id = 1 AND state NOT IN (SELECT name FROM tag %s)",
         "WITH x AS (SELECT name FROM tag %s)"

@@ -1,0 +1,17 @@
+package dev.lockstep.sql.text;
+
+/**
+ * Makes SQLite compute all new values of an UPDATE before it changes the first row. It does so only
+ * if the UPDATE has a FROM clause. Otherwise a subquery in SET sees the rows changed so far.
+ */
+public final class TwoPhaseUpdate {
+  /** A FROM clause that has no other effect. */
+  public static final String FROM = "FROM (SELECT 1 AS lockstep_one)";
+
+  private TwoPhaseUpdate() {}
+
+  /** Whether the SELECT at a token index is that of {@link #FROM}. */
+  public static boolean hasAdded(StatementShape shape, int select) {
+    return shape.word(select + 3).equals("LOCKSTEP_ONE");
+  }
+}
