@@ -46,6 +46,9 @@ final class StateWriter {
   private final ResultHistory history = new ResultHistory();
   private final FeedProgress feedProgress = new FeedProgress();
 
+  /** Allocated in advance, because it is needed when memory has run out. */
+  private final Runnable reopen = this::readAgain;
+
   /** Applies commands on the write connection. Guarded by that connection's lock. */
   private BatchApplier applier;
 
@@ -94,6 +97,7 @@ final class StateWriter {
     this.applying = applying;
     this.health = health;
     this.listeners = listeners;
+    WalCheckpoints.finishLeftover(file);
     use(file);
     this.checkpoints =
         new WalCheckpoints(options.database(), this::currentFile, health::checkpointFailed);
@@ -291,7 +295,7 @@ final class StateWriter {
    */
   void restart() {
     StateConnection former = access.connection();
-    access.disconnect(this::readAgain);
+    access.disconnect(reopen);
     if (former != null) {
       closeFormer(former);
     }
@@ -314,12 +318,12 @@ final class StateWriter {
       return true;
     } catch (SQLException e) {
       if (SqlErrors.isNoMemory(e)) {
-        access.disconnect(this::readAgain);
+        access.disconnect(reopen);
         return false;
       }
       throw ReplicaFault.of(e);
     } catch (OutOfMemoryError e) {
-      access.disconnect(this::readAgain);
+      access.disconnect(reopen);
       return false;
     } finally {
       access.lock().unlock();

@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
 import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -94,6 +95,21 @@ public final class WalCheckpoints implements AutoCloseable {
     this.onFault = onFault;
     thread = DaemonThreads.create("lockstep-checkpoint-" + database, this::run);
     thread.start();
+  }
+
+  /**
+   * Empties the WAL that a crash or fault has left. After a failed fsync, some of its pages may
+   * exist only in the page cache. A power loss would then cut the WAL there, and lay its older
+   * pages over newer checkpointed ones.
+   */
+  public static void finishLeftover(Path file) throws SQLException {
+    try {
+      if (Files.exists(Path.of(file + "-wal")) && !SqliteCheckpoint.truncate(file, 0)) {
+        LOG.warn("the WAL of {} was not emptied, because another connection reads it", file);
+      }
+    } catch (SQLException e) {
+      tolerate(e, file);
+    }
   }
 
   /**

@@ -138,6 +138,7 @@ final class WriteBarrier implements LogHold.Source {
     private final ReplicatedLog.Hold kept;
     private final long begun = System.nanoTime();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean ended = new AtomicBoolean();
     private volatile Future<?> watch;
 
     /**
@@ -213,8 +214,13 @@ final class WriteBarrier implements LogHold.Source {
           timer.scheduleWithFixedDelay(
               () -> {
                 try {
-                  poll.run();
-                  giveUpLate();
+                  if (closed.get()) {
+                    // close() may have lacked the memory to schedule the end.
+                    end();
+                  } else {
+                    poll.run();
+                    giveUpLate();
+                  }
                 } catch (RuntimeException | Error e) {
                   // The periodic check has failed. Lift the barrier, which might otherwise block
                   // writes forever.
@@ -288,6 +294,9 @@ final class WriteBarrier implements LogHold.Source {
       Future<?> present = watch;
       if (present != null) {
         present.cancel(false);
+      }
+      if (ended.getAndSet(true)) {
+        return;
       }
       CompletableFuture<?> applied = null;
       try {

@@ -177,6 +177,7 @@ final class ReplicaFaultTest {
 
     assertThat(Path.of(test.replica.currentFile() + "-wal")).isNotEmptyFile();
     test.reopen();
+    assertThat(Path.of(test.replica.currentFile() + "-wal")).isEmptyFile();
     assertThat(test.query("SELECT v FROM t")).containsExactly("kept");
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.compute;
 
+import dev.lockstep.sql.error.NoHeapException;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.BigDecimal;
@@ -12,6 +13,9 @@ import org.sqlite.core.Codes;
  * known in advance. sqlite-jdbc clones the registered instance for each group.
  */
 final class ExactSum extends Function.Window {
+  /** Referenced here so that it exists before the heap is full. */
+  private static final SQLException NO_HEAP = NoHeapException.INSTANCE;
+
   private final boolean average;
   private BigDecimal sum = BigDecimal.ZERO;
   private TypedNumber.Kind kind = TypedNumber.Kind.INTEGER;
@@ -49,9 +53,9 @@ final class ExactSum extends Function.Window {
     } catch (InvalidValueException e) {
       failure = e;
     } catch (OutOfMemoryError e) {
-      throw new SQLException(SqlErrors.NO_HEAP, e);
+      throw NO_HEAP;
     } catch (SQLException e) {
-      throw SqlErrors.isNoMemory(e) ? new SQLException(SqlErrors.NO_HEAP, e) : e;
+      throw SqlErrors.isNoMemory(e) ? NO_HEAP : e;
     }
   }
 
@@ -64,6 +68,16 @@ final class ExactSum extends Function.Window {
 
   @Override
   protected void xValue() throws SQLException {
+    try {
+      returnTotal();
+    } catch (OutOfMemoryError e) {
+      throw NO_HEAP;
+    } catch (SQLException e) {
+      throw SqlErrors.isNoMemory(e) ? NO_HEAP : e;
+    }
+  }
+
+  private void returnTotal() throws SQLException {
     try {
       Number total = total();
       if (total == null) {

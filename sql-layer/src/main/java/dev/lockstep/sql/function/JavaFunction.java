@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.error.NoHeapException;
 import dev.lockstep.sql.error.SqlErrors;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -11,6 +12,9 @@ import org.sqlite.core.Codes;
  * rather than a statement error, because other nodes may succeed.
  */
 abstract class JavaFunction extends Function {
+  /** Referenced here so that it exists before the heap is full. */
+  private static final SQLException NO_HEAP = NoHeapException.INSTANCE;
+
   /** Computes the function's result, like {@link Function#xFunc}. */
   abstract void call() throws SQLException;
 
@@ -19,12 +23,9 @@ abstract class JavaFunction extends Function {
     try {
       call();
     } catch (OutOfMemoryError e) {
-      error(SqlErrors.NO_HEAP);
+      throw NO_HEAP;
     } catch (SQLException e) {
-      if (!SqlErrors.isNoMemory(e)) {
-        throw e;
-      }
-      error(SqlErrors.NO_HEAP);
+      throw SqlErrors.isNoMemory(e) ? NO_HEAP : e;
     }
   }
 

@@ -183,13 +183,13 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     StateMachine.SnapshotWriter state;
     try {
       state = machine.beginSnapshot();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
       done.run(snapshotFailed(e));
       return;
     }
     try {
       copier.execute(() -> done.run(copy(state, engine)));
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
       state.close();
       done.run(snapshotFailed(e));
     }
