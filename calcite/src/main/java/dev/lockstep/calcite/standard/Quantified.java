@@ -1,8 +1,10 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -12,6 +14,7 @@ import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlPostfixOperator;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUpdate;
+import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -59,19 +62,28 @@ final class Quantified {
   /** Keeps the translated comparisons in a SET clause from seeing the UPDATE's own changes. */
   static void isolate(SqlUpdate update) {
     SqlNodeList values = update.getSourceExpressionList();
-    if (hasComparison(values)) {
+    String target = Rewriter.alias(update.getTargetTable());
+    Predicate<SqlNode> isTarget =
+        node -> node instanceof SqlIdentifier && SqlNames.same(target, Rewriter.alias(node));
+    Predicate<SqlNode> readsTarget =
+        node ->
+            node instanceof SqlWithItem rows
+                && rows.name.getSimple().equals(ROWS)
+                && contains(rows.query, isTarget);
+    // With a FROM clause, SQLite would accept an aggregate in SET, and then update only one row.
+    if (contains(values, readsTarget) && !hasAggregate(values)) {
       int last = values.size() - 1;
       values.set(last, FROM_ONE_ROW.createCall(Nodes.POS, values.get(last)));
     }
   }
 
-  private static boolean hasComparison(SqlNode node) {
+  private static boolean contains(SqlNode node, Predicate<SqlNode> wanted) {
     for (SqlNode child : Nodes.children(node)) {
-      if (hasComparison(child)) {
+      if (contains(child, wanted)) {
         return true;
       }
     }
-    return node instanceof SqlSelect select && isComparison(select);
+    return wanted.test(node);
   }
 
   private static boolean mayBeArray(SqlNode value) {

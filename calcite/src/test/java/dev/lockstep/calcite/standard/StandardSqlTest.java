@@ -273,4 +273,11 @@ final class StandardSqlTest {
     }
     return damaged.toString();
   }
+
+  @Test
+  void aggregateInSetIsRefusedBesideAComparisonWithItsTable() {
+    assertThatThrownBy(
+            () -> analyzer.analyze("UPDATE t SET b = b > ANY (SELECT b FROM t), a = count(*)"))
+        .hasMessageContaining("misuse of aggregate");
+  }
 }

@@ -94,16 +94,18 @@ final class LockedTables {
     String table = source.table().table();
     String alias = Words.name(source.alias());
     String expression = source.key(alias + ".");
+    String selected = expression;
     if (!source.hasIntegerKey()
         && !source.hasColumn("rowid")
         && !new SchemaReader(connection).isWithoutRowid(table)) {
       // Selecting the key itself could rule out a covering index. The query would then get another
       // plan, and other rows for its LIMIT. Every index has the rowid.
-      expression =
+      selected =
           "(SELECT %s FROM main.%s AS lockstep_keyed WHERE lockstep_keyed.rowid = %s.rowid)"
               .formatted(source.key(""), Words.name(table), alias);
+      expression = "iif(%s.rowid IS NULL, NULL, %s)".formatted(alias, expression);
     }
-    return new RowLock.Key(SqlNames.lower(table), expression, source.key(""));
+    return new RowLock.Key(SqlNames.lower(table), expression, source.key(""), selected);
   }
 
   private void add(List<QueryTree.Join> joins) throws SQLException {

@@ -56,7 +56,7 @@ final class Suffix {
       if (keyword == end) {
         clauses.add(words.text(begin, end));
       } else {
-        String frame = keyword == begin ? "SELECT" : "UPDATE `x` SET";
+        String frame = keyword == begin ? "SELECT" : "UPDATE lockstep_row SET";
         clauses.add(words.text(begin, keyword + 1));
         clauses.add(StandardSql.fragment(frame, words.text(keyword + 1, end), schema));
       }

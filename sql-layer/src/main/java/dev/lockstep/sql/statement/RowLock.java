@@ -44,8 +44,9 @@ public record RowLock(
    * @param table the table name in lower case
    * @param expression an SQL expression that yields a unique number or text per row
    * @param unqualified the expression without table qualifiers, for single-table queries
+   * @param selected the same value in a form that can be selected without changing the plan
    */
-  public record Key(String table, String expression, String unqualified) {
+  public record Key(String table, String expression, String unqualified, String selected) {
     private static final Pattern COLUMN = Pattern.compile("(?:`[^`]*+`)++");
     private static final Pattern LITERAL = Pattern.compile("X?(?:'[^']*+')++|[^,]++");
 
@@ -149,7 +150,7 @@ public record RowLock(
   }
 
   private String itemsAndKeys() {
-    return items + keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining());
+    return items + keys.stream().map(key -> ", " + key.selected()).collect(Collectors.joining());
   }
 
   private String from(String select, String in, Map<String, ? extends Collection<?>> rows) {

@@ -460,7 +460,8 @@ final class ForUpdateIT {
               + " INSERT INTO job (id, name) VALUES (1, 'b'), (2, 'a')");
       holder.commit();
       assertThat(state(holder, "SELECT name FROM job LIMIT 1 FOR UPDATE")).isEqualTo("a");
-      assertThat(state(other, "SELECT name FROM job FOR UPDATE SKIP LOCKED")).isEqualTo("b");
+      assertThat(state(other, "SELECT j.name FROM job j LEFT JOIN job ON 0 FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("b");
     }
   }
 
