@@ -52,6 +52,9 @@ final class StateWriter {
   /** Applies commands on the write connection. Guarded by that connection's lock. */
   private BatchApplier applier;
 
+  /** Whether the WAL of an earlier run must still be emptied before anything is applied. */
+  private boolean hasLeftoverWal;
+
   private volatile AppliedState applied;
   private volatile StateVersion version;
 
@@ -97,7 +100,7 @@ final class StateWriter {
     this.applying = applying;
     this.health = health;
     this.listeners = listeners;
-    WalCheckpoints.finishLeftover(file);
+    this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
     use(file);
     this.checkpoints =
         new WalCheckpoints(options.database(), this::currentFile, health::checkpointFailed);
@@ -216,6 +219,11 @@ final class StateWriter {
     try {
       if (!readAgain()) {
         throw new OutOfMemoryError("for reading the state again");
+      }
+      if (hasLeftoverWal) {
+        access.rollback();
+        WalCheckpoints.finishLeftover(currentFile);
+        hasLeftoverWal = false;
       }
       takeOverWriter(commands.get(0));
       for (PendingCommand pending : commands) {

@@ -64,6 +64,7 @@ public final class WalCheckpoints implements AutoCloseable {
   private static final int BEHIND_PAGES = 65_536;
 
   private static final long WAIT_MILLIS_MAX = 50;
+  private static final int READERS_WAIT_MILLIS = 1_000;
 
   private final Consumer<ReplicaFault> onFault;
   private final Supplier<Path> currentFile;
@@ -103,12 +104,20 @@ public final class WalCheckpoints implements AutoCloseable {
    * pages over newer checkpointed ones.
    */
   public static void finishLeftover(Path file) throws SQLException {
+    if (Files.exists(Path.of(file + "-wal"))
+        && !SqliteCheckpoint.truncate(file, READERS_WAIT_MILLIS)) {
+      LOG.warn("the WAL of {} was not emptied, because another connection reads it", file);
+    }
+  }
+
+  /** Like {@link #finishLeftover}, but returns false if the disk or the memory is full. */
+  public static boolean tryFinishLeftover(Path file) throws SQLException {
     try {
-      if (Files.exists(Path.of(file + "-wal")) && !SqliteCheckpoint.truncate(file, 0)) {
-        LOG.warn("the WAL of {} was not emptied, because another connection reads it", file);
-      }
+      finishLeftover(file);
+      return true;
     } catch (SQLException e) {
       tolerate(e, file);
+      return false;
     }
   }
 

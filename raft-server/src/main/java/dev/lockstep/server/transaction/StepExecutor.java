@@ -200,6 +200,7 @@ final class StepExecutor {
       }
       SessionValues before = session.script().values();
       Run run = execute(step, ranges, reads);
+      rethrowFromHook(run.result);
       ExecutedStep taken = run.taken;
       boolean succeeded = taken != null && run.result instanceof CommandResult.Executed;
       if (succeeded) {
@@ -325,5 +326,16 @@ final class StepExecutor {
 
   private static List<KeyRange> concat(List<KeyRange> some, List<KeyRange> others) {
     return others.isEmpty() ? some : Stream.concat(some.stream(), others.stream()).toList();
+  }
+
+  /**
+   * If memory runs out in the update hook, the next SQL function reports that as its own error. No
+   * replica would repeat such a result, so it must not become a step.
+   */
+  private static void rethrowFromHook(CommandResult result) {
+    if (result instanceof CommandResult.Failed failed
+        && failed.message().startsWith(OutOfMemoryError.class.getName())) {
+      throw new OutOfMemoryError("in the update hook");
+    }
   }
 }

@@ -81,9 +81,14 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   private Hold held(String reason) {
+    ReplicatedLog.Hold kept = null;
     try {
-      return new Hold(log.hold(reason));
+      kept = log.hold(reason);
+      return new Hold(kept);
     } catch (RuntimeException | Error e) {
+      if (kept != null) {
+        kept.close();
+      }
       free.release();
       throw e;
     }

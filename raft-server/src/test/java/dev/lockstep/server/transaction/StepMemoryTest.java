@@ -196,6 +196,29 @@ final class StepMemoryTest {
     assertStepWithoutMemoryLeavesNothing(transaction);
   }
 
+  @Test
+  void noMemoryInTheUpdateHookIsNoResultOfTheStatement() throws Exception {
+    cluster.execute(bob, "INSERT INTO t(v) VALUES (1), (2)");
+    TestTransaction transaction = begin(alice);
+    WriterAccess access = cluster.leader.replica.access();
+    access.lock().lock();
+    try {
+      ((SQLiteConnection) access.connection().writer().connection())
+          .addUpdateListener(
+              (type, database, table, row) -> {
+                if (table.equals("t")) {
+                  throw new OutOfMemoryError("for a test");
+                }
+              });
+    } finally {
+      access.lock().unlock();
+    }
+
+    assertThatThrownBy(() -> transaction.step("UPDATE t SET v = random()"))
+        .isInstanceOfSatisfying(
+            TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
+  }
+
   private void assertStepWithoutMemoryLeavesNothing(TestTransaction transaction) throws Exception {
     StatementCall call = new StatementCall(INSERT, new RowsWithoutMemory());
     transaction.provisional.beginRequest();

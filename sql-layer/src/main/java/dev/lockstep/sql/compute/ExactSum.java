@@ -1,21 +1,15 @@
 package dev.lockstep.sql.compute;
 
-import dev.lockstep.sql.error.NoHeapException;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.BigDecimal;
 import java.sql.SQLException;
-import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
 /**
  * The aggregates {@code lockstep_sum} and {@code lockstep_avg}, for numbers whose scale is not
- * known in advance. sqlite-jdbc clones the registered instance for each group.
+ * known in advance.
  */
-final class ExactSum extends Function.Window {
-  /** Referenced here so that it exists before the heap is full. */
-  private static final SQLException NO_HEAP = NoHeapException.INSTANCE;
-
+final class ExactSum extends JavaAggregate {
   private final boolean average;
   private BigDecimal sum = BigDecimal.ZERO;
   private TypedNumber.Kind kind = TypedNumber.Kind.INTEGER;
@@ -33,12 +27,12 @@ final class ExactSum extends Function.Window {
   }
 
   @Override
-  protected void xStep() throws SQLException {
+  protected void addRow() throws SQLException {
     add(1);
   }
 
   @Override
-  protected void xInverse() throws SQLException {
+  protected void removeRow() throws SQLException {
     add(-1);
   }
 
@@ -52,10 +46,6 @@ final class ExactSum extends Function.Window {
       }
     } catch (InvalidValueException e) {
       failure = e;
-    } catch (OutOfMemoryError e) {
-      throw NO_HEAP;
-    } catch (SQLException e) {
-      throw SqlErrors.isNoMemory(e) ? NO_HEAP : e;
     }
   }
 
@@ -67,17 +57,7 @@ final class ExactSum extends Function.Window {
   }
 
   @Override
-  protected void xValue() throws SQLException {
-    try {
-      returnTotal();
-    } catch (OutOfMemoryError e) {
-      throw NO_HEAP;
-    } catch (SQLException e) {
-      throw SqlErrors.isNoMemory(e) ? NO_HEAP : e;
-    }
-  }
-
-  private void returnTotal() throws SQLException {
+  protected void returnValue() throws SQLException {
     try {
       Number total = total();
       if (total == null) {
@@ -104,10 +84,5 @@ final class ExactSum extends Function.Window {
             sum,
             approximateCount > 0);
     return (Number) (average ? total.apply('/', TypedNumber.integer(count)) : total).result();
-  }
-
-  @Override
-  protected void xFinal() throws SQLException {
-    xValue();
   }
 }

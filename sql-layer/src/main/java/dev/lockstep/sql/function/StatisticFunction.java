@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.compute.JavaAggregate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.ToDoubleFunction;
@@ -16,7 +17,7 @@ import org.sqlite.Function;
  * <p>Source: ISO/IEC 9075-2, set function specification; Youngs and Cramer, "Some results relevant
  * to choice of sum and sum-of-product algorithms", 1971.
  */
-final class StatisticFunction extends Function.Window {
+final class StatisticFunction extends JavaAggregate {
   /** SQLite's code of NULL (sqlite.org/c3ref/c_blob.html). */
   private static final int NULL = 5;
 
@@ -91,7 +92,7 @@ final class StatisticFunction extends Function.Window {
   }
 
   @Override
-  protected void xStep() throws SQLException {
+  protected void addRow() throws SQLException {
     if (isNull()) {
       return;
     }
@@ -106,7 +107,7 @@ final class StatisticFunction extends Function.Window {
   }
 
   @Override
-  protected void xInverse() throws SQLException {
+  protected void removeRow() throws SQLException {
     if (isNull()) {
       return;
     }
@@ -156,7 +157,7 @@ final class StatisticFunction extends Function.Window {
   }
 
   @Override
-  protected void xValue() throws SQLException {
+  protected void returnValue() throws SQLException {
     double value = count < rowsMin ? Double.NaN : result.applyAsDouble(this);
     if (Double.isNaN(value)) {
       result();
@@ -165,10 +166,5 @@ final class StatisticFunction extends Function.Window {
     } else {
       result(value);
     }
-  }
-
-  @Override
-  protected void xFinal() throws SQLException {
-    xValue();
   }
 }
