@@ -286,6 +286,12 @@ final class GroupingSets {
       }
       List<SqlNode> these = Nodes.children(left);
       List<SqlNode> those = Nodes.children(right);
+      if (left instanceof SqlCall call && call.getOperator().isName("lockstep_extract", false)) {
+        // The standard mode passes the keyword of EXTRACT as a text, in the case that the user
+        // wrote.
+        return SqlNames.same(Casts.textOf(these.get(0)), Casts.textOf(those.get(0)))
+            && isSame(these.get(1), those.get(1));
+      }
       if (these.isEmpty() || left.isA(SqlKind.QUERY)) {
         return Objects.equals(Casts.textOf(left), Casts.textOf(right))
             && SqlNames.same(rewriter.write(left), rewriter.write(right));

@@ -163,10 +163,7 @@ public final class StandardSyntax {
               : replace(i, i, "CAST(CURRENT_TIMESTAMP AS TIMESTAMP(0))");
       case "EXTRACT" ->
           is(i + 1, "(") && is(i + 3, "FROM")
-              ? replace(
-                  i,
-                  i + 3,
-                  "lockstep_extract(" + Coercion.literal(SqlNames.lower(unquoted(i + 2))) + ",")
+              ? replace(i, i + 3, "lockstep_extract(" + Coercion.literal(unquoted(i + 2)) + ",")
               : i;
       case "GREATEST", "LEAST", "DATE_TRUNC", "DATE_PART" ->
           is(i + 1, "(") ? replace(i, i, "lockstep_" + SqlNames.lower(word(i))) : i;
