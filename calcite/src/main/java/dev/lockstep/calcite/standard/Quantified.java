@@ -46,7 +46,6 @@ final class Quantified {
 
   /** Creates a translator for a comparison whose operands are already rewritten. */
   Quantified(SqlCall call) throws UntranslatableException {
-
     SqlQuantifyOperator operator = (SqlQuantifyOperator) call.getOperator();
     this.comparison = operator.comparisonKind;
     this.all = operator.getKind() == SqlKind.ALL;

@@ -129,7 +129,6 @@ final class Rewriter {
     }
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
-
       if (operand != null && !isName(call, i)) {
         SqlNode rewritten = rewrite(operand);
         if (rewritten != operand) {

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
@@ -150,22 +150,10 @@ record LockingQuery(
             where ? text(shape, sourceEnd + 1, conditionEnd) : "",
             text(shape, conditionEnd, size),
             null);
-    if (keys.isEmpty() || !compiles(lock.withKeys(Map.of()), connection)) {
+    if (keys.isEmpty() || !new SchemaReader(connection).compiles(lock.withKeys(Map.of()))) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
     }
     return lock;
-  }
-
-  static boolean compiles(String sql, Connection connection) throws SQLException {
-    try {
-      connection.prepareStatement(sql).close();
-      return true;
-    } catch (SQLException e) {
-      if (!SqlErrors.classify(e).isStatementError()) {
-        throw e;
-      }
-      return false;
-    }
   }
 
   private static void checkRows(StatementShape shape, int from, int rest)

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rewrite.ScalarSubquery;
+import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
@@ -144,10 +145,10 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
     }
     // On its own, the subquery would take an outer column in double quotes for a text.
     String strict = withBackticks(subquery);
+    SchemaReader schema = new SchemaReader(connection);
     if (!strict.equals(subquery)
-        && !LockingQuery.compiles(strict, connection)
-        && LockingQuery.compiles(
-            shape.sql().substring(0, begin) + strict + shape.sql().substring(end), connection)) {
+        && !schema.compiles(strict)
+        && schema.compiles(shape.sql().substring(0, begin) + strict + shape.sql().substring(end))) {
       throw LockingQuery.inSubquery();
     }
     try (PreparedStatement alone = connection.prepareStatement(subquery)) {

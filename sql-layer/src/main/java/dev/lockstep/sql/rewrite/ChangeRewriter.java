@@ -95,7 +95,6 @@ final class ChangeRewriter {
     if (update.from().isEmpty()
         && !update.limited()
         && mayReadTarget(update.assignments(), context.tables)) {
-
       Span last = update.assignments().get(update.assignments().size() - 1).value().span();
       context.text.replace(last, context.text.current(last) + " " + TwoPhaseUpdate.FROM);
     }

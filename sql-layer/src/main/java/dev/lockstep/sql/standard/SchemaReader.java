@@ -141,7 +141,7 @@ public final class SchemaReader {
   }
 
   /** Whether SQLite understands a statement. */
-  boolean compiles(String sql) throws SQLException {
+  public boolean compiles(String sql) throws SQLException {
     try {
       check(sql);
       return true;

@@ -5,7 +5,7 @@ package dev.lockstep.sql.text;
  * if the UPDATE has a FROM clause. Otherwise a subquery in SET sees the rows changed so far.
  */
 public final class TwoPhaseUpdate {
-  /** A FROM clause that has no other effect. */
+  /** A FROM clause of one row. The new values then ignore the changes of triggers too. */
   public static final String FROM = "FROM (SELECT 1 AS lockstep_one)";
 
   private TwoPhaseUpdate() {}
