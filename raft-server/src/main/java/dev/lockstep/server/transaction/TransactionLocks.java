@@ -20,10 +20,8 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Acquires locks for the key ranges that a transaction reads and changes. Confined to the thread
@@ -53,8 +51,7 @@ final class TransactionLocks {
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
-  /** The individual rows that the transaction has read and then changed. */
-  private final Queue<KeyRange> rewritten = new ConcurrentLinkedQueue<>();
+  private final RewrittenRows rewritten = new RewrittenRows();
 
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
@@ -195,12 +192,11 @@ final class TransactionLocks {
       Read read = each.next();
       if (isRewritten(read, changed, lost)) {
         sites.put(read.site, true);
-        if (read.range.isOneRow()) {
-          rewritten.add(read.range);
-        }
+        rewritten.addRead(read.range);
         each.remove();
       }
     }
+    rewritten.addChanges(changes);
   }
 
   /**
@@ -451,7 +447,7 @@ final class TransactionLocks {
         context.policy.learn(profile, wrote, sites);
         if (triedCommit || hadConflict) {
           // After a rollback, a retry with the same rows would look like contention.
-          context.policy.learnRewritten(profile, List.copyOf(rewritten));
+          context.policy.learnRewritten(profile, rewritten.rows());
         }
         context.policy.ended(profile);
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.server.apply.TestTransaction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which transactions must wait for admission although they share no row. */
 final class AdmissionControlTest extends TransactionFixture {
@@ -73,6 +75,44 @@ final class AdmissionControlTest extends TransactionFixture {
 
     begin(bob, read(99));
     assertThat(begin(carol).send(read(97)).waits()).isFalse();
+  }
+
+  @Test
+  void oneRowReadByTwoKeysSetsNoLimit() throws Exception {
+    createPeople("");
+    for (int i = 0; i < 40; i++) {
+      commit(begin(alice, findPerson(1), "SELECT * FROM person WHERE id = 1", visit(1)));
+    }
+
+    begin(bob, findPerson(3));
+    assertThat(begin(carol).send(findPerson(4)).waits()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "WITHOUT ROWID"})
+  void twoRowsReadByOneKeyAndChangedByAnotherSetALimit(String options) throws Exception {
+    createPeople(options);
+    for (int i = 0; i < 40; i++) {
+      commit(begin(alice, findPerson(1), findPerson(2), visit(1), visit(2)));
+    }
+
+    begin(bob, findPerson(3));
+    assertThat(begin(carol).send(findPerson(4)).waits()).isTrue();
+  }
+
+  private void createPeople(String options) {
+    given(
+        "CREATE TABLE person(id INTEGER PRIMARY KEY, name TEXT UNIQUE, visits) " + options,
+        "CREATE INDEX person_visits ON person(visits)",
+        "INSERT INTO person SELECT id, 'p' || id, 0 FROM account");
+  }
+
+  private static String findPerson(int id) {
+    return "SELECT * FROM person WHERE name = 'p" + id + "'";
+  }
+
+  private static String visit(int id) {
+    return "UPDATE person SET visits = visits + 1 WHERE id = " + id;
   }
 
   private void rewritePair(int pair) throws Exception {

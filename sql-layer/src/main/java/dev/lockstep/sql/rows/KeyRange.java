@@ -203,13 +203,13 @@ public final class KeyRange {
   }
 
   /**
-   * Returns a hash of the table name and the key values, with evenly distributed bits. Use it only
-   * for a range that identifies {@link #isOneRow a single row}.
+   * Returns a hash of the table name and the first unique key, with evenly distributed bits. Use it
+   * only for a range that identifies {@link #isOneRow a single row}.
    */
   public int rowHash() {
     long hash = table.hashCode();
-    for (Interval interval : intervals) {
-      hash += interval == null ? 0 : Objects.hashCode(interval.low());
+    for (int axis : layout.keyNamedBy(intervals)) {
+      hash += intervals[axis].low().hashCode();
       hash *= GOLDEN_RATIO;
       hash ^= hash >>> 29;
     }

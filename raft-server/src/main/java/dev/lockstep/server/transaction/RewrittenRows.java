@@ -1,0 +1,44 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The first rows that a transaction has read by a unique key and then changed. A row is identified
+ * by its change, because queries may name one row by several keys. Thread-safe.
+ */
+final class RewrittenRows {
+  private static final int READS_MAX = 64;
+
+  /** The reads that no row accounts for yet. */
+  private final List<KeyRange> reads = new ArrayList<>(0);
+
+  private final Map<Integer, KeyRange> rowsByHash = new LinkedHashMap<>();
+
+  /** Records a read that overlaps one of the changes that are added next. */
+  synchronized void addRead(KeyRange read) {
+    if (read.isOneRow() && reads.size() + rowsByHash.size() < READS_MAX && !reads.contains(read)) {
+      reads.add(read);
+    }
+  }
+
+  synchronized void addChanges(List<KeyRange> changes) {
+    for (int i = 0; i < changes.size() && !reads.isEmpty(); i++) {
+      KeyRange change = changes.get(i);
+      if (change.isOneRow() && !rowsByHash.containsKey(change.rowHash()) && takeReadOf(change)) {
+        rowsByHash.put(change.rowHash(), change);
+      }
+    }
+  }
+
+  private boolean takeReadOf(KeyRange change) {
+    return reads.stream().filter(change::overlaps).findFirst().map(reads::remove).orElse(false);
+  }
+
+  synchronized List<KeyRange> rows() {
+    return List.copyOf(rowsByHash.values());
+  }
+}
