@@ -123,7 +123,7 @@ final class AppliedChanges {
     forgottenIndex = oldest.index;
   }
 
-  private static List<StatementCommand> writesOf(Command command) {
+  static List<StatementCommand> writesOf(Command command) {
     List<StatementCommand> writes = new ArrayList<>();
     if (command instanceof ExecuteCommand execute) {
       writes.addAll(execute.statements());

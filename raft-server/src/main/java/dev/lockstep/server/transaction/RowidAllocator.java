@@ -1,6 +1,9 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.text.SqlTokens;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -156,10 +159,18 @@ public final class RowidAllocator {
   }
 
   /**
-   * Forgets the allocated keys of each table, since the schema change may have replaced the table.
-   * Skips the tables in which an open transaction holds keys.
+   * Forgets the allocated keys of each table, if one of these statements may replace a table. Skips
+   * the tables in which an open transaction holds keys.
    */
-  public synchronized void schemaChanged() {
-    counters.values().removeIf(counter -> counter.open.isEmpty());
+  synchronized void applying(List<StatementCommand> statements) {
+    if (statements.stream().anyMatch(RowidAllocator::definesTable)) {
+      counters.values().removeIf(counter -> counter.open.isEmpty());
+    }
+  }
+
+  private static boolean definesTable(StatementCommand statement) {
+    String sql = statement.call().sql();
+    return statement.kind() == StatementCommand.Kind.DEFINITION
+        && SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, "TABLE"));
   }
 }

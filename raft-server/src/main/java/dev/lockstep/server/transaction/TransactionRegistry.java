@@ -255,6 +255,9 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   @Override
   public void applying(CommittedEntry entry, Command command) {
+    if (!context.keys.isEmpty()) {
+      context.keys.applying(AppliedChanges.writesOf(command));
+    }
     if (open.isEmpty()) {
       context.applied.forget(entry.index());
       return;
@@ -267,11 +270,6 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
       }
     }
     context.applied.add(entry.index(), command, entry.command().length, captured);
-  }
-
-  @Override
-  public void schemaChanged(long version) {
-    context.keys.schemaChanged();
   }
 
   @Override

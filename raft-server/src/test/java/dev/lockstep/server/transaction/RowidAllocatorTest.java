@@ -43,4 +43,22 @@ final class RowidAllocatorTest {
       assertThat(drawn).containsExactly(1L, 2L, 3L, 4L, 1L);
     }
   }
+
+  @Test
+  void autocommitInsertsKeepDrawingKeysUntilATableIsDefined() {
+    try (LeaderAndFollower cluster = new LeaderAndFollower(directory)) {
+      var session = cluster.openSession(1);
+      cluster.execute(session, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
+      RowidAllocator keys = cluster.registry().keys();
+      keys.draw(this, "t", 0, 1);
+      keys.draw("t", 1);
+      keys.release(this);
+
+      cluster.execute(session, "ANALYZE");
+      assertThat(keys.has("t")).isTrue();
+
+      cluster.execute(session, "DROP TABLE t");
+      assertThat(keys.has("t")).isFalse();
+    }
+  }
 }

@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The planner statistics that ANALYZE would store in {@code sqlite_stat1} for one table. They are
- * computed with ordinary queries, so a read-only connection suffices. Partial and expression
- * indexes are omitted, which leaves the planner to guess for them. Source:
- * sqlite.org/fileformat2.html, section 2.6.4.
+ * {@linkplain #bounded bounded}, and computed with ordinary queries, so a read-only connection
+ * suffices. Partial and expression indexes are omitted, which leaves the planner to guess for them.
+ * Source: sqlite.org/fileformat2.html, section 2.6.4.
  *
  * @param byIndex for each index name, the row count followed by the average number of rows per
  *     distinct value of each index prefix. A table without a measured index has only its row count,
@@ -28,6 +29,12 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
   private static final int FACTOR = 2;
 
   private static final int SLACK = 10;
+
+  /** With fewer rows the planner prefers scans, which make joins quadratic once the table grows. */
+  private static final long ROWS_MIN = 1_000;
+
+  /** With fewer keys the planner ignores an index, even for a rare value such as a job's "new". */
+  private static final long KEYS_MIN = 10;
 
   /**
    * Returns the name of the next ordinary table after {@code name} in sort order, or null if there
@@ -64,7 +71,15 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
     if (byIndex.isEmpty()) {
       byIndex.put("", List.of(rows));
     }
+    byIndex.replaceAll((index, numbers) -> bounded(numbers));
     return new TableStatistics(table, byIndex);
+  }
+
+  /** Returns an index's numbers as if it had at least {@link #ROWS_MIN} and {@link #KEYS_MIN}. */
+  private static List<Long> bounded(List<Long> numbers) {
+    long rows = Math.max(ROWS_MIN, numbers.get(0));
+    Stream<Long> perKey = numbers.stream().skip(1).map(each -> Math.min(each, rows / KEYS_MIN));
+    return Stream.concat(Stream.of(rows), perKey).toList();
   }
 
   private static List<Long> measureIndex(
@@ -95,17 +110,26 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
       query(connection, "SELECT ifnull(idx, ''), stat FROM sqlite_stat1 WHERE tbl = ?", table)
           .forEach(row -> stored.put(row[0], row[1]));
     }
+    if (byIndex.containsKey("")) {
+      // ANALYZE may have stored the row count with an index on an expression.
+      return stored.values().stream().allMatch(stat -> differMuch(byIndex.get(""), stat));
+    }
     return byIndex.entrySet().stream()
         .anyMatch(index -> differMuch(index.getValue(), stored.get(index.getKey())));
   }
 
   private static boolean differMuch(List<Long> measured, String stored) {
-    String[] words = stored == null ? new String[0] : stored.split(" ", -1);
+    List<Long> numbers =
+        Stream.of(stored == null ? new String[0] : stored.split(" ", -1))
+            .takeWhile(word -> word.matches("[0-9]{1,18}"))
+            .map(Long::valueOf)
+            .toList();
+    if (numbers.size() < measured.size()) {
+      return true;
+    }
+    List<Long> comparable = bounded(numbers);
     for (int i = 0; i < measured.size(); i++) {
-      if (i >= words.length || !words[i].matches("[0-9]{1,18}")) {
-        return true;
-      }
-      long old = Long.parseLong(words[i]);
+      long old = comparable.get(i);
       if (Math.max(old, measured.get(i)) > FACTOR * Math.min(old, measured.get(i)) + SLACK) {
         return true;
       }

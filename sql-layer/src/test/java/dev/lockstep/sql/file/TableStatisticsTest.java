@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class TableStatisticsTest {
   private static final String FILL =
-      "INSERT INTO t WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 500)"
-          + " SELECT i, nullif(i % 7, 0), char(65 + i % 3 + 32 * (i % 2)) FROM n";
+      "INSERT INTO t WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000)"
+          + " SELECT i, nullif(i % 17, 0), char(65 + i % 13 + 32 * (i % 2)) FROM n";
 
   private Connection connection;
 
@@ -84,11 +84,11 @@ final class TableStatisticsTest {
     assertThat(isDue()).isTrue();
     execute("ANALYZE");
 
-    execute("DELETE FROM t WHERE id > 400");
+    execute("DELETE FROM t WHERE id > 4000");
     assertThat(isDue()).isFalse();
     execute("UPDATE t SET a = id");
     assertThat(isDue()).isTrue();
-    execute("ANALYZE; DELETE FROM t WHERE id > 100");
+    execute("ANALYZE; DELETE FROM t WHERE id > 1000");
     assertThat(isDue()).isTrue();
   }
 
@@ -102,7 +102,32 @@ final class TableStatisticsTest {
 
     store(statistics);
 
-    assertThat(stored()).containsExactly("t|kept|500 1");
+    assertThat(stored()).containsExactly("t|kept|5000 1");
+    assertThat(isDue()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DELETE FROM t WHERE id > 1", "UPDATE t SET a = 'done'"})
+  void tinyOrUniformTableKeepsItsIndex(String change) throws SQLException {
+    execute("CREATE TABLE t (id, a, b); CREATE INDEX i ON t (a);" + FILL + ";" + change);
+
+    store(TableStatistics.measure("t", connection));
+    execute("ANALYZE sqlite_schema");
+
+    try (Statement statement = connection.createStatement();
+        ResultSet plan =
+            statement.executeQuery("EXPLAIN QUERY PLAN SELECT * FROM t WHERE a IN (1, 2, 3)")) {
+      assertThat(plan.getString("detail")).startsWith("SEARCH t USING INDEX i");
+    }
+    assertThat(isDue()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lower(b)", "a"})
+  void currentResultOfAnalyzeStays(String key) throws SQLException {
+    execute("CREATE TABLE t (id, a, b); CREATE INDEX i ON t (" + key + ");" + FILL);
+    execute("UPDATE t SET a = 'done'; ANALYZE");
+
     assertThat(isDue()).isFalse();
   }
 }

@@ -92,14 +92,14 @@ final class AutoAnalyzeIT {
 
     execute("ALTER DATABASE SET auto_analyze = on");
 
-    awaitOnAllNodes("1000 1000,1000 1");
+    awaitOnAllNodes("1000 100,1000 1");
     assertThat(value(connection, "SELECT count(*) FROM t", 1)).isEqualTo("1000");
     assertThat(value(connection, plan, 4)).contains("by_b");
 
     cluster.stop(leader);
     insert(4_000);
 
-    awaitOnAllNodes("5000 5000,5000 2");
+    awaitOnAllNodes("5000 500,5000 2");
   }
 
   @Test
