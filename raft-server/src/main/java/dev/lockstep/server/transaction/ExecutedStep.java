@@ -45,9 +45,9 @@ final class ExecutedStep {
   List<KeyRange> changes = List.of();
 
   /**
-   * For each table in which SQLite generated an INTEGER PRIMARY KEY for this request's new rows,
-   * the range from the first such key upwards. For example, if the new rows got the keys 8 and 9,
-   * the range covers all keys from 8 on.
+   * For each table in which SQLite generated a declared or returned rowid for this request's new
+   * rows, the range from the first such key upwards. For example, if the new rows got the keys 8
+   * and 9, the range covers all keys from 8 on.
    */
   List<KeyRange> tableEnds = List.of();
 

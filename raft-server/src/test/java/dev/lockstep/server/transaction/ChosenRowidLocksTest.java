@@ -53,6 +53,28 @@ final class ChosenRowidLocksTest extends TransactionFixture {
   }
 
   @Test
+  void undeclaredRowidHoldsInsertsBackOnlyIfItIsReturned() throws Exception {
+    given("CREATE TABLE tag(name TEXT PRIMARY KEY, oid)");
+    TestTransaction first = begin(alice, "INSERT INTO tag VALUES ('a', 0) RETURNING name, oid");
+    commit(begin(bob, "INSERT INTO tag VALUES ('b', 0)"));
+    commit(first);
+
+    TestTransaction seeing = begin(alice, "INSERT INTO tag VALUES ('c', 0) RETURNING rowid");
+
+    assertThat(begin(bob).send("INSERT INTO tag VALUES ('d', 0)").waits()).isTrue();
+    commit(seeing);
+  }
+
+  @Test
+  void keysAreDrawnDespiteATriggerOnUpdates() throws Exception {
+    given("CREATE TRIGGER audit AFTER UPDATE ON cart BEGIN INSERT INTO line(v) VALUES (1); END");
+    String insert = "INSERT INTO cart(v) VALUES (?) RETURNING id";
+
+    assertThat(sendWithDrawnKey(begin(alice), insert, 0L).firstKey()).isEqualTo(3);
+    assertThat(sendWithDrawnKey(begin(bob), insert, 0L).firstKey()).isEqualTo(4);
+  }
+
+  @Test
   void streamOfInsertsDoesNotStarveOneThatDrawsItsKey() throws Exception {
     TestTransaction first = begin(alice, insert(1));
     TestTransaction drawing = begin(bob);

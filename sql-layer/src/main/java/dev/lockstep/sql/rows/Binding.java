@@ -109,12 +109,13 @@ final class Binding {
         interval = between(between);
       } else if (((Equal) condition).terms().size() == 1 && cells.isEmpty()) {
         Object value = value(((Equal) condition).terms().get(0), SqliteValues.UNKNOWN, axis);
-        if (value == null && skipsNull(axis)) {
+        if (value == null && skipsNull((Equal) condition)) {
           return;
         }
         interval = Interval.point(value);
       } else {
-        Set<Object> values = values(((Equal) condition).terms(), axis, skipsNull(axis));
+        Set<Object> values =
+            values(((Equal) condition).terms(), axis, skipsNull((Equal) condition));
         if (values.isEmpty()) {
           return;
         }
@@ -142,8 +143,8 @@ final class Binding {
     }
   }
 
-  private boolean skipsNull(int axis) {
-    return scan.skipsNull || scan.table.isRowid(axis);
+  private boolean skipsNull(Equal equal) {
+    return equal.skipsNull() || scan.table.isRowid(equal.axis());
   }
 
   private static List<Interval[]> product(List<Interval[]> boxes, int axis, Set<Object> values) {

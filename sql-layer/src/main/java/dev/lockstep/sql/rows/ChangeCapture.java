@@ -31,8 +31,8 @@ public final class ChangeCapture {
    * @param changes the old and new keys of the changed rows. If more than 128 rows changed, or
    *     SQLite's update hook does not report them, the wider ranges predicted from the SQL are used
    *     instead
-   * @param tableEnds one range for each table in which SQLite generated an INTEGER PRIMARY KEY; it
-   *     covers that key and all greater ones
+   * @param tableEnds one range for each table in which SQLite generated a declared or returned
+   *     rowid; it covers that key and all greater ones
    * @param rowCount the number of changed rows, including those changed by triggers and cascades
    */
   public record Effects(

@@ -56,6 +56,7 @@ final class ChangedTable {
    */
   private final boolean coarseIsExact;
 
+  private final boolean rowidIsKey;
   private boolean choosesRowid;
   private boolean tooManyRows;
   private boolean rowChangedTwice;
@@ -64,6 +65,7 @@ final class ChangedTable {
   ChangedTable(Table table, StatementRanges statement, List<Object[]> parameterRows) {
     this.table = table;
     updated = statement.updatedColumns(table);
+    rowidIsKey = statement.usesRowidAsKey(table);
     for (RowWrite write : statement.writes) {
       if (write.table() == table) {
         List<KeyRange> ranges = Binding.bind(List.of(write.rows()), parameterRows, false).get(0);
@@ -212,7 +214,7 @@ final class ChangedTable {
     if (knowsRows()) {
       rows.forEach((rowid, row) -> addRow(rowid, row, reads, changes));
     }
-    if (choosesRowid && table.rowidIsDeclared && leastInserted != Long.MAX_VALUE) {
+    if (choosesRowid && rowidIsKey && leastInserted != Long.MAX_VALUE) {
       Interval[] end = withRowid(new Interval[table.axes.size()], Interval.from(leastInserted));
       tableEnds.add(range(end, Table.ALL | Table.COUNTER));
     }

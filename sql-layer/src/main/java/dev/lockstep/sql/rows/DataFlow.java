@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -68,7 +69,16 @@ final class DataFlow {
    */
   Tree tree(int cursor, Instruction op) throws SQLException {
     List<Instruction> opens = opensByCursor.getOrDefault(List.of(op.start(), cursor), List.of());
-    if (opens.size() > 1) {
+    if (opens.size() > 1 && opens.stream().allMatch(open -> open.is("ReopenIdx"))) {
+      // Each branch of an OR reopens one cursor on its index. The code after the branches uses that
+      // cursor only if all have the same index.
+      opens =
+          opens.stream()
+              .filter(open -> open.at() < op.at())
+              .reduce((earlier, later) -> later)
+              .map(List::of)
+              .orElse(opens);
+    } else if (opens.size() > 1) {
       opens = control.reaching(op, open -> open.has('o') && open.p1() == cursor);
     }
     if (opens.stream().noneMatch(Instruction::opensTree)) {
@@ -101,6 +111,19 @@ final class DataFlow {
 
   private static boolean moves(Instruction op, int cursor) {
     return op.is("DeferredSeek") ? op.p3() == cursor : op.has('m') && op.p1() == cursor;
+  }
+
+  /** Whether the program jumps over a seek if this register of its key is NULL. */
+  boolean skipsIfNull(int register, Instruction seek) {
+    Predicate<Instruction> guards =
+        op ->
+            op.is("IsNull")
+                && op.p1() == register
+                && op.at() < seek.at()
+                && op.target() > seek.at();
+    List<Instruction> nearest =
+        control.reaching(seek, guards.or(op -> op.writes(register) && !op.is("Affinity")));
+    return !nearest.isEmpty() && nearest.stream().allMatch(guards);
   }
 
   List<Instruction> definitions(int register, Instruction op) {

@@ -90,6 +90,14 @@ final class InsertText {
     return verb == 0 && !hasQuery();
   }
 
+  /** Whether the RETURNING clause names the rowid of this table. */
+  boolean returnsRowidOf(Table target) {
+    return IntStream.range(startOfTail, tokens.size())
+        .dropWhile(i -> !is(i, "returning"))
+        .mapToObj(this::name)
+        .anyMatch(name -> ROWID_NAMES.contains(name) && !target.columns.contains(name));
+  }
+
   /** Whether the source is a query, or the statement has a subquery. */
   boolean hasQuery() {
     return rows.isEmpty()

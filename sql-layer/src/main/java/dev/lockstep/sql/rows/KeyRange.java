@@ -219,7 +219,8 @@ public final class KeyRange {
   /**
    * Returns false if the two ranges select their rows by entirely different indexed columns, as
    * {@code id = 1} and {@code mail = 'a'} do. Their keys then say nothing about whether they share
-   * a row. The same goes for the blobs of a LIKE prefix. Returns true in all other cases.
+   * a row. The same goes for two unique keys that share a column, such as the tenant, and for the
+   * blobs of a LIKE prefix. Returns true in all other cases.
    */
   public boolean isComparableWith(KeyRange other) {
     if (!hasAxesOf(other)) {
@@ -227,6 +228,11 @@ public final class KeyRange {
     }
     if (spansBlobsInAnyCase() && other.spansBlobsInAnyCase()) {
       return false;
+    }
+    if (isOneRow() && other.isOneRow()) {
+      Interval[] shared = new Interval[intervals.length];
+      Arrays.setAll(shared, axis -> other.intervals[axis] == null ? null : intervals[axis]);
+      return layout.keyNamedBy(shared) != null;
     }
     for (int axis = 0; axis < intervals.length; axis++) {
       if (intervals[axis] != null && other.intervals[axis] != null) {

@@ -132,19 +132,21 @@ final class Lookups {
         || !scan.conditions.stream().allMatch(c -> isKnown(c, range.interval(c.axis())))) {
       return null;
     }
-    return select(Table.quoted(table.nameOf(column)), range, table, order, rowsMax, connection);
+    String tail = (scan.predicate == null ? "" : " AND (" + scan.predicate + ")") + order;
+    return select(Table.quoted(table.nameOf(column)), range, table, tail, rowsMax, connection);
   }
 
   /**
    * Evaluates an expression for the first {@code rowsMax} rows of a range.
    *
    * @param table null if the range covers all rows
+   * @param tail further conditions and the ORDER BY clause
    */
   static List<Object> select(
       String expression,
       KeyRange range,
       Table table,
-      String order,
+      String tail,
       int rowsMax,
       ScriptConnection connection)
       throws SQLException {
@@ -158,7 +160,7 @@ final class Lookups {
     }
     arguments.replaceAll(value -> value instanceof ByteBuffer blob ? blob.array() : value);
     List<Object> values = new ArrayList<>();
-    PreparedStatement query = connection.prepare(sql.append(order).toString());
+    PreparedStatement query = connection.prepare(sql.append(tail).toString());
     try {
       boolean onRow = Stepping.start(query, arguments.toArray());
       while (onRow) {

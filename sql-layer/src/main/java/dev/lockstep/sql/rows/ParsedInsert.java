@@ -14,20 +14,22 @@ import java.util.List;
  */
 record ParsedInsert(
     InsertText text, Table table, boolean autoincrement, List<Row> defaults, List<String> given) {
-  private static final String DEFINITION_WITHOUT_TRIGGERS =
-      "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND lower(name) = ?1"
-          + " AND NOT EXISTS"
-          + " (SELECT 1 FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?1)";
+  private static final String DEFINITION =
+      "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND lower(name) = ?";
+  private static final String TRIGGERS =
+      "SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?";
 
   /**
-   * Looks up the INSERT's table. Returns null if the table has a trigger or an ON CONFLICT clause,
-   * because the INSERT then has effects that its SQL does not show.
+   * Looks up the INSERT's table. Returns null if a trigger may fire or the table has an ON CONFLICT
+   * clause, because the INSERT then has effects that its SQL does not show.
    */
   static ParsedInsert of(InsertText text, Schema schema) throws SQLException {
-    List<Row> found = schema.query(DEFINITION_WITHOUT_TRIGGERS, text.table);
+    List<Row> found = schema.query(DEFINITION, text.table);
     if (found.isEmpty()
         || text.table.startsWith("sqlite_")
-        || hasWord(found.get(0).text(0), "CONFLICT")) {
+        || hasWord(found.get(0).text(0), "CONFLICT")
+        || schema.query(TRIGGERS, text.table).stream()
+            .anyMatch(trigger -> text.resolvesConflicts || firesOnInsert(trigger.text(0)))) {
       return null;
     }
     Table table = schema.table(text.table);
@@ -41,6 +43,12 @@ record ParsedInsert(
                 .toList();
     return new ParsedInsert(
         text, table, hasWord(found.get(0).text(0), "AUTOINCREMENT"), defaults, given);
+  }
+
+  private static boolean firesOnInsert(String trigger) {
+    return SqlTokens.of(trigger).stream()
+        .takeWhile(token -> !token.isWord(trigger, "ON"))
+        .anyMatch(token -> token.isWord(trigger, "INSERT"));
   }
 
   static boolean hasWord(String sql, String word) {

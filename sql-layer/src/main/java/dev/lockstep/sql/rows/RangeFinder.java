@@ -228,7 +228,7 @@ final class RangeFinder {
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
       Scan rows = new Scan(table, columns);
       rows.conditions.addAll(scan.conditions);
-      rows.skipsNull = scan.skipsNull;
+
       writes.add(new RowWrite(kind, rows, hooked && table.rowidName != null, List.of()));
     }
   }
@@ -270,12 +270,12 @@ final class RangeFinder {
       int field = stored.indexOf(table.axes.get(axis).column());
       if (table.isRowid(axis)) {
         List<Term> rowids = data.values(op.p3(), op, SqliteValues.NUMERIC);
-        row.conditions.add(new Equal(axis, rowids));
+        row.conditions.add(new Equal(axis, rowids, false));
         rowids.stream()
             .filter(Term.NewRowid.class::isInstance)
             .forEach(term -> newRowids.add((Term.NewRowid) term));
       } else if (field >= 0) {
-        row.conditions.add(new Equal(axis, data.field(record, field)));
+        row.conditions.add(new Equal(axis, data.field(record, field), false));
       }
     }
     writes.add(new RowWrite(Kind.INSERT, row, hooked, newRowids));

@@ -28,8 +28,11 @@ final class Scan {
   /**
    * Requires an indexed column to equal one of the values in {@code terms}. {@code axis} identifies
    * the column.
+   *
+   * @param skipsNull whether NULL finds no row, as for {@code =}, IN and uniqueness checks, but not
+   *     IS
    */
-  record Equal(int axis, List<Term> terms) implements Condition {}
+  record Equal(int axis, List<Term> terms, boolean skipsNull) implements Condition {}
 
   /**
    * The condition that a column lies between two bounds. An empty list of terms leaves that side
@@ -54,11 +57,11 @@ final class Scan {
   /** The scan's row limit, or null if it may read its whole range. */
   Limit limit;
 
-  /**
-   * Whether the scan finds no rows if its search key contains NULL. That is true of a uniqueness
-   * check, because NULLs never count as duplicates.
-   */
-  boolean skipsNull;
+  /** The WHERE clause of the partial index that is scanned, or null. */
+  String predicate;
+
+  /** The bit set of the columns that the {@link #predicate} depends on. */
+  long predicateColumns;
 
   /** Whether this scan is a uniqueness check, which fails the statement if it finds a row. */
   boolean checksUniqueness;
@@ -121,9 +124,9 @@ final class Scan {
         .allMatch(terms -> terms.isEmpty() || DataFlow.isConstant(terms));
   }
 
-  /** Returns the bit set of the columns that the conditions constrain. */
+  /** Returns the bit set of the columns that decide which rows the scan finds. */
   long constrained() {
-    long constrained = 0;
+    long constrained = predicateColumns;
     for (Condition condition : conditions) {
       constrained |= Table.bit(table.axes.get(condition.axis()).column());
     }

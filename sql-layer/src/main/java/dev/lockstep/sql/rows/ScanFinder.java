@@ -88,7 +88,10 @@ final class ScanFinder {
 
   void add(Instruction seek, Tree tree) throws SQLException {
     Scan scan = new Scan(tree.table(), Table.EXISTS | tree.implied());
-    scan.canBeLookedUp = tree.implied() == 0;
+    scan.canBeLookedUp =
+        tree.fields().stream().noneMatch(field -> field.column() == Table.EXPRESSION);
+    scan.predicate = tree.predicate();
+    scan.predicateColumns = tree.implied();
     if (LOOKUPS.contains(seek.opcode())) {
       if (!lookup(seek, tree, scan)) {
         return;
@@ -128,7 +131,8 @@ final class ScanFinder {
                     equal.terms().stream()
                         .flatMap(term -> fixed(term, updated).stream())
                         .distinct()
-                        .toList())
+                        .toList(),
+                    equal.skipsNull())
                 : condition);
   }
 
@@ -176,7 +180,7 @@ final class ScanFinder {
     if (tree.holdsRows() && isRefetch(seek, tree, key)) {
       return false;
     }
-    scan.skipsNull = seek.is("NoConflict");
+
     scan.checksUniqueness = (seek.is("NoConflict") || seek.is("NotExists")) && failsOnRow(seek);
     boolean inserts =
         seek.is("NoConflict")
@@ -188,7 +192,7 @@ final class ScanFinder {
         // A rowid that SQLite generates cannot conflict with an existing row.
         terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid)).toList();
       }
-      addEqual(scan, field, terms);
+      addEqual(scan, field, terms, seek.is("NoConflict"));
     }
     return true;
   }
@@ -254,11 +258,19 @@ final class ScanFinder {
             .allMatch(op -> Set.of("IdxRowid", "Column", "Eq", "Ne").contains(op.opcode()));
   }
 
-  private static void addEqual(Scan scan, Field field, List<Term> terms) {
+  private void addKeyField(Scan scan, Tree tree, Instruction seek, int field) throws SQLException {
+    addEqual(
+        scan,
+        tree.fields().get(field),
+        keyField(seek, field),
+        data.skipsIfNull(seek.p3() + field, seek));
+  }
+
+  private static void addEqual(Scan scan, Field field, List<Term> terms, boolean skipsNull) {
     if (field.axis() < 0) {
       scan.open = true;
     } else {
-      scan.conditions.add(new Equal(field.axis(), terms));
+      scan.conditions.add(new Equal(field.axis(), terms, skipsNull));
     }
   }
 
@@ -367,7 +379,7 @@ final class ScanFinder {
       // SQLite scans this index in two passes: one for NULLs and one for other values. The search
       // key's last field differs between the passes, so use only the fields before it.
       for (int field = 0; field < keyLength(firstPass) - 1; field++) {
-        addEqual(scan, tree.fields().get(field), keyField(firstPass, field));
+        addKeyField(scan, tree, firstPass, field);
       }
       return;
     }
@@ -383,7 +395,7 @@ final class ScanFinder {
     for (;
         field < Math.min(startLength, endLength) && isSameInBothKeys(field, seek, end);
         field++) {
-      addEqual(scan, tree.fields().get(field), keyField(seek, field));
+      addKeyField(scan, tree, seek, field);
     }
     if (field < tree.fields().size() && Math.max(startLength, endLength) <= field + 1) {
       addLimit(scan, tree.fields().get(field), seek, (end == null ? seek : end).at() + 1);

@@ -32,8 +32,15 @@ public final class Schema {
    * @param holdsRows true for the table's own b-tree, false for an index
    * @param uniqueFields how many leading fields form a unique key; 0 if there is no such key
    * @param implied a bit mask of the columns used by an index's expressions and WHERE clause
+   * @param predicate the WHERE clause of a partial index, or null
    */
-  record Tree(Table table, boolean holdsRows, List<Field> fields, int uniqueFields, long implied) {
+  record Tree(
+      Table table,
+      boolean holdsRows,
+      List<Field> fields,
+      int uniqueFields,
+      long implied,
+      String predicate) {
     boolean isKeyedByRowid() {
       return holdsRows && table.hasRowid;
     }
@@ -98,7 +105,7 @@ public final class Schema {
     if (table.hasRowid) {
       table.axes.add(new Axis(Table.ROWID, "binary"));
       table.uniqueKeys.add(new int[] {0});
-      trees.put(roots.get(name), new Tree(table, true, stored, 0, 0));
+      trees.put(roots.get(name), new Tree(table, true, stored, 0, 0, null));
     }
     for (Row index : indexes) {
       readIndex(table, index);
@@ -178,7 +185,21 @@ public final class Schema {
     boolean holdsRows = !roots.containsKey(index.text(0));
     trees.put(
         roots.get(holdsRows ? table.name : index.text(0)),
-        new Tree(table, holdsRows, fields, unique ? keyFields : 0, implied));
+        new Tree(
+            table,
+            holdsRows,
+            fields,
+            unique ? keyFields : 0,
+            implied,
+            index.number(2) == 0 ? null : predicateOf((String) index.values().get(4))));
+  }
+
+  private static String predicateOf(String definition) {
+    List<SqlToken> clause =
+        SqlTokens.of(definition).stream()
+            .dropWhile(token -> !token.isWord(definition, "WHERE"))
+            .toList();
+    return definition.substring(clause.get(0).end(), clause.get(clause.size() - 1).end());
   }
 
   /**

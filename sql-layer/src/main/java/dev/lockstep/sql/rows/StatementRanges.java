@@ -75,6 +75,9 @@ public final class StatementRanges {
   /** The tables that calls of {@code nextval()} may update. Set once. */
   private List<KeyRange> sequences = List.of();
 
+  /** The table whose rowid this INSERT returns as {@code rowid}, or null. Set once. */
+  private Table returnedRowid;
+
   /** The pattern parameters whose prefixes bound the scans. */
   private final List<PatternParameter> patterns;
 
@@ -118,10 +121,25 @@ public final class StatementRanges {
     }
     StatementRanges ranges = find(sql, code, schema, exact != null);
     ranges.sequences = sequencesOf(code, schema);
+    ranges.returnedRowid = ranges.findReturnedRowid(sql, schema);
     if (ranges.withPrefixes != null) {
       ranges.withPrefixes.sequences = ranges.sequences;
+      ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
     }
     return ranges;
+  }
+
+  private Table findReturnedRowid(String sql, Schema schema) throws SQLException {
+    InsertText text =
+        appendedTables.stream().anyMatch(this::seesRowidsOf) ? InsertText.of(sql) : null;
+    Table table =
+        text != null && appendedTables.contains(text.table) ? schema.table(text.table) : null;
+    return table != null && text.returnsRowidOf(table) ? table : null;
+  }
+
+  /** Whether the table's rowids are keys to the client: declared, or returned by this INSERT. */
+  boolean usesRowidAsKey(Table table) {
+    return table.rowidIsDeclared || table == returnedRowid;
   }
 
   /** If a program calls {@code nextval()}, returns the tables that its strings name. */

@@ -211,6 +211,8 @@ final class RandomSql {
               "<test>",
               "<test> AND <test>",
               "(<test> OR <test>)",
+              "(<c> = <x> OR <c> = <x> OR <test>)",
+              "<test> AND v > 2",
               "a = <x> AND b <op> <x>",
               "a = <x> AND b > <x> AND b < <x>",
               "k >= <x> AND k < <x>",
@@ -260,6 +262,7 @@ final class RandomSql {
               "(<c> <collate>)",
               "(b, k)",
               "(lower(a), b)",
+              "(<c>) WHERE <c> IS NOT NULL",
               "(<c>) WHERE v > 2");
       case "action" ->
           pick(

@@ -1,0 +1,62 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Common queries lock the rows that they find, and no others. */
+final class SeparateRowsTest extends TransactionFixture {
+  @BeforeEach
+  void createPeople() {
+    given(
+        "CREATE TABLE person(id BIGINT PRIMARY KEY, tenant INT, badge INT, desk INT, team INT,"
+            + " login INT, state TEXT, v, UNIQUE (tenant, badge), UNIQUE (tenant, desk))",
+        "CREATE INDEX by_team ON person(team)",
+        "CREATE UNIQUE INDEX by_login ON person(login) WHERE state = 'Live' -- not deleted",
+        "INSERT INTO person VALUES (1, 0, 1, 1, 1, 1, 'Live', 0), (2, 0, 2, 2, 2, 2, 'Live', 0)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT v FROM person WHERE id IN (#, #0)",
+        "SELECT v FROM person WHERE (tenant, badge) IN ((0, #), (0, #0))",
+        "SELECT v FROM person WHERE id = #0 OR team = #",
+        "SELECT c.v FROM person a LEFT JOIN person b ON b.id = a.team LEFT JOIN person c ON c.id ="
+            + " b.team WHERE a.id = #",
+        "SELECT b.v FROM person a JOIN person b ON b.team = a.id WHERE a.login = # AND a.state ="
+            + " 'Live'"
+      })
+  void onlyTheReaderOfTheSameRowWaits(String query) throws Exception {
+    begin(alice, query.replace("#", "1"), change(1));
+
+    commit(begin(bob, query.replace("#", "2"), change(2)));
+
+    assertThat(begin(carol).send(query.replace("#", "1")).waits()).isTrue();
+  }
+
+  @Test
+  void searchForNullLocksItsRows() throws Exception {
+    given("UPDATE person SET team = NULL WHERE id = 1");
+    begin(alice, change(1));
+
+    assertThat(begin(bob).send("SELECT v FROM person WHERE team IS NULL").waits()).isTrue();
+  }
+
+  @Test
+  void keysThatShareOnlyTheTenantDoNotConflict() throws Exception {
+    String byBadge = "SELECT v FROM person WHERE tenant = 0 AND badge = 1";
+    begin(alice, byBadge);
+
+    commit(begin(bob, "SELECT v FROM person WHERE tenant = 0 AND desk = 2", change(2)));
+
+    assertThat(begin(carol).send(byBadge).waits()).isTrue();
+  }
+
+  private static String change(int id) {
+    return "UPDATE person SET v = 1 WHERE id = " + id;
+  }
+}
