@@ -258,6 +258,7 @@ public final class ContentionPolicy {
     if (wrote && profile.group == null) {
       profile.tokens = Math.min(profile.tokens + 1, TOLERATED_LOSSES_MAX * CLEAN_COMMITS);
     }
+    profile.forecast.count(wrote);
     profile.locksLeft = wrote ? MEMORY : Math.max(0, profile.locksLeft - 1);
     if (profile.updateLocksLeft.size() > SITES_MAX) {
       profile.updateLocksLeft.clear();
@@ -275,8 +276,8 @@ public final class ContentionPolicy {
    * Records which rows a finished transaction read and then changed. They are used to predict
    * deadlocks among transactions of the same profile.
    */
-  public synchronized void learnRewritten(Profile profile, List<KeyRange> rows) {
-    profile.forecast.learn(rows);
+  public synchronized void learnRewritten(Profile profile, Object client, List<KeyRange> rows) {
+    profile.forecast.learn(client, rows);
   }
 
   /**

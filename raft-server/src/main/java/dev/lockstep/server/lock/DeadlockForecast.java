@@ -1,5 +1,7 @@
 package dev.lockstep.server.lock;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.Set;
  *
  * <p>Two transactions deadlock if both read and then change the same two rows, in opposite orders.
  * If two transactions share s rows on average, the probability is about s²/4. This class measures s
- * on finished transactions, so it can set a limit before any deadlock occurs.
+ * on finished transactions of different clients, so it can set a limit before any deadlock occurs.
  *
  * <p>A table counts only if a transaction changes several of its rows, because applications visit
  * different tables in a fixed order. Transactions that take these rows in key order are limited
@@ -44,15 +46,25 @@ final class DeadlockForecast {
    * The result of comparing a finished transaction with the transactions before it.
    *
    * @param rows the hashes of the rows that the transaction read and then changed
-   * @param pairs the number of comparisons, one for each earlier transaction
+   * @param pairs the number of comparisons, one for each earlier transaction of another client
    * @param shared the number of common rows, summed over all comparisons
    */
-  private record Sample(List<Integer> rows, int pairs, int shared) {}
+  private record Sample(Object client, List<Integer> rows, int pairs, int shared) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
 
-  /** For the hash of each row, the number of samples that have it. */
-  private final Map<Integer, Integer> occurrences = new HashMap<>();
+  private record Use(Object client, int row) {}
+
+  /** The samples' rows, their clients, and the pairs of both. */
+  private final Multiset<Integer> occurrences = HashMultiset.create();
+
+  private final Multiset<Object> clients = HashMultiset.create();
+  private final Multiset<Use> uses = HashMultiset.create();
+
+  /**
+   * The moving average of the share of transactions that write. Only those can abort each other.
+   */
+  private double writers = 1;
 
   private int pairs;
   private int shared;
@@ -62,26 +74,33 @@ final class DeadlockForecast {
    *
    * @param rewritten the rows that the transaction read and then changed, as one range per row
    */
-  void learn(List<KeyRange> rewritten) {
+  void learn(Object client, List<KeyRange> rewritten) {
     List<Integer> rows = hashesOfSeveral(rewritten);
     if (rows.isEmpty() && samples.isEmpty()) {
       return;
     }
     int common = 0;
     for (int row : rows) {
-      common += occurrences.merge(row, 1, Integer::sum) - 1;
+      common += occurrences.add(row, 1) - uses.add(new Use(client, row), 1);
     }
-    pairs += samples.size();
+    int rivals = samples.size() - clients.add(client, 1);
+    pairs += rivals;
     shared += common;
-    samples.addLast(new Sample(rows, samples.size(), common));
+    samples.addLast(new Sample(client, rows, rivals, common));
     if (samples.size() > HISTORY) {
       Sample oldest = samples.removeFirst();
       pairs -= oldest.pairs;
       shared -= oldest.shared;
+      clients.remove(oldest.client);
       for (int row : oldest.rows) {
-        occurrences.compute(row, (same, count) -> count == 1 ? null : count - 1);
+        occurrences.remove(row);
+        uses.remove(new Use(oldest.client, row));
       }
     }
+  }
+
+  void count(boolean wrote) {
+    writers += ((wrote ? 1 : 0) - writers) / HISTORY;
   }
 
   /** Returns the hashes of the rows in those tables that have more than one of the given rows. */
@@ -104,7 +123,7 @@ final class DeadlockForecast {
       return NO_LIMIT;
     }
     double sharedByPair = (double) shared / pairs;
-    double others = LOSSES_MAX / (sharedByPair * sharedByPair / 4);
+    double others = LOSSES_MAX / (writers * writers * sharedByPair * sharedByPair / 4);
     return others < LIMIT_MAX ? 1 + (int) others : NO_LIMIT;
   }
 }

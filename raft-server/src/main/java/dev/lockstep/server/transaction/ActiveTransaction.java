@@ -124,6 +124,7 @@ public final class ActiveTransaction {
   /** Names the connection's previous transaction, of which this one may be a retry. */
   public void follow(ActiveTransaction previous) {
     priority.follow(previous.priority);
+    locks.follow(previous.locks);
   }
 
   // ---- requests

@@ -20,7 +20,9 @@ final class RewrittenRows {
 
   /** Records a read that overlaps one of the changes that are added next. */
   synchronized void addRead(KeyRange read) {
-    if (read.isOneRow() && reads.size() + rowsByHash.size() < READS_MAX && !reads.contains(read)) {
+    if (read.isOneRow()
+        && reads.size() + rowsByHash.size() < READS_MAX
+        && reads.stream().noneMatch(known -> known.rowHash() == read.rowHash())) {
       reads.add(read);
     }
   }

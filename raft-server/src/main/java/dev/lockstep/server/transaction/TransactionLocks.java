@@ -65,6 +65,9 @@ final class TransactionLocks {
 
   private boolean resuming;
 
+  /** Identifies the connection, whose transactions never overlap. */
+  private volatile Object client = new Object();
+
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
    * wait, the request starts over but holds no lock to show for it. This flag keeps it from queuing
@@ -80,6 +83,11 @@ final class TransactionLocks {
     this.manager = context.locks;
     this.owner = new LockOwner(id);
     this.optimistic = mode == TransactionMode.OPTIMISTIC;
+  }
+
+  /** Names the locks of the connection's previous transaction. */
+  void follow(TransactionLocks previous) {
+    client = previous.client;
   }
 
   /** Returns the transaction's identity in the lock manager. Thread-safe. */
@@ -447,7 +455,7 @@ final class TransactionLocks {
         context.policy.learn(profile, wrote, sites);
         if (triedCommit || hadConflict) {
           // After a rollback, a retry with the same rows would look like contention.
-          context.policy.learnRewritten(profile, rewritten.rows());
+          context.policy.learnRewritten(profile, client, rewritten.rows());
         }
         context.policy.ended(profile);
       }

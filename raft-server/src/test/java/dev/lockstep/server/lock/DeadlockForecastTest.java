@@ -42,7 +42,7 @@ final class DeadlockForecastTest {
   private void transfer(int times, int accountPairs) {
     for (int i = 0; i < times; i++) {
       long from = 2L * (i % accountPairs);
-      forecast.learn(List.of(row(account, from), row(account, from + 1)));
+      forecast.learn(new Object(), List.of(row(account, from), row(account, from + 1)));
     }
   }
 
@@ -65,7 +65,7 @@ final class DeadlockForecastTest {
   @Test
   void oneRowOfEachTableSetsNoLimitEvenIfChangedTwice() {
     for (int i = 0; i < 10; i++) {
-      forecast.learn(List.of(row(account, 1), row(branch, 2), row(account, 1)));
+      forecast.learn(new Object(), List.of(row(account, 1), row(branch, 2), row(account, 1)));
     }
 
     assertThat(forecast.limit()).isEqualTo(DeadlockForecast.NO_LIMIT);

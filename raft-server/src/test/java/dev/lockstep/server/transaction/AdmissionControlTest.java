@@ -100,6 +100,32 @@ final class AdmissionControlTest extends TransactionFixture {
     assertThat(begin(carol).send(findPerson(4)).waits()).isTrue();
   }
 
+  @Test
+  void transactionsOfOneConnectionAreNoRivals() throws Exception {
+    TestTransaction previous = beginOnPair(0);
+    for (int i = 0; i < 40; i++) {
+      commit(previous);
+      TestTransaction next = beginOnPair(0);
+      next.provisional.follow(previous.provisional);
+      previous = next;
+    }
+
+    assertThat(begin(carol).send(read(97)).waits()).isFalse();
+  }
+
+  @Test
+  void limitEndsOnceTheTransactionsOnlyRead() throws Exception {
+    for (int i = 0; i < 4; i++) {
+      rewritePair(0);
+    }
+    for (int i = 0; i < 1_000; i++) {
+      begin(alice, read(50)).commit();
+    }
+
+    begin(bob, read(99));
+    assertThat(begin(carol).send(read(97)).waits()).isFalse();
+  }
+
   private void createPeople(String options) {
     given(
         "CREATE TABLE person(id INTEGER PRIMARY KEY, name TEXT UNIQUE, visits) " + options,
