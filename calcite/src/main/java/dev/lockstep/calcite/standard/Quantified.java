@@ -1,7 +1,6 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.standard.UntranslatableException;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.util.List;
 import java.util.function.Predicate;
@@ -61,19 +60,23 @@ final class Quantified {
   /** Keeps the translated comparisons in a SET clause from seeing the UPDATE's own changes. */
   static void isolate(SqlUpdate update) {
     SqlNodeList values = update.getSourceExpressionList();
-    String target = Rewriter.alias(update.getTargetTable());
-    Predicate<SqlNode> isTarget =
-        node -> node instanceof SqlIdentifier && SqlNames.same(target, Rewriter.alias(node));
-    Predicate<SqlNode> readsTarget =
-        node ->
-            node instanceof SqlWithItem rows
-                && rows.name.getSimple().equals(ROWS)
-                && contains(rows.query, isTarget);
+    // The SET clause of an upsert, which allows no FROM, is translated for this table.
+    boolean isUpsert = "lockstep_row".equals(Rewriter.alias(update.getTargetTable()));
     // With a FROM clause, SQLite would accept an aggregate in SET, and then update only one row.
-    if (contains(values, readsTarget) && !hasAggregate(values)) {
+    if (!isUpsert && comparesWithQuery(values) && !hasAggregate(values)) {
       int last = values.size() - 1;
       values.set(last, FROM_ONE_ROW.createCall(Nodes.POS, values.get(last)));
     }
+  }
+
+  /** Whether a comparison reads any table or view, which may show the changed table. */
+  private static boolean comparesWithQuery(SqlNode values) {
+    return contains(
+        values,
+        node ->
+            node instanceof SqlWithItem rows
+                && rows.name.getSimple().equals(ROWS)
+                && contains(rows.query, SqlSelect.class::isInstance));
   }
 
   private static boolean contains(SqlNode node, Predicate<SqlNode> wanted) {

@@ -39,6 +39,7 @@ final class TranslatedResultsTest {
       writer.execute("CREATE TABLE u (id INT PRIMARY KEY, a INT, v INT)");
       writer.execute("INSERT INTO u VALUES (1, 1, 7), (2, 1, 8), (3, 3, NULL)");
 
+      writer.execute("CREATE VIEW all_of_t AS SELECT * FROM t");
       writer.beginStatement(0, 0, 0);
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
         String translated = analyzer.analyze(sql).statements().get(0).sql();

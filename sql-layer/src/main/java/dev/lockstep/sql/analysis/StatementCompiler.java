@@ -31,6 +31,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.syntax.EmptyFrames;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
@@ -180,7 +181,9 @@ public final class StatementCompiler {
     }
     StatementShape shape = mode.prepare(typed);
     try {
-      return analyzePrepared(shape);
+      return analyzePrepared(shape).stream()
+          .map(each -> each.withSql(EmptyFrames.guard(each.sql())))
+          .toList();
     } catch (StatementException e) {
       throw shape.sql().equals(sql) ? e : e.withoutPlace();
     }

@@ -11,6 +11,9 @@ import org.sqlite.Function;
  *
  * <p>sqlite-jdbc clones the registered instance for each group. If cloning fails, it passes the row
  * to that instance instead. The row must then be refused, or all later groups would inherit it.
+ *
+ * <p>List each aggregate in {@code AggregateNames.IN_JAVA}, or an empty window frame ends the
+ * process.
  */
 public abstract class JavaAggregate extends Function.Window {
   /** Referenced here so that it exists before the heap is full. */

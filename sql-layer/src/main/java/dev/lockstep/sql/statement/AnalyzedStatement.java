@@ -107,8 +107,17 @@ public record AnalyzedStatement(
    * @param typedColumns the result columns, including the types inferred for expressions
    */
   public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
+    return copy(sql, effects, typedColumns);
+  }
+
+  /** Returns a copy with SQL of the same meaning. */
+  public AnalyzedStatement withSql(String equivalent) {
+    return equivalent.equals(sql) ? this : copy(equivalent, mode, columns);
+  }
+
+  private AnalyzedStatement copy(String text, ModeEffects effects, List<ColumnInfo> typedColumns) {
     return new AnalyzedStatement(
-        sql,
+        text,
         kind,
         writes,
         returnsRows,

@@ -4,15 +4,21 @@ import java.util.Set;
 
 /** The names of the aggregate functions of SQLite and Lockstep. */
 public final class AggregateNames {
+  /** The aggregates that Lockstep adds, in lower case. */
+  public static final Set<String> IN_JAVA =
+      Set.of(
+          ("corr covar_pop covar_samp lockstep_avg lockstep_sum regr_avgx regr_avgy regr_count"
+               + " regr_intercept regr_r2 regr_slope regr_sxx regr_sxy regr_syy stddev stddev_pop"
+               + " stddev_samp var_pop var_samp")
+              .split(" "));
+
   /** The names in lower case. With several arguments, min and max are scalar functions. */
   public static final Set<String> ALL =
       Set.of(
-          ("avg corr count covar_pop covar_samp group_concat json_group_array json_group_object"
-                  + " jsonb_group_array jsonb_group_object lockstep_avg lockstep_sum lower_quartile"
-                  + " max median min mode percentile percentile_cont percentile_disc regr_avgx"
-                  + " regr_avgy regr_count regr_intercept regr_r2 regr_slope regr_sxx regr_sxy"
-                  + " regr_syy stddev stddev_pop stddev_samp stdev string_agg sum total"
-                  + " upper_quartile var_pop var_samp variance")
+          ("avg count group_concat json_group_array json_group_object jsonb_group_array"
+               + " jsonb_group_object lower_quartile max median min mode percentile percentile_cont"
+               + " percentile_disc stdev string_agg sum total upper_quartile variance "
+                  + String.join(" ", IN_JAVA))
               .split(" "));
 
   private AggregateNames() {}
