@@ -32,6 +32,9 @@ final class DeadlockForecast {
   /** The number of earlier transactions with which each finished transaction is compared. */
   private static final int HISTORY = 128;
 
+  /** The number of writers within which the estimate follows a burst of them. */
+  private static final int BURST = 16;
+
   private static final int ROWS_MAX = 32;
   private static final int LIMIT_MAX = 64;
   private static final double LOSSES_MAX = 0.001;
@@ -100,7 +103,7 @@ final class DeadlockForecast {
   }
 
   void count(boolean wrote) {
-    writers += ((wrote ? 1 : 0) - writers) / HISTORY;
+    writers += wrote ? (1 - writers) / BURST : -writers / HISTORY;
   }
 
   /** Returns the hashes of the rows in those tables that have more than one of the given rows. */

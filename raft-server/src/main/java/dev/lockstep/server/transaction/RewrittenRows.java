@@ -30,16 +30,16 @@ final class RewrittenRows {
   synchronized void addChanges(List<KeyRange> changes) {
     for (int i = 0; i < changes.size() && !reads.isEmpty(); i++) {
       KeyRange change = changes.get(i);
-      if (change.isOneRow() && !rowsByHash.containsKey(change.rowHash()) && takeReadOf(change)) {
-        rowsByHash.put(change.rowHash(), change);
+      if (change.isOneRow() && !rowsByHash.containsKey(change.rowHash())) {
+        KeyRange read = reads.stream().filter(change::overlaps).findFirst().orElse(null);
+        if (reads.remove(read)) {
+          rowsByHash.put(change.rowHash(), read);
+        }
       }
     }
   }
 
-  private boolean takeReadOf(KeyRange change) {
-    return reads.stream().filter(change::overlaps).findFirst().map(reads::remove).orElse(false);
-  }
-
+  /** Returns the first read of each row. Its key, unlike the rowid, survives a reinsertion. */
   synchronized List<KeyRange> rows() {
     return List.copyOf(rowsByHash.values());
   }

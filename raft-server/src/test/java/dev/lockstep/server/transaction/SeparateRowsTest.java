@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.apply.TestTransaction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,32 @@ final class SeparateRowsTest extends TransactionFixture {
     commit(begin(bob, query.replace("#", "2"), change(2)));
 
     assertThat(begin(carol).send(query.replace("#", "1")).waits()).isTrue();
+  }
+
+  @Test
+  void updateThroughAnIndexChangesTheOldKeysOfATableWithoutRowid() throws Exception {
+    given(
+        "CREATE TABLE t(a, b, v, k PRIMARY KEY) WITHOUT ROWID",
+        "CREATE INDEX by_a ON t(a)",
+        "CREATE INDEX by_b ON t(b)",
+        "INSERT INTO t VALUES (1, 1, 1, 1)");
+    TestTransaction moving = begin(alice, "UPDATE t SET a = 5 WHERE b = 1");
+
+    assertThat(rowsOf(moving.step("SELECT a FROM t WHERE a = 1"))).isEmpty();
+    commit(moving);
+  }
+
+  @Test
+  void conditionThatOnlyAnIndexAcceptsFailsNoWrite() throws Exception {
+    given("CREATE INDEX unseen ON person(desk) WHERE other.person.v = 0");
+
+    commit(
+        begin(
+            alice,
+            "DELETE FROM person WHERE id = (SELECT id FROM person WHERE v = 0 ORDER BY desk LIMIT"
+                + " 1)"));
+
+    assertThat(stored("SELECT id FROM person")).containsExactly("2");
   }
 
   @Test

@@ -90,6 +90,12 @@ final class InsertText {
     return verb == 0 && !hasQuery();
   }
 
+  /** Whether a conflict may update or delete a row. */
+  boolean mayChangeStoredRows() {
+    return resolvesConflicts
+        && IntStream.range(0, tokens.size()).anyMatch(i -> is(i, "replace") || is(i, "update"));
+  }
+
   /** Whether the RETURNING clause names the rowid of this table. */
   boolean returnsRowidOf(Table target) {
     return IntStream.range(startOfTail, tokens.size())

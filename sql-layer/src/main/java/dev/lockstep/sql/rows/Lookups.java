@@ -2,6 +2,7 @@ package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.Scan.Between;
 import dev.lockstep.sql.rows.Scan.Condition;
 import java.nio.ByteBuffer;
@@ -133,7 +134,15 @@ final class Lookups {
       return null;
     }
     String tail = (scan.predicate == null ? "" : " AND (" + scan.predicate + ")") + order;
-    return select(Table.quoted(table.nameOf(column)), range, table, tail, rowsMax, connection);
+    try {
+      return select(Table.quoted(table.nameOf(column)), range, table, tail, rowsMax, connection);
+    } catch (SQLException e) {
+      if (scan.predicate == null || !SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // An index accepts some conditions that a query does not, such as unknown schema names.
+      return null;
+    }
   }
 
   /**

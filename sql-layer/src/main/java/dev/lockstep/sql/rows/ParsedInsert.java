@@ -29,7 +29,7 @@ record ParsedInsert(
         || text.table.startsWith("sqlite_")
         || hasWord(found.get(0).text(0), "CONFLICT")
         || schema.query(TRIGGERS, text.table).stream()
-            .anyMatch(trigger -> text.resolvesConflicts || firesOnInsert(trigger.text(0)))) {
+            .anyMatch(trigger -> text.mayChangeStoredRows() || firesOnInsert(trigger.text(0)))) {
       return null;
     }
     Table table = schema.table(text.table);

@@ -285,7 +285,7 @@ final class RangeFinder {
    * Whether the bytecode instruction {@code store} updates an existing row without changing the key
    * under which the row is stored.
    */
-  private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
+  private boolean keepsKey(Instruction store, Tree tree, Instruction record) throws SQLException {
     if (tree.isKeyedByRowid()) {
       // If an UPDATE assigns a new rowid, SQLite checks that value with a MustBeInt instruction.
       // Without that instruction, the rowid stays the same.
@@ -299,7 +299,7 @@ final class RangeFinder {
     return true;
   }
 
-  private long setColumns(Instruction store, Tree tree, Instruction record) {
+  private long setColumns(Instruction store, Tree tree, Instruction record) throws SQLException {
     long set = 0;
     for (int field = 0; field < record.p2(); field++) {
       int register = record.p1() + field;
@@ -329,13 +329,14 @@ final class RangeFinder {
    * {@code path}.
    */
   private boolean isKept(
-      Instruction store, int field, int register, Instruction use, Set<Instruction> path) {
+      Instruction store, int field, int register, Instruction use, Set<Instruction> path)
+      throws SQLException {
     List<Instruction> definitions = data.definitions(register, use);
     for (Instruction op : definitions) {
       boolean kept =
           !path.add(op)
               || switch (op.opcode()) {
-                case "Column" -> op.p1() == store.p1() && op.p2() == field;
+                case "Column" -> loadsField(op, store, field);
                 case "Affinity", "TypeCheck", "MakeRecord" ->
                     isKept(store, field, register, op, path);
                 case "SCopy" -> isKept(store, field, op.p1(), op, path);
@@ -346,6 +347,21 @@ final class RangeFinder {
       }
     }
     return !definitions.isEmpty();
+  }
+
+  /**
+   * Whether a Column loads a field of the stored row, from the table or the index that found it.
+   */
+  private boolean loadsField(Instruction load, Instruction store, int field) throws SQLException {
+    if (load.p1() == store.p1()) {
+      return load.p2() == field;
+    }
+    Tree index = treeOf(load);
+    Set<Scan> found = Set.copyOf(scans.scansAt(store.p1(), store));
+    return index != null
+        && !found.isEmpty()
+        && found.equals(Set.copyOf(scans.scansAt(load.p1(), load)))
+        && index.fields().get(load.p2()).column() == treeOf(store).fields().get(field).column();
   }
 
   /**

@@ -116,7 +116,7 @@ final class RandomSql {
     List<String> schema = new ArrayList<>();
     for (int t = 0; t < 3; t++) {
       schema.add("CREATE TABLE t" + t + expand(table(t)));
-      for (int i = random.nextInt(3); i > 0; i--) {
+      for (int i = random.nextInt(5); i > 0; i--) {
         schema.add(expand("CREATE <unique> INDEX i%d%d ON t%d <index>".formatted(t, i, t)));
       }
       if (random.nextInt(4) == 0) {
