@@ -62,8 +62,8 @@ final class Quantified {
     SqlNodeList values = update.getSourceExpressionList();
     // The SET clause of an upsert, which allows no FROM, is translated for this table.
     boolean isUpsert = "lockstep_row".equals(Rewriter.alias(update.getTargetTable()));
-    // With a FROM clause, SQLite would accept an aggregate in SET, and then update only one row.
-    if (!isUpsert && comparesWithQuery(values) && !hasAggregate(values)) {
+
+    if (!isUpsert && comparesWithQuery(values)) {
       int last = values.size() - 1;
       values.set(last, FROM_ONE_ROW.createCall(Nodes.POS, values.get(last)));
     }

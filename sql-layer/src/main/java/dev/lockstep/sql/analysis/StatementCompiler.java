@@ -31,11 +31,12 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.ResultColumns;
-import dev.lockstep.sql.syntax.EmptyFrames;
+import dev.lockstep.sql.syntax.WindowAggregates;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -182,7 +183,7 @@ public final class StatementCompiler {
     StatementShape shape = mode.prepare(typed);
     try {
       return analyzePrepared(shape).stream()
-          .map(each -> each.withSql(EmptyFrames.guard(each.sql())))
+          .map(each -> each.withSql(WindowAggregates.guard(each.sql())))
           .toList();
     } catch (StatementException e) {
       throw shape.sql().equals(sql) ? e : e.withoutPlace();
@@ -386,6 +387,11 @@ public final class StatementCompiler {
     }
     translating = true;
     try {
+      String onePhase = TwoPhaseUpdate.without(translation.get(0));
+      if (!onePhase.equals(translation.get(0))) {
+        // Only this form has all the errors.
+        then.analyze(onePhase);
+      }
       List<AnalyzedStatement> analyzed = new ArrayList<>(then.analyze(translation.get(0)));
       for (String part : translation.subList(1, translation.size())) {
         analyzed.add(AnalyzedStatement.ofDefinition(part));

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.text;
 
+import java.util.regex.Pattern;
+
 /**
  * Makes SQLite compute all new values of an UPDATE before it changes the first row. It does so only
  * if the UPDATE has a FROM clause. Otherwise a subquery in SET sees the rows changed so far.
@@ -9,6 +11,11 @@ public final class TwoPhaseUpdate {
   public static final String FROM = "FROM (SELECT 1 AS lockstep_one)";
 
   private TwoPhaseUpdate() {}
+
+  /** Returns the statement without {@link #FROM}, with which SQLite accepts aggregates in SET. */
+  public static String without(String sql) {
+    return sql.replaceAll("(?i)" + Pattern.quote(FROM), "");
+  }
 
   /** Whether the SELECT at a token index is that of {@link #FROM}. */
   public static boolean hasAdded(StatementShape shape, int select) {
