@@ -31,6 +31,11 @@ public final class WindowAggregates {
   private static final Set<String> EXACT = Set.of("lockstep_sum", "lockstep_avg", "regr_count");
   private static final String BEYOND_ALL_ROWS = String.valueOf(1L << 61);
 
+  /** Compares two offsets. False for invalid ones, which SQLite must report. */
+  private static final String IS_REVERSED =
+      "(%1$s) + 0 > (%2$s) + 0 AND (%2$s) + 0 >= 0"
+          + " AND CAST((%1$s) + 0 AS INTEGER) = (%1$s) AND CAST((%2$s) + 0 AS INTEGER) = (%2$s)";
+
   /** The token indexes of the parentheses around a call's arguments, and of its OVER. */
   private record Call(int open, int close, int over) {
     boolean hasFilter() {
@@ -135,9 +140,7 @@ public final class WindowAggregates {
   private boolean endsBound(int token) {
     return switch (shape.word(token)) {
       case "PRECEDING", "FOLLOWING" ->
-          !shape.isSymbol(token - 1, ',')
-              && !shape.isSymbol(token - 1, '.')
-              && !shape.word(token - 1).equals("BY");
+          !ResultLabels.followsOperator(shape, token) && !shape.word(token - 1).equals("BY");
       case "ROW" ->
           shape.word(token - 1).equals("CURRENT") && !shape.word(token - 2).equals("EXCLUDE");
       default -> false;
@@ -157,8 +160,7 @@ public final class WindowAggregates {
       return;
     }
     numberParameters();
-    String isReversed =
-        "(%s) + 0 > (%s) + 0 AND (%<s) + 0 >= 0".formatted(text.current(near), text.current(far));
+    String isReversed = IS_REVERSED.formatted(text.current(near), text.current(far));
     for (Span offset : List.of(near, far)) {
       text.replace(
           offset,

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.connection.SqliteWriter;
 import java.nio.file.Path;
@@ -41,6 +42,14 @@ final class WindowAggregatesTest {
             .as(window)
             .isEqualTo(run(writer, "SELECT avg(v * ?) " + window));
       }
+    }
+  }
+
+  @Test
+  void invalidOffsetOfAReversedFrameIsReported(@TempDir Path directory) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(directory.resolve("db"))) {
+      String query = "SELECT var_pop(1) OVER (ROWS BETWEEN 1.5 PRECEDING AND 2 PRECEDING)";
+      assertThatThrownBy(() -> run(writer, query)).hasMessageContaining("non-negative integer");
     }
   }
 
