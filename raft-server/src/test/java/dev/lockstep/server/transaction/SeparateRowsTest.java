@@ -39,16 +39,19 @@ final class SeparateRowsTest extends TransactionFixture {
     assertThat(begin(carol).send(query.replace("#", "1")).waits()).isTrue();
   }
 
-  @Test
-  void updateThroughAnIndexChangesTheOldKeysOfATableWithoutRowid() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"k", "k, k COLLATE NOCASE"})
+  void updateChangesTheOldKeysOfATableWithoutRowid(String key) throws Exception {
     given(
-        "CREATE TABLE t(a, b, v, k PRIMARY KEY) WITHOUT ROWID",
+        "CREATE TABLE t(a, b, v, k, PRIMARY KEY (" + key + ")) WITHOUT ROWID",
         "CREATE INDEX by_a ON t(a)",
         "CREATE INDEX by_b ON t(b)",
         "INSERT INTO t VALUES (1, 1, 1, 1)");
     TestTransaction moving = begin(alice, "UPDATE t SET a = 5 WHERE b = 1");
 
     assertThat(rowsOf(moving.step("SELECT a FROM t WHERE a = 1"))).isEmpty();
+    moving.step("UPDATE t SET b = 5 WHERE k = 1");
+    assertThat(rowsOf(moving.step("SELECT b FROM t WHERE b = 1"))).isEmpty();
     commit(moving);
   }
 

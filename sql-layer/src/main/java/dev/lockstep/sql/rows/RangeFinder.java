@@ -353,15 +353,16 @@ final class RangeFinder {
    * Whether a Column loads a field of the stored row, from the table or the index that found it.
    */
   private boolean loadsField(Instruction load, Instruction store, int field) throws SQLException {
-    if (load.p1() == store.p1()) {
-      return load.p2() == field;
+    Tree source = treeOf(load);
+    if (source == null
+        || source.fields().get(load.p2()).column() != treeOf(store).fields().get(field).column()) {
+      return false;
     }
-    Tree index = treeOf(load);
+    if (load.p1() == store.p1()) {
+      return true;
+    }
     Set<Scan> found = Set.copyOf(scans.scansAt(store.p1(), store));
-    return index != null
-        && !found.isEmpty()
-        && found.equals(Set.copyOf(scans.scansAt(load.p1(), load)))
-        && index.fields().get(load.p2()).column() == treeOf(store).fields().get(field).column();
+    return !found.isEmpty() && found.equals(Set.copyOf(scans.scansAt(load.p1(), load)));
   }
 
   /**
