@@ -28,9 +28,8 @@ public final class ChangeCapture {
    * The rows that a write has read and changed, as key ranges.
    *
    * @param reads the rows on which the write's outcome depends, including the changed rows
-   * @param changes the old and new keys of the changed rows. If more than 128 rows changed, or
-   *     SQLite's update hook does not report them, the wider ranges predicted from the SQL are used
-   *     instead
+   * @param changes the old and new keys of the changed rows. If more than 128 rows changed, or they
+   *     cannot be looked up, the wider ranges predicted from the SQL are used instead
    * @param tableEnds one range for each table in which SQLite generated a declared or returned
    *     rowid; it covers that key and all greater ones
    * @param rowCount the number of changed rows, including those changed by triggers and cascades
@@ -68,6 +67,9 @@ public final class ChangeCapture {
       if (changed(write.table().name) == null) {
         tables.add(new ChangedTable(write.table(), ranges, rows));
       }
+    }
+    for (ChangedTable table : tables) {
+      table.readUnhookedRows(writer);
     }
     totalChangesBefore = writer.totalChanges();
     statement = ranges;
@@ -139,7 +141,7 @@ public final class ChangeCapture {
         Scan scan = statement.scans.get(i);
         ChangedTable table = changed(scan.table.name);
         List<KeyRange> ranges = readsByScan.get(i);
-        reads.addAll(table == null ? ranges : table.narrow(scan, ranges));
+        reads.addAll(table == null ? ranges : table.narrow(scan, ranges, rowCount));
       }
       Set<KeyRange> changes = new LinkedHashSet<>();
       List<KeyRange> tableEnds = new ArrayList<>(0);

@@ -16,7 +16,7 @@ final class ChangedTable {
    * The maximum number of changed rows that are tracked individually. Beyond this, the wider key
    * ranges that were predicted before execution are used instead.
    */
-  private static final int ROWS_MAX = 128;
+  static final int ROWS_MAX = 128;
 
   /**
    * A changed row that SQLite's update hook reported. {@code before} and {@code after} hold the
@@ -34,16 +34,8 @@ final class ChangedTable {
     Interval[] after;
   }
 
-  /**
-   * One of the statement's writes to the table, with a coarse estimate of the rows that it changes.
-   *
-   * @param ranges the key ranges that may change, as predicted before the statement runs
-   * @param choosesRowid whether SQLite may generate the rowid
-   */
-  private record Coarse(RowWrite write, List<KeyRange> ranges, boolean choosesRowid) {}
-
   private final Table table;
-  private final List<Coarse> writes = new ArrayList<>(1);
+  private final List<PredictedWrite> writes = new ArrayList<>(1);
   private final Map<Long, Row> rows = new LinkedHashMap<>();
 
   /** The bit set of the columns that the statement updates. */
@@ -68,13 +60,12 @@ final class ChangedTable {
     rowidIsKey = statement.usesRowidAsKey(table);
     for (RowWrite write : statement.writes) {
       if (write.table() == table) {
-        List<KeyRange> ranges = Binding.bind(List.of(write.rows()), parameterRows, false).get(0);
-        boolean chooses = write.mayChooseRowid(parameterRows);
-        writes.add(new Coarse(write, ranges, chooses));
-        choosesRowid |= chooses;
+        PredictedWrite predicted = new PredictedWrite(write, parameterRows);
+        writes.add(predicted);
+        choosesRowid |= predicted.choosesRowid;
       }
     }
-    List<KeyRange> first = writes.get(0).ranges();
+    List<KeyRange> first = writes.get(0).ranges;
     coarseIsExact =
         statement.writes.size() == 1
             && first.size() == parameterRows.size()
@@ -93,14 +84,14 @@ final class ChangedTable {
    */
   private boolean isExact(KeyRange range) {
     for (int axis = 0; axis < table.axes.size(); axis++) {
-      Interval interval = range.interval(axis);
+
       boolean dispensable =
           table.isRowid(axis) && (choosesRowid || (!table.rowidIsDeclared && range.isOneRow()));
-      if (!dispensable && (interval == null || !interval.isPoint())) {
+      if (!dispensable && !range.fixes(axis)) {
         return false;
       }
     }
-    return !choosesRowid || writes.get(0).write().newRowids().size() == 1;
+    return !choosesRowid || writes.get(0).write.newRowids().size() == 1;
   }
 
   String name() {
@@ -138,7 +129,17 @@ final class ChangedTable {
     return table.rowidName != null && !coarseIsExact && !tooManyRows;
   }
 
+  /** Reads the rows that may change without a call of the hook. Call before the statement runs. */
+  void readUnhookedRows(ScriptConnection connection) throws SQLException {
+    for (PredictedWrite predicted : writes) {
+      predicted.beforeRun(connection);
+    }
+  }
+
   void readNewValues(ScriptConnection connection) throws SQLException {
+    for (PredictedWrite predicted : writes) {
+      predicted.afterRun(connection);
+    }
     if (knowsRows()) {
       for (Map.Entry<Long, Row> row : rows.entrySet()) {
         if (row.getValue().inserted || !row.getValue().deleted) {
@@ -177,26 +178,27 @@ final class ChangedTable {
    * Returns a more precise version of {@code reads}, the key ranges that a scan was predicted to
    * read. If the scan was a uniqueness check that found no conflict, it has read only the keys of
    * the rows written, so those keys are returned. Otherwise returns {@code reads} unchanged.
+   *
+   * @param rowCount the number of rows that the statement has changed in all tables
    */
-  List<KeyRange> narrow(Scan scan, List<KeyRange> reads) {
-    boolean allKnown =
-        knowsRows()
-            && !rowChangedTwice
-            && writes.stream().allMatch(coarse -> coarse.write().hooked());
+  List<KeyRange> narrow(Scan scan, List<KeyRange> reads, long rowCount) {
     if (!scan.checksUniqueness
         || scan.open
-        || !allKnown
-        || reads.stream().allMatch(KeyRange::isOneRow) && reads.size() <= rows.size()) {
+        || (reads.stream().allMatch(KeyRange::isOneRow) && reads.size() <= rows.size())) {
+      return reads;
+    }
+    List<Interval[]> written = writtenRows(rowCount);
+    if (written == null) {
       return reads;
     }
     List<KeyRange> keys = new ArrayList<>();
-    for (Row row : rows.values()) {
+    for (Interval[] row : written) {
       Interval[] key = new Interval[table.axes.size()];
-      boolean hasNull = row.after == null;
-      for (int i = 0; !hasNull && i < scan.conditions.size(); i++) {
-        int axis = scan.conditions.get(i).axis();
-        key[axis] = row.after[axis];
-        hasNull = key[axis] != null && key[axis].low() == null;
+      boolean hasNull = false;
+      for (Scan.Condition condition : scan.conditions) {
+        Interval value = row[condition.axis()];
+        key[condition.axis()] = value;
+        hasNull |= value != null && value.isPoint() && value.low() == null;
       }
       if (!hasNull) {
         keys.add(KeyRange.of(table, key, scan.columns, false));
@@ -205,10 +207,25 @@ final class ChangedTable {
     return keys;
   }
 
+  /** Returns the indexed values of the rows written, or null if some may have been overwritten. */
+  private List<Interval[]> writtenRows(long rowCount) {
+    List<Interval[]> written = new ArrayList<>();
+    for (PredictedWrite predicted : writes) {
+      if (predicted.write.hooked() ? !knowsRows() || rowChangedTwice : rowCount != 1) {
+        return null;
+      }
+      if (!predicted.write.hooked() && predicted.write.kind() != Kind.DELETE) {
+        predicted.changes().forEach(range -> written.add(range.intervals(table)));
+      }
+    }
+    rows.values().stream().filter(row -> row.after != null).forEach(row -> written.add(row.after));
+    return written;
+  }
+
   void addTo(Collection<KeyRange> reads, Collection<KeyRange> changes, List<KeyRange> tableEnds) {
-    for (Coarse coarse : writes) {
-      if (!knowsRows() || !coarse.write().hooked()) {
-        addCoarse(coarse, reads, changes);
+    for (PredictedWrite predicted : writes) {
+      if (!knowsRows() || !predicted.write.hooked()) {
+        addPredicted(predicted, reads, changes);
       }
     }
     if (knowsRows()) {
@@ -229,9 +246,10 @@ final class ChangedTable {
     }
   }
 
-  private void addCoarse(Coarse coarse, Collection<KeyRange> reads, Collection<KeyRange> changes) {
-    for (KeyRange range : coarse.ranges()) {
-      if (coarse.choosesRowid() && coarse.write().hooked() && leastInserted != Long.MAX_VALUE) {
+  private void addPredicted(
+      PredictedWrite predicted, Collection<KeyRange> reads, Collection<KeyRange> changes) {
+    for (KeyRange range : predicted.changes()) {
+      if (predicted.choosesRowid && predicted.write.hooked() && leastInserted != Long.MAX_VALUE) {
         changes.add(
             range(withRowid(range.intervals(table), Interval.from(leastInserted)), Table.ALL));
       } else {
@@ -240,7 +258,7 @@ final class ChangedTable {
       // Record that an INSERT also reads the key that it inserts. UPDATE and DELETE have scanned
       // their rows, so those reads are already recorded, but REPLACE can overwrite a row without
       // looking it up.
-      if (coarse.write().kind() == Kind.INSERT && !coarse.choosesRowid() && range.isOneRow()) {
+      if (predicted.write.kind() == Kind.INSERT && !predicted.choosesRowid && range.isOneRow()) {
         reads.add(range);
       }
     }
@@ -279,8 +297,8 @@ final class ChangedTable {
     }
     Interval[] before =
         writes.stream()
-            .filter(coarse -> coarse.write().kind() != Kind.INSERT)
-            .flatMap(coarse -> coarse.ranges().stream())
+            .filter(predicted -> predicted.write.kind() != Kind.INSERT)
+            .flatMap(predicted -> predicted.ranges.stream())
             .reduce((a, b) -> a.hull(b, table))
             .orElse(KeyRange.wholeTable(table.name))
             .intervals(table);

@@ -272,7 +272,7 @@ public final class KeyRange {
   long fixedAxes() {
     long fixed = 0;
     for (int axis = 0; intervals != null && axis < Math.min(intervals.length, Long.SIZE); axis++) {
-      fixed |= intervals[axis] != null && intervals[axis].isPoint() ? 1L << axis : 0;
+      fixed |= fixes(axis) ? 1L << axis : 0;
     }
     return fixed;
   }
@@ -350,6 +350,11 @@ public final class KeyRange {
   /** Returns the interval for an indexed column (axis), or null if that column is unconstrained. */
   Interval interval(int axis) {
     return layout == null ? null : intervals[axis];
+  }
+
+  /** Whether this range has a single value of an indexed column. */
+  boolean fixes(int axis) {
+    return interval(axis) != null && interval(axis).isPoint();
   }
 
   /** Returns a copy of this range's intervals, one for each indexed column of the table. */

@@ -33,6 +33,10 @@ final class Lookups {
    */
   private static final int LIMIT_MAX = 256;
 
+  private interface RowReader<T> {
+    T read(PreparedStatement row) throws SQLException;
+  }
+
   private final StatementRanges statement;
   private final Object[] parameters;
   private final ScriptConnection connection;
@@ -159,6 +163,25 @@ final class Lookups {
       int rowsMax,
       ScriptConnection connection)
       throws SQLException {
+    return read(expression, range, table, tail, rowsMax, connection, row -> Stepping.value(row, 0));
+  }
+
+  /** Returns the indexed values of the first {@code rowsMax} rows of a range. */
+  static List<Interval[]> points(
+      Table table, KeyRange range, int rowsMax, ScriptConnection connection) throws SQLException {
+    return read(
+        table.axisNames(), range, table, "", rowsMax, connection, row -> pointAt(row, table));
+  }
+
+  private static <T> List<T> read(
+      String expression,
+      KeyRange range,
+      Table table,
+      String tail,
+      int rowsMax,
+      ScriptConnection connection,
+      RowReader<T> reader)
+      throws SQLException {
     StringBuilder sql = new StringBuilder("SELECT ").append(expression);
     sql.append(" FROM main.").append(Table.quoted(range.table())).append(" WHERE 1");
     List<Object> arguments = new ArrayList<>();
@@ -168,18 +191,29 @@ final class Lookups {
       }
     }
     arguments.replaceAll(value -> value instanceof ByteBuffer blob ? blob.array() : value);
-    List<Object> values = new ArrayList<>();
+    List<T> values = new ArrayList<>();
     PreparedStatement query = connection.prepare(sql.append(tail).toString());
     try {
       boolean onRow = Stepping.start(query, arguments.toArray());
       while (onRow) {
-        values.add(Stepping.value(query, 0));
+        values.add(reader.read(query));
         onRow = values.size() < rowsMax && Stepping.next(query);
       }
       return values;
     } finally {
       Stepping.reset(query);
     }
+  }
+
+  /** Whether a range is what the scan searches for, and not a wider estimate. */
+  static boolean isOneSearch(Scan scan, KeyRange range) {
+    return !scan.conditions.isEmpty()
+        && scan.conditions.stream()
+            .allMatch(
+                c ->
+                    c instanceof Between
+                        ? isKnown(c, range.interval(c.axis()))
+                        : range.fixes(c.axis()));
   }
 
   private static boolean isKnown(Condition condition, Interval interval) {
@@ -223,21 +257,20 @@ final class Lookups {
    */
   static Interval[] point(Table table, String sql, Object[] key, ScriptConnection connection)
       throws SQLException {
-    Interval[] point = new Interval[table.axes.size()];
     PreparedStatement query = connection.prepare(sql);
     try {
-      if (!Stepping.start(query, key)) {
-        return null;
-      }
-      for (int axis = 0; axis < point.length; axis++) {
-        point[axis] =
-            Interval.point(
-                SqliteValues.canonical(
-                    Stepping.value(query, axis), table.axes.get(axis).collation()));
-      }
-      return point;
+      return Stepping.start(query, key) ? pointAt(query, table) : null;
     } finally {
       Stepping.reset(query);
     }
+  }
+
+  private static Interval[] pointAt(PreparedStatement row, Table table) throws SQLException {
+    Interval[] point = new Interval[table.axes.size()];
+    for (int axis = 0; axis < point.length; axis++) {
+      String collation = table.axes.get(axis).collation();
+      point[axis] = Interval.point(SqliteValues.canonical(Stepping.value(row, axis), collation));
+    }
+    return point;
   }
 }

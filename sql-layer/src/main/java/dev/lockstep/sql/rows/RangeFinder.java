@@ -83,8 +83,9 @@ final class RangeFinder {
     scans.scans.values().forEach(scan -> scans.replaceFixedCells(scan, updated));
     for (RowWrite write : writes) {
       scans.replaceFixedCells(write.rows(), updated);
+      long set = updated.getOrDefault(write.table(), 0L);
+      write.rows().canBeLookedUp &= (write.rows().constrained() & set) == 0;
       if (write.kind() != Kind.INSERT) {
-        long set = updated.getOrDefault(write.table(), 0L);
         write.rows().conditions.removeIf(c -> write.table().isAmong(c.axis(), set));
       }
     }
@@ -228,6 +229,7 @@ final class RangeFinder {
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
       Scan rows = new Scan(table, columns);
       rows.conditions.addAll(scan.conditions);
+      rows.canBeLookedUp = !scan.open && scan.predicate == null;
 
       writes.add(new RowWrite(kind, rows, hooked && table.rowidName != null, List.of()));
     }

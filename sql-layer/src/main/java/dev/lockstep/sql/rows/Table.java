@@ -130,9 +130,14 @@ final class Table {
 
   /** Returns a query for the indexed values of the row identified by the given key columns. */
   String pointQuery(List<String> key) {
-    List<String> names = axes.stream().map(axis -> quoted(nameOf(axis.column()))).toList();
+
     return "SELECT %s FROM main.%s WHERE %s IS ?"
-        .formatted(String.join(", ", names), quoted(name), String.join(" IS ? AND ", key));
+        .formatted(axisNames(), quoted(name), String.join(" IS ? AND ", key));
+  }
+
+  /** Returns the indexed columns as the result list of a SELECT. */
+  String axisNames() {
+    return String.join(", ", axes.stream().map(axis -> quoted(nameOf(axis.column()))).toList());
   }
 
   boolean isRowid(int axis) {

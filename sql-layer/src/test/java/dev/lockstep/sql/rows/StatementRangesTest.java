@@ -145,7 +145,7 @@ class StatementRangesTest {
           UPDATE store SET total = 1 WHERE id = 9              | store(id=9)                | ""
           UPDATE sale SET note = 1 WHERE buyer = 8             | sale(buyer=8)              | sale(rowid=2 store=1 id=3 buyer=8)
           UPDATE job SET state = 2 WHERE id = (SELECT min(id) FROM job WHERE state = ?) | job() | job(id=4 state=1) job(id=4 state=2)
-          UPDATE job SET id = ? WHERE id = 4                   | job(id=1) job(id=4)        | job(id=1 state=1) job(id=1) job(id=4)
+          UPDATE job SET id = ? WHERE id = 4                   | job(id=1) job(id=4)        | job(id=1 state=1) job(id=4 state=1)
           REPLACE INTO setting VALUES (?, 'a')                 | setting(name=a)            | setting(name=a)
           INSERT INTO store VALUES (?, 0, 0) ON CONFLICT DO UPDATE SET tax = 1 | store(id=1) | store(rowid=1 id=1)
           DELETE FROM sale WHERE store = ? AND id = ?          | line(store=1 sale=2) sale(store=1 id=2) | line(rowid=1 store=1 sale=2 n=1) sale(rowid=1 store=1 id=2 buyer=7)
