@@ -27,7 +27,7 @@ public final class ReplacedFunctions implements AutoCloseable {
    * sqlite-jdbc adds, it gives SQLITE_ANY. If an extension function were replaced only for UTF-16,
    * the original would still be called for UTF-8.
    */
-  private static final int ALL_ENCODINGS = 1;
+  static final int ALL_ENCODINGS = 1;
 
   private final StatementContext context;
   private final PlainSqlite plain;
