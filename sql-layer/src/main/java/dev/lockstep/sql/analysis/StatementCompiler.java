@@ -502,9 +502,7 @@ public final class StatementCompiler {
     if (program.writes(shadowRoots)) {
       throw TextRules.shadow();
     }
-    if (program.rollsBack()) {
-      throw TextRules.rollback();
-    }
+    checkConflictResolution(program);
     if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
       String update = StandardSql.nextValue(shape.sql(), connection);
       if (update == null) {
@@ -534,6 +532,21 @@ public final class StatementCompiler {
     }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
     return facts(shape, writes, nodeValues, program, target);
+  }
+
+  private void checkConflictResolution(Program program) throws StatementException, SQLException {
+    if (program.rollsBack()) {
+      throw TextRules.rollback();
+    }
+    String table = program.endangeredTable(connection);
+    if (table != null) {
+      throw Refusal.unsupported(
+          "an UPDATE of "
+              + table
+              + " cannot resolve conflicts with REPLACE: deleting a row can update that table, and"
+              + " SQLite then corrupts its indexes; delete the conflicting row first, and use"
+              + " UPDATE OR ABORT");
+    }
   }
 
   /**

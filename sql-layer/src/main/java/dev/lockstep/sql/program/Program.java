@@ -68,6 +68,7 @@ public final class Program {
   private final Map<Integer, Integer> integers = new HashMap<>();
   private final Set<Integer> attachedRoots = new HashSet<>();
   private final Set<String> writtenVirtualTables = new HashSet<>();
+  final ReplacingUpdates replacing = new ReplacingUpdates();
   private final ValueFlow values = new ValueFlow();
   private final CostEstimator estimator = new CostEstimator();
   private boolean writes;
@@ -130,7 +131,9 @@ public final class Program {
   private void add(ResultSet row) throws SQLException {
     int p1 = row.getInt(3);
     int p2 = row.getInt(4);
-    switch (row.getString(2)) {
+    String opcode = row.getString(2);
+    replacing.add(opcode, row);
+    switch (opcode) {
       case "Init" -> programs++;
       case "Transaction" -> {
         writes |= p1 == MAIN && p2 != 0;
@@ -253,6 +256,11 @@ public final class Program {
   /** Whether the statement reads the list of TEMP objects. */
   public boolean readsTempSchema() {
     return readsTempSchema;
+  }
+
+  /** Returns a table whose indexes an UPDATE OR REPLACE can corrupt, or null if there is none. */
+  public String endangeredTable(Connection connection) throws SQLException {
+    return replacing.endangeredTable(connection);
   }
 
   public boolean rollsBack() {
