@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.node.CheckOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose state is worth nothing takes another node's, while the others go on. */
 @Tag("slow")
@@ -153,6 +160,61 @@ final class RebuildIT {
       writers.endAndCheck();
     }
     assertThatAllAreAlike();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2", "n3"})
+  void leadershipReachesTheOnlyNodeThatServes(String healthy) throws Exception {
+    cluster = LocalCluster.start(directory, 3);
+    cluster.awaitLeader(PATIENCE);
+    CatchUp.await(cluster, PATIENCE);
+    List<String> others = NODES.stream().filter(id -> !id.equals(healthy)).toList();
+    cluster.kill(healthy);
+    cluster.awaitLeader(PATIENCE);
+    others.forEach(id -> cluster.rebuild(id, "the test says so"));
+
+    cluster.start(healthy);
+
+    others.forEach(this::awaitRebuilt);
+    assertThatAllAreAlike();
+  }
+
+  @Test
+  void wrongDonorIsNotCopied() throws Exception {
+    cluster =
+        LocalCluster.start(
+            directory,
+            3,
+            config -> config.withChecks(new CheckOptions(10_000, 3_600_000, 20, 500, 1 << 16)));
+    String right = cluster.awaitLeader(PATIENCE);
+    List<String> followers = NODES.stream().filter(id -> !id.equals(right)).toList();
+    String wrong = followers.get(0);
+    String damaged = followers.get(1);
+    update(cluster.jdbcUrl(), "CREATE TABLE account AS SELECT 100 AS balance");
+    CatchUp.await(cluster, PATIENCE);
+    update("jdbc:sqlite:" + cluster.stateFile(wrong), "UPDATE account SET balance = 900");
+
+    cluster.rebuild(damaged, "the test says so");
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> cluster.status(damaged).values().get("rebuild").contains("other nodes differ"));
+
+    cluster.rebuild(wrong, "the operator says so");
+    awaitRebuilt(wrong);
+    // The restart spares the pause between two comparisons.
+    cluster.stop(damaged);
+    cluster.start(damaged);
+    awaitRebuilt(damaged);
+    assertThat(update(cluster.jdbcUrl(), "DELETE FROM account WHERE balance = 100")).isOne();
+    assertThatAllAreAlike();
+  }
+
+  private static int update(String url, String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      return statement.executeUpdate(sql);
+    }
   }
 
   private String follower() {

@@ -254,7 +254,7 @@ public record ClusterReport(List<Member> members) {
               .formatted(id, member.text("rebuild")));
     } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
       problems.add(
-          "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again."
+          "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again. Never rebuild all nodes."
               .formatted(id, member.text("fault")));
     }
     if (!member.text("divergence").isEmpty()) {

@@ -14,15 +14,25 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.request.EngineFailures;
 import dev.lockstep.server.log.jraft.transport.Peers;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Starts elections, transfers leadership, and keeps the recorded leader up to date. Thread-safe.
  */
 final class LeadershipChanges {
+  /** A member that hands over twice within this time takes its first successor for unfit. */
+  private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private final LogOptions options;
   private final RaftNode node;
   private final Peers peers;
   private final StatusTracker statusTracker;
+
+  /** When this member last chose a successor. Guarded by this object, as is {@link #turn}. */
+  private long chosenNanos = System.nanoTime() - REPEAT_NANOS;
+
+  private int turn;
 
   LeadershipChanges(LogOptions options, RaftNode node, Peers peers, StatusTracker statusTracker) {
     this.options = options;
@@ -56,7 +66,7 @@ final class LeadershipChanges {
    * @return the failure, or null on success
    */
   LogFailure transfer(String targetMember) {
-    PeerId target = targetMember.isEmpty() ? PeerId.ANY_PEER : peers.peerOf(targetMember);
+    PeerId target = targetMember.isEmpty() ? chooseSuccessor() : peers.peerOf(targetMember);
     if (target == null) {
       return new LogFailure(Kind.FAILED, targetMember + " is not a member");
     }
@@ -80,6 +90,25 @@ final class LeadershipChanges {
     LogStatus after = statusTracker.await(status -> !status.leader().isEmpty(), timeoutMillis);
     boolean done = !after.leader().isEmpty() && !after.leads();
     return done ? null : new LogFailure(Kind.FAILED, "no other member took over in time");
+  }
+
+  /**
+   * Leaves the choice to SOFAJRaft, which takes the longest log. If the leadership keeps coming
+   * back, tries the voters in turn, so that two members that cannot serve do not pass it between
+   * them for ever.
+   */
+  private synchronized PeerId chooseSuccessor() {
+    List<PeerId> others;
+    try {
+      others = node.listAlivePeers().stream().filter(peer -> !peer.equals(peers.self())).toList();
+    } catch (IllegalStateException notLeader) {
+      return PeerId.ANY_PEER;
+    }
+    boolean repeats = System.nanoTime() - chosenNanos < REPEAT_NANOS;
+    chosenNanos = System.nanoTime();
+    return repeats && !others.isEmpty()
+        ? others.get(Math.floorMod(turn++, others.size()))
+        : PeerId.ANY_PEER;
   }
 
   void refreshStatus() {

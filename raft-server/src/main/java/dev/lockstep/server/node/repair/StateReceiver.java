@@ -8,6 +8,7 @@ import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.ContentVerification;
 import dev.lockstep.server.node.admin.StateDownload;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
@@ -20,7 +21,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +45,11 @@ public final class StateReceiver implements Rebuild.Source {
   private final TransferThrottle throttle;
 
   private final SecureRandom random = new SecureRandom();
+  private final Donors<Member> donors = new Donors<>(System::nanoTime);
   private volatile String progress = "";
 
-  /** The connection in use; guarded by this object, as is {@link #closed}. */
-  private AdminClient current;
+  /** The connections in use; guarded by this object, as is {@link #closed}. */
+  private final List<AdminClient> current = new ArrayList<>();
 
   private boolean closed;
 
@@ -85,9 +89,11 @@ public final class StateReceiver implements Rebuild.Source {
     try {
       Entry entry = addEntry();
       IOException failure = null;
-      for (Member member : sources(entry.leader())) {
+      for (Member member : donors(entry.leader())) {
         try {
-          return receiveFrom(member, entry.index());
+          StateCopy copy = receiveFrom(member, entry.index());
+          donors.forget();
+          return copy;
         } catch (DiskFullException e) {
           // The local disk is full, so another source would not help.
           throw e;
@@ -105,11 +111,11 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  private record Entry(String leader, long index) {}
+  private record Entry(Member leader, long index) {}
 
   /**
    * Makes the leader append to the Raft log, by opening and closing a client session there. Returns
-   * the leader's id and the new log index, which the downloaded database copy must have reached.
+   * the leader and the new log index, which the downloaded database copy must have reached.
    */
   private Entry addEntry() throws IOException {
     IOException failure = null;
@@ -118,7 +124,7 @@ public final class StateReceiver implements Rebuild.Source {
         String leader = leaderBy(member);
         for (Member candidate : others()) {
           if (candidate.id().equals(leader)) {
-            return new Entry(leader, addEntryAt(candidate));
+            return new Entry(candidate, addEntryAt(candidate));
           }
         }
         failure = new IOException("no other node leads");
@@ -134,7 +140,7 @@ public final class StateReceiver implements Rebuild.Source {
     try (AdminClient client = opened.client()) {
       return opened.welcome().topology().leader();
     } finally {
-      use(null);
+      forgetConnections();
     }
   }
 
@@ -146,15 +152,30 @@ public final class StateReceiver implements Rebuild.Source {
           .ask(ServerMessage.Done.class, new ClientMessage.CloseSession(session))
           .appliedIndex();
     } finally {
-      use(null);
+      forgetConnections();
     }
   }
 
   /** Lists the nodes to download from, with followers first to spare the leader. */
-  private List<Member> sources(String leader) {
-    List<Member> sources = new ArrayList<>(others());
-    sources.sort((a, b) -> Boolean.compare(a.id().equals(leader), b.id().equals(leader)));
-    return sources;
+  private List<Member> donors(Member leader) throws IOException {
+    List<Member> candidates = new ArrayList<>(others());
+    candidates.sort(Comparator.comparing(leader::equals));
+    return donors.among(candidates, (one, other) -> areAlike(one, other, leader));
+  }
+
+  private boolean areAlike(Member one, Member other, Member leader) throws IOException {
+    progress = "comparing the states of " + one.id() + " and " + other.id();
+    try (AdminClient first = open(one).client();
+        AdminClient second = open(other).client();
+        AdminClient leading = open(leader).client()) {
+      long index =
+          leading.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+      return new ContentVerification(Map.of(one.id(), first, other.id(), second), index)
+          .run()
+          .same();
+    } finally {
+      forgetConnections();
+    }
   }
 
   private List<Member> others() {
@@ -172,7 +193,7 @@ public final class StateReceiver implements Rebuild.Source {
       progress = "checking the state of " + member.id();
       return StateCopy.received(directory, options, state);
     } finally {
-      use(null);
+      forgetConnections();
     }
   }
 
@@ -205,13 +226,17 @@ public final class StateReceiver implements Rebuild.Source {
   private void use(AdminClient client) throws IOException {
     boolean unwanted;
     synchronized (this) {
-      current = client;
-      unwanted = closed && client != null;
+      current.add(client);
+      unwanted = closed;
     }
     if (unwanted) {
       client.close();
       throw new IOException("the node stops");
     }
+  }
+
+  private synchronized void forgetConnections() {
+    current.clear();
   }
 
   /** Deletes the downloaded files. */
@@ -227,15 +252,15 @@ public final class StateReceiver implements Rebuild.Source {
   /** Aborts the current download, and prevents further ones. */
   @Override
   public void close() {
-    AdminClient open;
+    List<AdminClient> open;
     synchronized (this) {
       closed = true;
-      open = current;
+      open = List.copyOf(current);
       throttle.end();
     }
-    if (open != null) {
+    for (AdminClient client : open) {
       try {
-        open.close();
+        client.close();
       } catch (IOException e) {
         LOG.debug("a connection did not close", e);
       }

@@ -11,6 +11,7 @@ import dev.lockstep.server.node.NodeStartException.Reason;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.SkippedEntries;
@@ -111,6 +112,17 @@ public final class QuorumLossRecovery {
       }
     }
     try (DataDirectory directory = DataDirectory.openStopped(data, config.database())) {
+      Path mark = directory.rebuildMarkOf(config.database());
+      String condemned = new RebuildMark(mark).read();
+      if (condemned != null) {
+        throw new NodeStartException(
+            Reason.FAILED,
+            "the state of this node is to be replaced ("
+                + condemned
+                + "); recover another node, or delete "
+                + mark
+                + " to trust this one");
+      }
       directory.become(directory.identity().goingOnAlone());
     } catch (IOException e) {
       throw new NodeStartException(
