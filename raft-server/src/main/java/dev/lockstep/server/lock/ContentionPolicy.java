@@ -183,9 +183,10 @@ public final class ContentionPolicy {
 
   private long gates;
 
-  /** Returns a hash of the SQL that ignores numeric and string literals. */
+  /** Returns a hash of the SQL that ignores numbers, strings and the length of a list of values. */
   public static int shapeOf(String sql) {
     int hash = 0;
+    char last = 0;
     boolean inString = false;
     boolean inName = false;
     for (int i = 0; i < sql.length(); i++) {
@@ -193,8 +194,10 @@ public final class ContentionPolicy {
       boolean digit = c >= '0' && c <= '9';
       inString ^= c == '\'';
       inName = !inString && (isLetter(c) || c == '_' || (inName && digit));
-      if (inName || !(inString || digit || c == '\'')) {
+      boolean extendsList = c == ',' || c <= ' ' || (c == '?' && last == '?');
+      if (inName || !(inString || digit || c == '\'' || extendsList)) {
         hash = 31 * hash + c;
+        last = c;
       }
     }
     return hash;

@@ -56,11 +56,15 @@ final class StepPlanner {
   EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction provisional) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
+    boolean isNew = analyzer.cached(text) == null;
     if (execute.calls().size() > 1
         || text.length() > RowAccesses.CHARACTERS_MAX
         || provisional.definesSchema()
-        || (analyzer.cached(text) == null && StatementAnalyzer.defines(text))) {
+        || (isNew && StatementAnalyzer.defines(text))) {
       return null;
+    }
+    if (isNew) {
+      provisional.beginAnalysis();
     }
     try {
       Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
@@ -69,6 +73,10 @@ final class StepPlanner {
           : new EarlyPlan(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
     } catch (StatementException | RefusedException | SQLException e) {
       return null;
+    } finally {
+      if (isNew) {
+        provisional.endAnalysis();
+      }
     }
   }
 
@@ -83,7 +91,7 @@ final class StepPlanner {
     if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
       return false;
     }
-    KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    KeyedInsert insert = keyedInsertOf(only);
     return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
   }
 
@@ -95,13 +103,17 @@ final class StepPlanner {
    */
   KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given) throws SQLException {
     Plan.Statement only = plan.soleInsert();
-    KeyedInsert insert =
-        only == null ? null : database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    KeyedInsert insert = only == null ? null : keyedInsertOf(only);
     if (insert == null) {
       return null;
     }
     StatementCommand command =
         commands.get(0).withTableDigest(insert.keyDigest(), database.replica().format());
     return new KeyedStep(command, insert, given);
+  }
+
+  private KeyedInsert keyedInsertOf(Plan.Statement statement) throws SQLException {
+    KeyedInsert insert = database.analyzer().rowAccess(statement.analyzed()).keyedInsert();
+    return insert != null && insert.lacksKeys(statement.call().parameterRows()) ? insert : null;
   }
 }

@@ -102,9 +102,7 @@ public final class Transactions {
     if (readOnly.isPinned()) {
       return readOnly.describe(request, describe);
     }
-    return writing.definesSchema()
-        ? writing.describe(request, describe)
-        : statements.describe(request, describe);
+    return writing.describe(request, describe, statements);
   }
 
   /** Whether the commit will not block, because its transaction has only read a single snapshot. */

@@ -16,6 +16,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.SpooledResults;
+import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
@@ -98,17 +99,25 @@ public final class WritingTransactions {
     return has(number) && latest.provisional().commitsAtOnce();
   }
 
-  /** Whether the open transaction has run DDL. */
-  boolean definesSchema() {
-    return latest != null && !latest.over() && latest.provisional().definesSchema();
-  }
-
   /**
    * Answers a client's request to describe a statement, using the schema as the open transaction
    * sees it.
    */
-  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
-    return steps.describe(request, describe, latest);
+  ServerMessage describe(Request request, Describe describe, Statements autocommit)
+      throws RefusedException {
+    OpenTransaction transaction = latest;
+    if (transaction == null || transaction.over()) {
+      return autocommit.describe(request, describe);
+    }
+    if (transaction.provisional().definesSchema()) {
+      return steps.describe(request, describe, transaction);
+    }
+    transaction.provisional().beginAnalysis();
+    try {
+      return autocommit.describe(request, describe);
+    } finally {
+      transaction.provisional().endAnalysis();
+    }
   }
 
   /**

@@ -159,6 +159,22 @@ public final class ActiveTransaction {
   }
 
   /**
+   * Protects the locks while the node analyses a statement before or between requests. The first
+   * analysis can take seconds, which are no pause of the client. Call {@link #endAnalysis}
+   * afterwards.
+   */
+  public void beginAnalysis() {
+    locks.owner().setBusy();
+  }
+
+  /** Lets others revoke the locks again if the client pauses. */
+  public void endAnalysis() {
+    if (state.phase() == Phase.IDLE) {
+      locks.setIdle();
+    }
+  }
+
+  /**
    * Marks this request as a replay of statements that the transaction ran on a previous leader.
    * Such a replay does not wait for locks.
    */
@@ -475,8 +491,10 @@ public final class ActiveTransaction {
         start.session(),
         start.mode().name().toLowerCase(Locale.ROOT),
         name,
-        TimeUnit.NANOSECONDS.toMillis(now - state.beganNanos()),
-        phase == Phase.IDLE ? TimeUnit.NANOSECONDS.toMillis(now - state.activeNanos()) : 0,
+        TimeUnit.NANOSECONDS.toMillis(Math.max(0, now - state.beganNanos())),
+        phase == Phase.IDLE
+            ? TimeUnit.NANOSECONDS.toMillis(Math.max(0, now - state.activeNanos()))
+            : 0,
         steps.count(),
         hasWritten(),
         locks.owner().id(),

@@ -140,11 +140,11 @@ final class StepExecutor {
     List<KeyRange> changes = ranges.coarseChanges();
     if (ranges.writes()) {
       locks.noteIntent(changes);
-      locks.lockWrite(reads, changes, observed);
+      locks.lockWrite(ranges, reads, changes, observed);
     } else {
       reads = ranges.needsLookups() && !session.isLong() ? ranges.reads(session.writer()) : reads;
       locks.lockReads(ContentionPolicy.shapeOf(step.sql()), reads);
-      locks.lockWrite(List.of(), List.of(), observed);
+      locks.lockWrite(ranges, List.of(), List.of(), observed);
     }
     List<KeyRange> pins = pinsOf(ranges, changes);
     Run run = execute(step, ranges, concat(reads, observed));
@@ -238,7 +238,7 @@ final class StepExecutor {
       throws SQLException, LockWaitException {
     locks.noteIntent(taken.changes);
     try {
-      locks.lockWrite(taken.reads, taken.changes, observed);
+      locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
     } catch (LockWaitException e) {
       context.writer.rollback();
       throw e;

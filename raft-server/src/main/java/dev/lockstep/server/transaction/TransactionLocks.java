@@ -239,17 +239,19 @@ final class TransactionLocks {
    * @param observed the rowids that SQLite generated for the write and that will be returned to the
    *     client; they get update locks
    */
-  void lockWrite(List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
+  void lockWrite(
+      StepRanges step, List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
       throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     boolean changesEverything = changes.contains(KeyRange.EVERYTHING);
     boolean changesNoRow = Iterables.all(changes, KeyRange::isCounter);
+    RangeIndex<KeyRange> targets = changesNoRow ? RangeIndex.of(step.coarseChanges()) : null;
     for (KeyRange range : read) {
       if (isLockable(range) || changesEverything) {
         // A write that targets one row but changes nothing is often followed by another write to
         // the same key, such as an INSERT after an UPDATE found no row. Take an update lock for it
         // now.
-        boolean missed = changesNoRow && range.isOneRow();
+        boolean missed = changesNoRow && range.isOneRow() && targets.mayOverlap(range);
         locks.add(
             missed
                 ? new Lock(LockMode.UPDATE, range.withAllColumns())

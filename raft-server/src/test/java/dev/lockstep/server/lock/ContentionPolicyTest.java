@@ -142,4 +142,10 @@ final class ContentionPolicyTest {
     runCleanly(2 * ContentionPolicy.CLEAN_COMMITS);
     assertThat(policy.admission(profile)).isNull();
   }
+
+  @Test
+  void lengthOfAListIsNoPartOfTheShape() {
+    assertThat(ContentionPolicy.shapeOf("SELECT a FROM t WHERE b IN (?, ?, ?) AND c IN (1,2)"))
+        .isEqualTo(ContentionPolicy.shapeOf("SELECT a FROM t WHERE b IN (?) AND c IN (3)"));
+  }
 }

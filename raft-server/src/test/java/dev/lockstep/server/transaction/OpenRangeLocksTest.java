@@ -13,7 +13,7 @@ final class OpenRangeLocksTest extends TransactionFixture {
   /** More than those for which every new query takes update locks. */
   private static final int ROUNDS = 20;
 
-  private static final String READ = "SELECT visits FROM person WHERE mail = lower('M1')";
+  private static final String READ = "SELECT visits FROM person WHERE mail = printf('m%d', 1)";
   private static final String VISIT = "UPDATE person SET visits = visits + 1 WHERE id = 1";
   private static final String NOTE = "INSERT INTO note VALUES (0, 'seen')";
 

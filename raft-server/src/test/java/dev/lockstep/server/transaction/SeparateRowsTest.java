@@ -24,6 +24,8 @@ final class SeparateRowsTest extends TransactionFixture {
   @ValueSource(
       strings = {
         "SELECT v FROM person WHERE id IN (#, #0)",
+        "SELECT v FROM person WHERE id = lower(trim(' #'))",
+        "SELECT v FROM person WHERE id = '0' || #",
         "SELECT v FROM person WHERE (tenant, badge) IN ((0, #), (0, #0))",
         "SELECT v FROM person WHERE id = #0 OR team = #",
         "SELECT c.v FROM person a LEFT JOIN person b ON b.id = a.team LEFT JOIN person c ON c.id ="
@@ -84,6 +86,47 @@ final class SeparateRowsTest extends TransactionFixture {
     commit(begin(bob, "SELECT v FROM person WHERE tenant = 0 AND desk = 2", change(2)));
 
     assertThat(begin(carol).send(byBadge).waits()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO pet VALUES (#, 1) ON CONFLICT DO NOTHING",
+        "UPDATE pet SET owner = 1 WHERE id = #0"
+      })
+  void writeOfNoRowLocksItsKeyButNotItsParent(String write) throws Exception {
+    given(
+        "CREATE TABLE pet(id INTEGER PRIMARY KEY, owner REFERENCES person)",
+        "INSERT INTO pet VALUES (1, 1), (2, 1)");
+    begin(alice, write.replace("#", "1"));
+
+    commit(begin(bob, write.replace("#", "2"), change(1)));
+    assertThat(begin(carol).send(write.replace("#", "1")).waits()).isTrue();
+  }
+
+  @Test
+  void upsertThatUsesUpNoKeyLeavesTheCounterFree() throws Exception {
+    given(
+        "CREATE TABLE t(id INTEGER PRIMARY KEY AUTOINCREMENT, v)",
+        "INSERT INTO t VALUES (1, 0), (2, 0)");
+    begin(
+        alice,
+        "INSERT INTO t SELECT abs(id), 1 FROM t WHERE id = 1 ON CONFLICT DO UPDATE SET v = 1");
+
+    commit(begin(bob, "INSERT INTO t (v) VALUES (0) RETURNING id"));
+  }
+
+  @Test
+  void analysisOfAStatementIsNoPause() throws Exception {
+    TestTransaction first = begin(alice, change(1));
+    first.provisional.beginAnalysis();
+    cluster.pass(2_000);
+    TestTransaction second = begin(bob).send(change(1));
+    assertThat(second.waits()).isTrue();
+
+    first.provisional.endAnalysis();
+    cluster.pass(2_000);
+    assertThat(second.waits()).isFalse();
   }
 
   private static String change(int id) {

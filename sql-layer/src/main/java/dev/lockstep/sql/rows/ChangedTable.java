@@ -50,6 +50,10 @@ final class ChangedTable {
 
   private final boolean rowidIsKey;
   private boolean choosesRowid;
+
+  /** The AUTOINCREMENT counter before an upsert; null if it was not read, or has changed. */
+  private List<Object> keptCounter;
+
   private boolean tooManyRows;
   private boolean rowChangedTwice;
   private long leastInserted = Long.MAX_VALUE;
@@ -129,14 +133,26 @@ final class ChangedTable {
     return table.rowidName != null && !coarseIsExact && !tooManyRows;
   }
 
-  /** Reads the rows that may change without a call of the hook. Call before the statement runs. */
+  /** Reads what may change without a call of the hook. Call before the statement runs. */
   void readUnhookedRows(ScriptConnection connection) throws SQLException {
+    if (table.autoincrements && choosesRowid && writes.size() > 1) {
+      keptCounter = counter(connection);
+    }
     for (PredictedWrite predicted : writes) {
       predicted.beforeRun(connection);
     }
   }
 
+  private List<Object> counter(ScriptConnection connection) throws SQLException {
+    String own = " AND lower(name) = '" + table.name.replace("'", "''") + "'";
+    return Lookups.select(
+        "seq", KeyRange.wholeTable(StatementRanges.COUNTERS), null, own, 1, connection);
+  }
+
   void readNewValues(ScriptConnection connection) throws SQLException {
+    if (keptCounter != null && !keptCounter.equals(counter(connection))) {
+      keptCounter = null;
+    }
     for (PredictedWrite predicted : writes) {
       predicted.afterRun(connection);
     }
@@ -241,7 +257,10 @@ final class ChangedTable {
    * Adds the AUTOINCREMENT counter if no new row stands for it: a conflicting row uses up a key.
    */
   void addCounterTo(Collection<KeyRange> changes) {
-    if (table.autoincrements && choosesRowid && leastInserted == Long.MAX_VALUE) {
+    if (table.autoincrements
+        && choosesRowid
+        && keptCounter == null
+        && leastInserted == Long.MAX_VALUE) {
       changes.add(KeyRange.counterOf(table));
     }
   }

@@ -236,8 +236,30 @@ final class DataFlow {
         case "Add", "Subtract" -> add(sum(op), later);
         case "NewRowid" -> newRowid(op, register, later);
         case "Param" -> argument(op, later);
-        default -> add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
+        case "Concat" -> call(TextFunction.CONCATENATION, op, later, op.p2(), op.p1());
+        default -> {
+          TextFunction function = op.is("Function") ? TextFunction.UNARY.get(op.p4()) : null;
+          if (function == null) {
+            add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
+          } else {
+            call(function, op, later, op.p2());
+          }
+        }
       }
+    }
+
+    private void call(TextFunction function, Instruction op, String later, int... registers)
+        throws SQLException {
+      List<Term> arguments = new ArrayList<>();
+      for (int register : registers) {
+        List<Term> argument = values(register, op, SqliteValues.TEXT);
+        if (!isConstant(argument)) {
+          add(Term.Computed.UNKNOWN, "");
+          return;
+        }
+        arguments.add(argument.get(0));
+      }
+      add(new Term.Call(function, arguments), later);
     }
 
     private void convert(Instruction op, int register, String later) throws SQLException {
@@ -342,7 +364,8 @@ final class DataFlow {
 
   /**
    * Returns whether a register is known to be constant while the statement runs. That requires
-   * exactly one possible value, which is a parameter, a literal or a sum of those.
+   * exactly one possible value, which is a parameter, a literal, or a sum or known function of
+   * those.
    *
    * @param terms the register's possible values
    */
@@ -351,7 +374,8 @@ final class DataFlow {
     return terms.size() == 1
         && (origin instanceof Term.Parameter
             || origin instanceof Term.Literal
-            || origin instanceof Term.Sum);
+            || origin instanceof Term.Sum
+            || origin instanceof Term.Call);
   }
 
   private Term literal(Instruction op) {

@@ -12,7 +12,7 @@ final class FloorSubquery {
   /** Matches the subquery from {@link #asKey}, which alone uses the alias k. */
   private static final Pattern SOLE_KEY =
       Pattern.compile(
-          "\\(SELECT k FROM \\(SELECT \\? AS k\\) WHERE k > (max\\()?"
+          "\\(SELECT k FROM \\(SELECT (\\?\\d*) AS k\\) WHERE k > (max\\()?"
               + "\\(SELECT ifnull\\(max\\((?:`[^`]*+`)++\\), 0\\) FROM main\\.(?:`[^`]*+`)++\\)"
               + "(, \\(SELECT [^']{1,120}(?:'[^']*+')++\\)\\))?\\)");
 
@@ -40,6 +40,6 @@ final class FloorSubquery {
    */
   static String exactFormOf(String sql) {
     Matcher key = SOLE_KEY.matcher(sql);
-    return key.find() ? key.replaceFirst("?") : null;
+    return key.find() ? key.replaceFirst("$1") : null;
   }
 }

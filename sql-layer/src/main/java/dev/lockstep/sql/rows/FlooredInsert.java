@@ -3,7 +3,6 @@ package dev.lockstep.sql.rows;
 import dev.lockstep.sql.rows.InsertText.Gap;
 import dev.lockstep.sql.rows.InsertText.Value;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,9 +21,6 @@ import java.util.stream.IntStream;
  */
 public final class FlooredInsert {
   private static final String ROWS = "lockstep_new_rows";
-
-  /** The most parameters that a statement in the log may have. */
-  private static final int PARAMETERS_MAX = 32_766;
 
   /**
    * The most rows of a VALUES clause inside a query. After a WITH, which the rewriting adds, SQLite
@@ -49,10 +45,7 @@ public final class FlooredInsert {
   private final Gap gap;
 
   /** The rewritten SQL with a parameter for the floor, or null if no parameter can be added. */
-  private final String parameterized;
-
-  /** The 0-based index of the floor's parameter. */
-  private final int parameter;
+  private final InsertText.Parameterized parameterized;
 
   /** The 0-based indexes of the parameters that are keys of rows. */
   private final List<Integer> boundKeys = new ArrayList<>();
@@ -69,20 +62,7 @@ public final class FlooredInsert {
     this.gap = gap;
     this.keylessRows = keylessRows;
     unboundKeys = findKeys(insert);
-    // A new parameter must not disturb those behind it. They either all move up by one, or all
-    // have fixed numbers.
-    List<String> behind =
-        SqlTokens.of(gap.behind()).stream()
-            .filter(token -> token.type() == SqlToken.Type.VARIABLE)
-            .map(token -> gap.behind().substring(token.start(), token.end()))
-            .toList();
-    boolean move = behind.stream().allMatch("?"::equals);
-    boolean stay = behind.stream().allMatch(name -> name.matches("\\?\\d+"));
-    parameter = move ? parameters - behind.size() : parameters;
-    parameterized =
-        (move || stay) && parameters < PARAMETERS_MAX
-            ? gap.before() + (move ? "?" : "?" + (parameters + 1)) + gap.behind()
-            : null;
+    parameterized = gap.withParameter(parameters);
   }
 
   /** Fills {@link #boundKeys}, and returns the value for {@link #unboundKeys}. */
@@ -266,8 +246,10 @@ public final class FlooredInsert {
       return new Call(withLiteral(floor), parameterRows);
     }
     return new Call(
-        parameterized,
-        parameterRows.stream().map(row -> KeyedInsert.withKey(row, parameter, floor)).toList());
+        parameterized.sql(),
+        parameterRows.stream()
+            .map(row -> KeyedInsert.withKey(row, parameterized.parameter(), floor))
+            .toList());
   }
 
   private String withLiteral(long floor) {

@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  * are in lower case.
  */
 final class InsertText {
+  /** The most parameters that a statement in the log may have. */
+  private static final int PARAMETERS_MAX = 32_766;
+
   private static final Set<String> ROWID_NAMES = Set.of("rowid", "oid", "_rowid_");
 
   /**
@@ -29,7 +32,29 @@ final class InsertText {
   record Value(int token, int end, boolean isNull, boolean isNumber, String sequence) {}
 
   /** An INSERT statement, split at the position where a key will be added. */
-  record Gap(String before, String behind) {}
+  record Gap(String before, String behind) {
+    /** Fills the gap with a new parameter. Returns null if that would disturb the other ones. */
+    Parameterized withParameter(int parameterCount) {
+      // The parameters behind the gap either all move up by one, or all have fixed numbers.
+      List<String> later =
+          SqlTokens.of(behind).stream()
+              .filter(token -> token.type() == SqlToken.Type.VARIABLE)
+              .map(token -> behind.substring(token.start(), token.end()))
+              .toList();
+      if (parameterCount >= PARAMETERS_MAX) {
+        return null;
+      }
+      if (later.stream().allMatch("?"::equals)) {
+        return new Parameterized(before + "?" + behind, parameterCount - later.size());
+      }
+      return later.stream().allMatch(name -> name.matches("\\?\\d+"))
+          ? new Parameterized(before + "?" + (parameterCount + 1) + behind, parameterCount)
+          : null;
+    }
+  }
+
+  /** An INSERT statement, and the 0-based index of the parameter for its key. */
+  record Parameterized(String sql, int parameter) {}
 
   private final String sql;
   private final List<SqlToken> tokens;
@@ -75,19 +100,17 @@ final class InsertText {
     return text;
   }
 
-  /**
-   * Whether this is an INSERT … VALUES without subqueries, numbered or named parameters, or a
-   * reference to the rowid.
-   */
-  boolean isSimple() {
-    for (int i = 0; i < tokens.size(); i++) {
-      boolean numbered = tokens.get(i).type() == SqlToken.Type.VARIABLE && !is(i, "?");
+  /** Returns the statement if the value is a parameter that occurs nowhere else, otherwise null. */
+  Parameterized boundAt(Value value) {
+    int[] numbers = parameterNumbers();
+    int number = value.end() == value.token() + 1 ? numbers[value.token()] : 0;
+    return number > 0 && IntStream.of(numbers).filter(each -> each == number).count() == 1
+        ? new Parameterized(sql, number - 1)
+        : null;
+  }
 
-      if (ROWID_NAMES.contains(name(i)) || numbered) {
-        return false;
-      }
-    }
-    return verb == 0 && !hasQuery();
+  int parameterCount() {
+    return SqlTokens.parameterCount(sql);
   }
 
   /** Whether a conflict may update or delete a row. */

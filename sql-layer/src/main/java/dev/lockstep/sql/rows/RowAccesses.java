@@ -23,10 +23,12 @@ public final class RowAccesses {
   /** Analyses a single statement that is known to compile. */
   public static RowAccess of(String sql, Schema schema) throws SQLException {
     InsertText text = InsertText.of(sql);
-    ParsedInsert insert = text != null && text.isSimple() ? ParsedInsert.of(text, schema) : null;
+    ParsedInsert insert =
+        text != null && !text.rows.isEmpty() ? ParsedInsert.of(text, schema) : null;
     return insert == null
         ? RowAccess.UNKNOWN
-        : new RowAccess(KeyedInsert.of(insert, schema), numbers(insert));
+        : new RowAccess(
+            KeyedInsert.of(insert, schema), text.hasQuery() ? Map.of() : numbers(insert));
   }
 
   private static Map<String, Long> numbers(ParsedInsert insert) {

@@ -104,7 +104,7 @@ final class SqliteValues {
     return text.length() <= LENGTH_MAX;
   }
 
-  private static String withoutTrailingSpaces(String text) {
+  static String withoutTrailingSpaces(String text) {
     int end = text.length();
     while (end > 0 && text.charAt(end - 1) == ' ') {
       end--;

@@ -200,6 +200,9 @@ final class RandomSql {
                       "NULL",
                       "9007199254740993",
                       "? - 1",
+                      "lower(?)",
+                      "upper(trim(?))",
+                      "rtrim(?) || ''",
                       "CAST(? AS TEXT)"),
               "?");
       case "op" -> pick("=", "=", "=", "IS", "<", "<=", ">", ">=");

@@ -51,6 +51,8 @@ class RowAccessTest {
         "INSERT INTO sale (note, buyer) VALUES (max(?, 0), ?) RETURNING id, ?",
         "INSERT INTO main.sale AS s (note, id, buyer) VALUES (?, NULL, ?)",
         "insert into SALE values (null, ?, ?)",
+        "INSERT INTO sale (note, id, buyer) VALUES (?2, NULL, ?1) RETURNING rowid",
+        "INSERT INTO sale (note) VALUES ((SELECT note FROM sale WHERE id = ?))",
         "INSERT INTO sale DEFAULT VALUES RETURNING id, ?",
         "INSERT INTO \"a `tag'\" VALUES (?, NULL) RETURNING *",
         "INSERT INTO \"a `tag'\" (name) VALUES (? + 1)",
@@ -105,10 +107,10 @@ class RowAccessTest {
   @ValueSource(
       strings = {
         "INSERT INTO sale (note) VALUES (1), (2)",
-        "INSERT INTO sale (note) VALUES (?1)",
+        "INSERT INTO sale (id, note) VALUES (?1, ?1)",
         "INSERT INTO sale (note) SELECT 1",
         "INSERT INTO sale (id) VALUES (7)",
-        "INSERT INTO sale (id) VALUES (?)",
+        "INSERT INTO sale (id) VALUES (? + 1)",
         "INSERT INTO sale (rowid) VALUES (7)",
         "INSERT INTO sale (id, id) VALUES (NULL, 7)",
         "INSERT INTO refund (product) VALUES (1)",
@@ -118,6 +120,17 @@ class RowAccessTest {
       })
   void keyIsLeftToSqlite(String sql) throws Exception {
     assertThat(access(sql).keyedInsert()).isNull();
+  }
+
+  @Test
+  void keyThatIsBoundToNullIsDrawn() throws Exception {
+    KeyedInsert insert = access("INSERT INTO sale (note, id) VALUES (?, ?)").keyedInsert();
+    Object[] keyless = {"a", null};
+
+    assertThat(insert.withKeys(List.of(keyless, keyless), 8))
+        .containsExactly(new Object[] {"a", 8L}, new Object[] {"a", 9L});
+    assertThat(insert.lacksKeys(List.of(keyless, keyless))).isTrue();
+    assertThat(insert.lacksKeys(List.of(keyless, new Object[] {"b", 7L}))).isFalse();
   }
 
   @Test
