@@ -545,7 +545,7 @@ public final class StatementCompiler {
               + table
               + " cannot resolve conflicts with REPLACE: deleting a row can update that table, and"
               + " SQLite then corrupts its indexes; delete the conflicting row first, and use"
-              + " UPDATE OR ABORT");
+              + " UPDATE OR ABORT or ON CONFLICT DO UPDATE");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.text.SqlNames;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,9 +17,9 @@ final class CorrectedFunctions {
   private CorrectedFunctions() {}
 
   static void register(Connection connection) throws SQLException {
-    replace(connection, "mode", new ModeFunction());
-    replace(connection, "lower_quartile", new QuartileFunction(1));
-    replace(connection, "upper_quartile", new QuartileFunction(3));
+    for (SortingAggregate.Kind kind : SortingAggregate.Kind.values()) {
+      replace(connection, SqlNames.lower(kind.name()), new SortingAggregate(kind));
+    }
     replace(connection, "square", new Square());
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.function;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.connection.SqliteWriter;
@@ -20,6 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class CorrectedFunctionsTest {
+  private static final String[] ARGUMENTS = {
+    "(value)", "(value / 2.0)", "(value || '')", "(iif(value % 2, value, value + 0.0))"
+  };
+
   private SqliteWriter writer;
 
   @BeforeEach
@@ -39,7 +44,7 @@ final class CorrectedFunctionsTest {
           """
           mode(value)           | [1700000000000]         | -807049216           | 1700000000000
           mode(value)           | [1, 2.5, 2.5]           | 2                    | 2.5
-          mode(value)           | ["a", "b", "a"]         | 0.0                  | a
+          mode(value)           | [1, "1.5", "1.50"]      | 1                    | 1.5
           lower_quartile(value) | [1700000000000, null]   | -807049216           | 1700000000000
           lower_quartile(value) | [1, -2.5, -3.5, 4]      | -2.5                 | -3.0
           upper_quartile(value) | [1, 2.5, 2.75]          | 2                    | 2.75
@@ -53,6 +58,13 @@ final class CorrectedFunctionsTest {
   }
 
   @Test
+  void modeOfWordsIsRefused() throws SQLException {
+    writer.offerValueFunctions();
+    assertThatThrownBy(() -> evaluate(writer.connection(), "mode('word')", "[1]"))
+        .hasMessageContaining("needs numbers");
+  }
+
+  @Test
   void valuesThatWereRightStay() throws SQLException {
     writer.offerValueFunctions();
     Random random = new Random(1);
@@ -60,7 +72,7 @@ final class CorrectedFunctionsTest {
       for (int i = 0; i < 200; i++) {
         String values = Arrays.toString(random.ints(i % 13, -4, 5).toArray());
         for (String name : new String[] {"mode", "lower_quartile", "upper_quartile", "square"}) {
-          String call = name + (i % 2 == 0 ? "(value)" : "(value / 2.0)");
+          String call = name + ARGUMENTS[i % ARGUMENTS.length];
           assertThat(evaluate(writer.connection(), call, values))
               .as(call + values)
               .isEqualTo(evaluate(original, call, values));
