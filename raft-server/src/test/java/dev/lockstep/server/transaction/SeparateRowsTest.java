@@ -111,7 +111,8 @@ final class SeparateRowsTest extends TransactionFixture {
         "INSERT INTO t VALUES (1, 0), (2, 0)");
     begin(
         alice,
-        "INSERT INTO t SELECT abs(id), 1 FROM t WHERE id = 1 ON CONFLICT DO UPDATE SET v = 1");
+        "WITH r(i) AS MATERIALIZED (SELECT abs(id) FROM t WHERE id = 1) INSERT INTO t SELECT i, 1"
+            + " FROM r WHERE true ON CONFLICT DO UPDATE SET v = 1");
 
     commit(begin(bob, "INSERT INTO t (v) VALUES (0) RETURNING id"));
   }

@@ -213,8 +213,11 @@ final class ChangedTable {
       boolean hasNull = false;
       for (Scan.Condition condition : scan.conditions) {
         Interval value = row[condition.axis()];
+        if (value == null || !value.isPoint()) {
+          return reads;
+        }
         key[condition.axis()] = value;
-        hasNull |= value != null && value.isPoint() && value.low() == null;
+        hasNull |= value.low() == null;
       }
       if (!hasNull) {
         keys.add(KeyRange.of(table, key, scan.columns, false));

@@ -80,6 +80,10 @@ final class DataFlow {
               .orElse(opens);
     } else if (opens.size() > 1) {
       opens = control.reaching(op, open -> open.has('o') && open.p1() == cursor);
+      if (!opens.stream().allMatch(this::opensCounters)) {
+        // AUTOINCREMENT borrows cursor 0 before and after the statement, and closes it again.
+        opens = opens.stream().filter(open -> !opensCounters(open)).toList();
+      }
     }
     if (opens.stream().noneMatch(Instruction::opensTree)) {
       return null;
@@ -89,6 +93,10 @@ final class DataFlow {
       throw new NotUnderstoodException(op);
     }
     return schema.tree(root);
+  }
+
+  private boolean opensCounters(Instruction open) {
+    return open.opensTree() && schema.tableOf(open.p2()).equals(StatementRanges.COUNTERS);
   }
 
   /**

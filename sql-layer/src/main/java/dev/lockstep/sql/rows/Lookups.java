@@ -187,7 +187,7 @@ final class Lookups {
     List<Object> arguments = new ArrayList<>();
     for (int axis = 0; table != null && axis < table.axes.size(); axis++) {
       if (range.interval(axis) != null) {
-        addCondition(table.expression(axis), range.interval(axis), sql, arguments);
+        addCondition(table, axis, range.interval(axis), sql, arguments);
       }
     }
     arguments.replaceAll(value -> value instanceof ByteBuffer blob ? blob.array() : value);
@@ -229,7 +229,8 @@ final class Lookups {
    * has run.
    */
   private static void addCondition(
-      String column, Interval interval, StringBuilder sql, List<Object> arguments) {
+      Table table, int axis, Interval interval, StringBuilder sql, List<Object> arguments) {
+    String column = table.expression(axis);
     if (interval.isPoint()) {
       sql.append(" AND ").append(column).append(" IS +?");
       arguments.add(interval.low());
@@ -242,7 +243,11 @@ final class Lookups {
       sql.append(" AND ").append(column).append(" IS NOT NULL");
     }
     if (interval.high() != SqliteValues.UNKNOWN) {
-      boolean withNull = interval.low() == null && !interval.lowExcluded();
+      // The test for NULL keeps SQLite from searching the index.
+      boolean withNull =
+          interval.low() == null
+              && !interval.lowExcluded()
+              && !table.notNull.contains(table.axes.get(axis).column());
       sql.append(" AND (").append(column).append(interval.highExcluded() ? " < +?" : " <= +?");
       sql.append(withNull ? " OR " + column + " IS NULL)" : ")");
       arguments.add(interval.high());

@@ -16,6 +16,11 @@ import java.util.stream.IntStream;
  */
 final class PredictedWrite {
 
+  /**
+   * A range with more rows stays whole, because each row takes a lock even if it is not changed.
+   */
+  private static final int ROWS_PER_RANGE_MAX = 8;
+
   final RowWrite write;
   final List<KeyRange> ranges;
   final boolean choosesRowid;
@@ -31,6 +36,7 @@ final class PredictedWrite {
         !write.hooked()
             && !choosesRowid
             && write.table().canBeSelected()
+            && write.table().indexCount > (write.table().hasRowid ? 0 : 1)
             && ranges.size() <= ChangedTable.ROWS_MAX
             && !ranges.stream().allMatch(this::fixesIndexedColumns)
             && ranges.stream().allMatch(this::canBeLookedUp);
@@ -65,7 +71,7 @@ final class PredictedWrite {
   }
 
   private void lookUp(ScriptConnection connection) throws SQLException {
-    int room = ChangedTable.ROWS_MAX;
+    int room = Math.min(ChangedTable.ROWS_MAX, ranges.size() * ROWS_PER_RANGE_MAX);
     for (int i = 0; rows != null && i < ranges.size(); i++) {
       List<Interval[]> found = Lookups.points(write.table(), ranges.get(i), room + 1, connection);
       found.forEach(row -> rows.add(KeyRange.of(write.table(), row, write.rows().columns, false)));

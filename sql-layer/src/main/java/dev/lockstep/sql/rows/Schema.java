@@ -125,13 +125,17 @@ public final class Schema {
    */
   private List<Field> readColumns(Table table, boolean primaryIndex) throws SQLException {
     List<Field> stored = new ArrayList<>();
-    for (Row row : query("SELECT name, pk, hidden, type FROM pragma_table_xinfo(?)", table.name)) {
+    for (Row row :
+        query("SELECT name, pk, hidden, type, `notnull` FROM pragma_table_xinfo(?)", table.name)) {
       int column = table.columns.size();
       table.columns.add(row.text(0));
       if (row.number(1) != 0 && !primaryIndex) {
         table.rowidIsDeclared = true;
         table.rowidName = row.text(0);
         column = Table.ROWID;
+      }
+      if (row.number(4) != 0) {
+        table.notNull.add(column);
       }
       table.hasGeneratedColumns |= row.number(2) != 0;
       if (row.number(2) == VIRTUAL) {
@@ -178,6 +182,7 @@ public final class Schema {
     }
     long implied = computed ? columnsNamedIn(index.text(4), table) : 0;
     table.indexed |= implied;
+    table.indexCount++;
     boolean unique = index.number(1) != 0 && !computed;
     if (unique) {
       table.uniqueKeys.add(fields.stream().limit(keyFields).mapToInt(Field::axis).toArray());

@@ -2,7 +2,9 @@ package dev.lockstep.sql.rows;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The table metadata that key ranges need: the columns, and the indexed columns ("axes") on which a
@@ -49,6 +51,9 @@ final class Table {
    */
   final List<int[]> uniqueKeys = new ArrayList<>();
 
+  /** The numbers of the NOT NULL columns. */
+  final Set<Integer> notNull = new HashSet<>();
+
   /** For each stored column, the affinity that it has if the table is STRICT. */
   final StringBuilder strictAffinities = new StringBuilder();
 
@@ -59,6 +64,9 @@ final class Table {
   boolean rowidIsDeclared;
   boolean hasGeneratedColumns;
   boolean autoincrements;
+
+  /** The number of indexes, including the primary key of a WITHOUT ROWID table. */
+  int indexCount;
 
   /** The bit set of the columns that at least one of the table's indexes depends on. */
   long indexed;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.ProgressHandler;
 
 /** Writes that SQLite's update hook does not report. */
 class PredictedWriteTest {
@@ -77,13 +78,32 @@ class PredictedWriteTest {
 
   @Test
   void rangeWithTooManyRowsStaysWhole() throws SQLException {
-    for (int id = 3; id < 200; id++) {
+    for (int id = 3; id < 20; id++) {
       database.run(Call.of("INSERT INTO clustered (id, team) VALUES (?, 1)", id));
     }
 
     Effects purge = database.effects(Call.of("DELETE FROM clustered WHERE team = 1"), true);
 
     assertThat(purge.changes()).singleElement().hasToString("clustered(team=1)");
+  }
+
+  @Test
+  void lookupOfTheLeastKeysScansNoOtherRows() throws SQLException {
+    for (int id = 3; id < 2_000; id++) {
+      database.run(Call.of("INSERT INTO clustered (id) VALUES (?)", id));
+    }
+    Call purge = Call.of("DELETE FROM clustered WHERE id < 2");
+    ProgressHandler.setHandler(
+        database.writer.connection(),
+        1_000,
+        new ProgressHandler() {
+          @Override
+          protected int progress() {
+            return 1;
+          }
+        });
+
+    assertThat(database.effects(purge, true).changes()).singleElement().matches(KeyRange::isOneRow);
   }
 
   private boolean affects(Effects write, String condition) throws SQLException {
