@@ -202,9 +202,7 @@ final class RebuildIT {
 
     cluster.rebuild(wrong, "the operator says so");
     awaitRebuilt(wrong);
-    // The restart spares the pause between two comparisons.
-    cluster.stop(damaged);
-    cluster.start(damaged);
+
     awaitRebuilt(damaged);
     assertThat(update(cluster.jdbcUrl(), "DELETE FROM account WHERE balance = 100")).isOne();
     assertThatAllAreAlike();

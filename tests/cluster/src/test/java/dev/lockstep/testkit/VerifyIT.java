@@ -80,6 +80,18 @@ final class VerifyIT {
     assertThat(impossible.exitCode()).isEqualTo(2);
   }
 
+  @Test
+  void nodeThatWaitsForItsRebuildIsLeftOut() throws Exception {
+    behindTheBackOf("n2", "UPDATE noise SET n = 'other' WHERE a = 'a3' AND b = 1501");
+    cluster.rebuild("n3", "the test says so");
+    await()
+        .atMost(PATIENCE)
+        .until(() -> cluster.status("n3").values().get("rebuild").contains("nodes differed"));
+
+    assertThat(verify("n1").output())
+        .contains("the content differs", "n3 was not compared: it is out of service");
+  }
+
   private Run verify(String node) throws Exception {
     String address = cluster.jdbcUrl(node).replace("jdbc:lockstep://", "").replaceAll("/.*", "");
     Process process =

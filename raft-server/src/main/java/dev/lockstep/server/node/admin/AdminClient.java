@@ -178,6 +178,11 @@ public final class AdminClient implements Closeable {
     }
   }
 
+  /** Asks for the values of {@code lockstep status --raw}. */
+  public Map<String, String> status() throws IOException {
+    return ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+  }
+
   @Override
   public void close() throws IOException {
     socket.close();

@@ -51,7 +51,7 @@ public final class ClusterComparison {
     try {
       for (Topology.Member member : topology.members()) {
         try {
-          nodes.put(member.nodeId(), open(member.host(), member.port()).client());
+          nodes.put(member.nodeId(), openServing(member));
         } catch (IOException e) {
           missing.put(member.nodeId(), e.getMessage());
         }
@@ -69,6 +69,20 @@ public final class ClusterComparison {
       return new Result(outcome.same(), outcome.text(), missing);
     } finally {
       nodes.values().forEach(ClusterComparison::close);
+    }
+  }
+
+  private AdminClient openServing(Topology.Member member) throws IOException {
+    AdminClient client = open(member.host(), member.port()).client();
+    try {
+      String fault = client.status().getOrDefault("fault", "");
+      if (!fault.isEmpty()) {
+        throw new IOException("it is out of service: " + fault);
+      }
+      return client;
+    } catch (IOException | RuntimeException e) {
+      close(client);
+      throw e;
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.lockstep.server.node.repair;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.CommandProposal;
@@ -262,11 +260,7 @@ public final class DivergenceDetector implements AutoCloseable {
         AdminClient.open(
                 config.security().login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
             .client()) {
-      String reports =
-          client
-              .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
-              .values()
-              .getOrDefault("checkpoint.reports", "");
+      String reports = client.status().getOrDefault("checkpoint.reports", "");
       for (String report : reports.split(" ")) {
         if (report.startsWith(index + "=")) {
           return report.substring(report.indexOf('=') + 1);

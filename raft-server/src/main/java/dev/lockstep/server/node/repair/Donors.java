@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.repair;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,9 @@ final class Donors<M> {
   /** Comparisons pin snapshots. Without this pause, the members could never reset their WAL. */
   static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
+  /** How long to wait for a second member, which may be starting or catching up. */
+  static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   /** Compares the whole content of two members. */
   interface Comparison<M> {
     /** Whether the content is the same. Throws if either member does not serve. */
@@ -30,6 +34,7 @@ final class Donors<M> {
   /** The two members that agreed in the last search; empty if none did, null before the first. */
   private List<M> agreeing;
 
+  private long beganNanos;
   private long searchedNanos;
   private boolean sawDifference;
 
@@ -38,24 +43,40 @@ final class Donors<M> {
   }
 
   /**
-   * Returns the first two members that agree, or all members if no two could ever be compared.
+   * Returns the first two members that agree, or the only one. If no two can be compared within the
+   * grace period, returns all, the last one first.
    *
-   * @throws IOException if members have differed, and no two agree
+   * @throws IOException if the rebuild must wait
    */
   List<M> among(List<M> members, Comparison<M> comparison) throws IOException {
-    if (agreeing == null || nanoTime.getAsLong() - searchedNanos >= PAUSE_NANOS) {
+    if (members.size() < 2) {
+      return members;
+    }
+    long now = nanoTime.getAsLong();
+    beganNanos = agreeing == null ? now : beganNanos;
+    if (agreeing == null
+        || (agreeing.isEmpty() && isInGrace(searchedNanos))
+        || now - searchedNanos >= PAUSE_NANOS) {
       agreeing = search(members, comparison);
       searchedNanos = nanoTime.getAsLong();
     }
     if (!agreeing.isEmpty()) {
       return agreeing;
     }
-    if (sawDifference && members.size() > 1) {
+    if (sawDifference) {
       throw new IOException(
-          "the other nodes differ; find the wrong one with 'lockstep verify', and rebuild it");
+          "the other nodes differed; find the wrong one with 'lockstep verify', rebuild it, and"
+              + " wait three minutes");
+    }
+    if (isInGrace(searchedNanos)) {
+      throw new IOException("no second node confirms the state yet");
     }
     LOG.warn("no second node confirms the state that is copied");
-    return members;
+    return Lists.reverse(members);
+  }
+
+  private boolean isInGrace(long nanos) {
+    return nanos - beganNanos < GRACE_NANOS;
   }
 
   private List<M> search(List<M> members, Comparison<M> comparison) {

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class StateReceiver implements Rebuild.Source {
   private static final Logger LOG = LoggerFactory.getLogger(StateReceiver.class);
   private static final int ANSWER_MILLIS = 30_000;
+  private static final int STATUS_MILLIS = 2_000;
 
   private final NodeConfig config;
   private final Members members;
@@ -159,8 +160,21 @@ public final class StateReceiver implements Rebuild.Source {
   /** Lists the nodes to download from, with followers first to spare the leader. */
   private List<Member> donors(Member leader) throws IOException {
     List<Member> candidates = new ArrayList<>(others());
+    candidates.removeIf(this::isRebuilding);
     candidates.sort(Comparator.comparing(leader::equals));
     return donors.among(candidates, (one, other) -> areAlike(one, other, leader));
+  }
+
+  /** Whether a member answers that it has no database to offer. */
+  private boolean isRebuilding(Member member) {
+    try (AdminClient client =
+        AdminClient.open(
+                config.security().login(), member.host(), member.clientPort(), "", STATUS_MILLIS)
+            .client()) {
+      return !client.status().getOrDefault("rebuild", "").isEmpty();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private boolean areAlike(Member one, Member other, Member leader) throws IOException {

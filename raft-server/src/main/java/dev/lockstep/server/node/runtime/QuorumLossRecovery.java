@@ -119,9 +119,9 @@ public final class QuorumLossRecovery {
             Reason.FAILED,
             "the state of this node is to be replaced ("
                 + condemned
-                + "); recover another node, or delete "
+                + "); delete "
                 + mark
-                + " to trust this one");
+                + " to rebuild it from the node's own snapshot and log");
       }
       directory.become(directory.identity().goingOnAlone());
     } catch (IOException e) {

@@ -18,8 +18,17 @@ final class DonorsTest {
   }
 
   @Test
-  void soleServingMemberNeedsNoConfirmation() throws IOException {
+  void memberThatIsDownIsAwaitedForAWhile() throws IOException {
+    assertThatThrownBy(() -> among("-a")).hasMessageContaining("confirms");
+    now += Donors.GRACE_NANOS;
     assertThat(among("-a")).contains(1);
+  }
+
+  @Test
+  void memberThatStartsLateIsCompared() {
+    assertThatThrownBy(() -> among("x-")).hasMessageContaining("confirms");
+    now += Donors.GRACE_NANOS;
+    assertThatThrownBy(() -> among("xa")).hasMessageContaining("differ");
   }
 
   @Test
