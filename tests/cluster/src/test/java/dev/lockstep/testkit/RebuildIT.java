@@ -20,8 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose state is worth nothing takes another node's, while the others go on. */
 @Tag("slow")
@@ -162,20 +160,25 @@ final class RebuildIT {
     assertThatAllAreAlike();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"n1", "n2", "n3"})
-  void leadershipReachesTheOnlyNodeThatServes(String healthy) throws Exception {
+  @Test
+  void leadershipReachesTheOnlyNodeThatServes() throws Exception {
     cluster = LocalCluster.start(directory, 3);
-    cluster.awaitLeader(PATIENCE);
-    CatchUp.await(cluster, PATIENCE);
-    List<String> others = NODES.stream().filter(id -> !id.equals(healthy)).toList();
-    cluster.kill(healthy);
-    cluster.awaitLeader(PATIENCE);
-    others.forEach(id -> cluster.rebuild(id, "the test says so"));
+    // Among equal logs SOFAJRaft chooses by address, so one of the three is always its last choice.
+    for (String healthy : NODES) {
+      cluster.awaitLeader(PATIENCE);
+      CatchUp.await(cluster, PATIENCE);
+      List<String> others = NODES.stream().filter(id -> !id.equals(healthy)).toList();
+      NODES.forEach(cluster::kill);
+      for (String id : others) {
+        cluster.start(id);
+      }
+      cluster.awaitLeader(PATIENCE);
+      others.forEach(id -> cluster.rebuild(id, "the test says so"));
 
-    cluster.start(healthy);
+      cluster.start(healthy);
 
-    others.forEach(this::awaitRebuilt);
+      others.forEach(this::awaitRebuilt);
+    }
     assertThatAllAreAlike();
   }
 
