@@ -68,6 +68,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /** Whether {@code nextval()} is registered. */
   private boolean offersSequences;
 
+  private long dummyChanges;
+
   private boolean refusesVersions;
   private boolean offersValueFunctions;
 
@@ -446,6 +448,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * inserting and deleting dummy rows.
    */
   private void prime(long rowid, long changes) throws SQLException {
+    long before = totalChanges();
     if (changes > 1) {
       long first = rowid >= 1 && rowid < changes ? rowid + 1 : 1;
       try (PreparedStatement filler = connection.prepareStatement(INSERT_FILLER)) {
@@ -459,6 +462,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     if (changes <= 0) {
       deleteNoRowid.execute();
     }
+    dummyChanges += totalChanges() - before;
   }
 
   /**
@@ -487,6 +491,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   @Override
   public long totalChanges() throws SQLException {
     return connection.getDatabase().total_changes() - context.capturedChanges();
+  }
+
+  /** Returns {@link #totalChanges} without the dummy writes that set session values. */
+  public long changedRows() throws SQLException {
+    return totalChanges() - dummyChanges;
   }
 
   /**

@@ -48,7 +48,7 @@ public final class ChangeCapture {
   private StatementRanges statement;
 
   private List<List<KeyRange>> readsByScan;
-  private long totalChangesBefore;
+  private long changedRowsBefore;
   private long rowCount;
 
   public ChangeCapture(SqliteWriter writer) {
@@ -71,7 +71,7 @@ public final class ChangeCapture {
     for (ChangedTable table : tables) {
       table.readUnhookedRows(writer);
     }
-    totalChangesBefore = writer.totalChanges();
+    changedRowsBefore = writer.changedRows();
     statement = ranges;
     if (anyTable(ChangedTable::needsHook)) {
       ((SQLiteConnection) writer.connection()).addUpdateListener(hook);
@@ -100,7 +100,7 @@ public final class ChangeCapture {
    */
   public void afterRun() throws SQLException {
     removeHook();
-    rowCount = writer.totalChanges() - totalChangesBefore;
+    rowCount = writer.changedRows() - changedRowsBefore;
     for (ChangedTable table : tables) {
       table.readNewValues(writer);
     }

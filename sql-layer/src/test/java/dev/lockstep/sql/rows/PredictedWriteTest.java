@@ -106,6 +106,17 @@ class PredictedWriteTest {
     assertThat(database.effects(purge, true).changes()).singleElement().matches(KeyRange::isOneRow);
   }
 
+  @Test
+  void settingSessionValuesChangesNoRow() throws SQLException {
+    Call ignored = Call.of("INSERT OR IGNORE INTO heap VALUES (1, 'm1', 1, 0)");
+    database.capture.begin(database.ranges(ignored), ignored.rows());
+    database.writer.primeLastInsertRowid(7);
+    database.run(ignored);
+    database.capture.afterRun();
+
+    assertThat(database.capture.finish(false).changes()).isEmpty();
+  }
+
   private boolean affects(Effects write, String condition) throws SQLException {
     Call query = Call.of("SELECT * FROM " + write.changes().get(0).table() + " WHERE " + condition);
     return Database.overlap(database.ranges(query).reads(query.rows()), write.changes());
