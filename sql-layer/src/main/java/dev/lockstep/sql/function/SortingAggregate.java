@@ -52,7 +52,7 @@ final class SortingAggregate extends JavaAggregate {
       return;
     }
     // Later values such as 2.0 do not turn integers into doubles.
-    if (!holdsDoubles && ((count == 0 && !isInteger()) || value_long(0) != value_double(0))) {
+    if (!holdsDoubles && ((count == 0 && !isInteger()) || !fitsLong())) {
       Arrays.setAll(values, i -> sortable(Double.doubleToLongBits(values[i])));
       holdsDoubles = true;
     }
@@ -120,6 +120,10 @@ final class SortingAggregate extends JavaAggregate {
     } else {
       result(value);
     }
+  }
+
+  private boolean fitsLong() throws SQLException {
+    return value_long(0) == value_double(0) && (value_double(0) < 0x1p63 || isInteger());
   }
 
   private boolean isNumber() throws SQLException {

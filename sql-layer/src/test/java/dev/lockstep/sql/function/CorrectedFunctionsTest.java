@@ -42,12 +42,13 @@ final class CorrectedFunctionsTest {
       delimiter = '|',
       textBlock =
           """
-          mode(value)           | [1700000000000]         | -807049216           | 1700000000000
-          mode(value)           | [1, 2.5, 2.5]           | 2                    | 2.5
-          mode(value)           | [1, "1.5", "1.50"]      | 1                    | 1.5
-          lower_quartile(value) | [1700000000000, null]   | -807049216           | 1700000000000
-          lower_quartile(value) | [1, -2.5, -3.5, 4]      | -2.5                 | -3.0
-          upper_quartile(value) | [1, 2.5, 2.75]          | 2                    | 2.75
+              mode(value)           | [1700000000000]         | -807049216           | 1700000000000
+              mode(value)           | [1, 2.5, 2.5]           | 2                    | 2.5
+              mode(value)           | [1, "1.5", "1.50"]      | 1                    | 1.5
+              lower_quartile(value) | [1700000000000, null]   | -807049216           | 1700000000000
+              lower_quartile(value) | [1, -2.5, -3.5, 4]      | -2.5                 | -3.0
+              upper_quartile(value) | [1, 2.5, 2.75]          | 2                    | 2.75
+              upper_quartile(value) | [1, 9223372036854775808] | -1                  | 9.223372036854776E18
           square(value)         | [4000000000]            | -2446744073709551616 | 1.6E19
           """)
   void valueIsRightFromFormat3On(String call, String values, String old, String right)
