@@ -88,7 +88,6 @@ final class ChangedTable {
    */
   private boolean isExact(KeyRange range) {
     for (int axis = 0; axis < table.axes.size(); axis++) {
-
       boolean dispensable =
           table.isRowid(axis) && (choosesRowid || (!table.rowidIsDeclared && range.isOneRow()));
       if (!dispensable && !range.fixes(axis)) {

@@ -138,7 +138,6 @@ final class Table {
 
   /** Returns a query for the indexed values of the row identified by the given key columns. */
   String pointQuery(List<String> key) {
-
     return "SELECT %s FROM main.%s WHERE %s IS ?"
         .formatted(axisNames(), quoted(name), String.join(" IS ? AND ", key));
   }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * Starts elections, transfers leadership, and keeps the recorded leader up to date. Thread-safe.
  */
 final class LeadershipChanges {
-  /** A member that hands over twice within this time takes its first successor for unfit. */
+  /** A second handover within this time suggests that the first successor cannot serve. */
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final LogOptions options;

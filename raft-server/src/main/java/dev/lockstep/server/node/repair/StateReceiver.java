@@ -157,7 +157,7 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  /** Lists the nodes to download from, with followers first to spare the leader. */
+  /** Lists the nodes to download from. Confirmed followers come first, to spare the leader. */
   private List<Member> donors(Member leader) throws IOException {
     List<Member> candidates = new ArrayList<>(others());
     candidates.removeIf(this::isRebuilding);
