@@ -13,7 +13,6 @@ import java.util.Set;
 import org.hibernate.boot.Metadata;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
-import org.hibernate.mapping.Constraint;
 import org.hibernate.mapping.Table;
 
 /**
@@ -86,7 +85,7 @@ final class AddedColumns implements AutoCloseable {
 
   private static String keyName(Added added) {
     String name = added.column().getUniqueKeyName();
-    return name != null ? name : Constraint.generateName("UK_", added.table(), added.column());
+    return name != null ? name : KeyNames.of("UK_", added.table(), List.of(added.column()));
   }
 
   /** Whether the column holds numbers or booleans and is not a foreign key to another entity. */

@@ -16,10 +16,12 @@ import org.hibernate.community.dialect.SQLiteDialect;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
+import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.ForeignKey;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardFunctionReturnTypeResolvers;
@@ -32,6 +34,7 @@ import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.StringBuilderSqlAppender;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.exec.spi.JdbcOperation;
+import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.tool.schema.spi.SchemaManagementTool;
 import org.hibernate.type.SqlTypes;
 
@@ -110,6 +113,56 @@ public class LockstepDialect extends SQLiteDialect {
   @Override
   public IdentityColumnSupport getIdentityColumnSupport() {
     return LockstepIdentity.INSTANCE;
+  }
+
+  /** Lets the leader draw identities. With {@code last_insert_rowid()}, inserts would conflict. */
+  @Override
+  public boolean getDefaultUseGetGeneratedKeys() {
+    return true;
+  }
+
+  /** Whether foreign keys are created. Programs for SQLite's mode may rely on their absence. */
+  @Override
+  public boolean hasAlterTable() {
+    return standardMode;
+  }
+
+  @Override
+  public boolean dropConstraints() {
+    return standardMode;
+  }
+
+  @Override
+  public boolean supportsIfExistsAfterAlterTable() {
+    return standardMode;
+  }
+
+  @Override
+  public boolean supportsIfExistsBeforeConstraintName() {
+    return standardMode;
+  }
+
+  @Override
+  public String getDropForeignKeyString() {
+    return "drop constraint";
+  }
+
+  @Override
+  public String getAddForeignKeyConstraintString(
+      String name, String[] columns, String parent, String[] parentColumns, boolean isPrimaryKey) {
+    return " add constraint %s foreign key (%s) references %s (%s)"
+        .formatted(
+            quote(name), String.join(", ", columns), parent, String.join(", ", parentColumns));
+  }
+
+  @Override
+  public Exporter<ForeignKey> getForeignKeyExporter() {
+    return new IndexedForeignKeys(this);
+  }
+
+  @Override
+  public TemporaryTableExporter getTemporaryTableExporter() {
+    return new HelperTables(this);
   }
 
   @Override
