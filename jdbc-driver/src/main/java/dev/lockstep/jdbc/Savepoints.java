@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -33,10 +34,21 @@ final class Savepoints {
     return savepoint;
   }
 
+  /**
+   * The caller means to go on, so after a conflict it must not begin a new transaction unawares.
+   */
   void rollbackTo(Savepoint savepoint) throws SQLException {
-    int position = uncover(savepoint);
-    run("ROLLBACK TO " + valid.get(position).quotedName());
-    valid.subList(position + 1, valid.size()).clear();
+    if (valid.contains(savepoint)) {
+      connection.client().requireRollbackIfLost();
+    }
+    try {
+      int position = uncover(savepoint);
+      run("ROLLBACK TO " + valid.get(position).quotedName());
+      valid.subList(position + 1, valid.size()).clear();
+    } catch (SQLTransactionRollbackException e) {
+      connection.client().requireRollbackIfLost();
+      throw e;
+    }
   }
 
   void release(Savepoint savepoint) throws SQLException {

@@ -191,6 +191,28 @@ final class TransactionFailoverIT {
     assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 3");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rollbackToASavepointOfALostTransactionCommitsNoSecondHalf(boolean writeFailsFirst)
+      throws SQLException {
+    cluster.lay("SELECT 1", rows(2));
+    try (Connection connection = inTransaction("")) {
+      read(connection, "SELECT 1");
+      Savepoint savepoint = connection.setSavepoint();
+      cluster.lay("SELECT 1", rows(3));
+      killLeader(0, 1);
+      if (writeFailsFirst) {
+        assertState(() -> write(connection, "INSERT 1"), "40001");
+      }
+      assertState(() -> connection.rollback(savepoint), "40001");
+      assertState(() -> write(connection, "INSERT 2"), "25P02");
+      assertState(connection::commit, "25P02");
+      write(connection, "INSERT 3");
+      connection.commit();
+    }
+    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 3");
+  }
+
   @Test
   void generatedKeysAreTheSameAfterTheLoss() throws SQLException {
     try (Connection connection = inTransaction("");

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.protocol.SessionId;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,9 @@ final class ClientState {
 
   /** The transaction in progress, or null. */
   Transaction transaction;
+
+  /** The conflict that has ended the last transaction; null once another one has begun. */
+  SQLException conflict;
 
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;

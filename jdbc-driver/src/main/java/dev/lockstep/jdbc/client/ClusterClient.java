@@ -19,6 +19,7 @@ import dev.lockstep.protocol.SessionId;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -221,6 +222,25 @@ public final class ClusterClient implements AutoCloseable {
       }
     } finally {
       state.transaction = null;
+      lock.unlock();
+    }
+  }
+
+  /**
+   * If a conflict has just ended the transaction, throws it again, and makes statements fail until
+   * the application rolls back.
+   */
+  public void requireRollbackIfLost() throws SQLException {
+    lock.lock();
+    try {
+      if (state.transaction == null && state.conflict != null) {
+        state.transaction = Transaction.failed(state, options(), state.conflict);
+        throw new SQLTransactionRollbackException(
+            "the whole transaction was rolled back: " + state.conflict.getMessage(),
+            state.conflict.getSQLState(),
+            state.conflict);
+      }
+    } finally {
       lock.unlock();
     }
   }

@@ -278,7 +278,15 @@ final class Transaction {
     endedBy(conflict);
     if (!options.requireRollback()) {
       state.end(this);
+      state.conflict = conflict;
     }
+  }
+
+  /** Returns an empty transaction in which all statements fail for the given reason. */
+  static Transaction failed(ClientState state, ClientOptions options, SQLException reason) {
+    Transaction failed = new Transaction(state, options, new TransactionScript(0));
+    failed.endedBy(reason);
+    return failed;
   }
 
   boolean isEnded() {
