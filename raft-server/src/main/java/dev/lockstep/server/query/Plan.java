@@ -290,14 +290,15 @@ public record Plan(
   }
 
   /**
-   * Returns the plan's INSERT or REPLACE, so that the leader can generate its primary keys in
-   * advance. Returns null if the plan is anything other than one such statement, or has too many
-   * rows of parameters.
+   * Returns the plan's statement if it may be an INSERT or REPLACE, so that the leader can generate
+   * its primary keys in advance. Returns null if the plan is anything other than one such
+   * statement, or has too many rows of parameters.
    */
   public Statement soleInsert() {
     Statement only = statements.size() == 1 ? statements.get(0) : null;
     return only != null
-            && Set.of("INSERT", "REPLACE").contains(verb(only.analyzed()))
+            && only.analyzed().writes()
+            && Set.of("INSERT", "REPLACE", "WITH").contains(verb(only.analyzed()))
             && isSmallEnoughForKeys(only)
         ? only
         : null;

@@ -155,7 +155,7 @@ public final class ChangeCapture {
           table.addTo(reads, changes, tableEnds);
         }
       }
-      tables.forEach(table -> table.addCounterTo(changes));
+      tables.forEach(table -> table.addCounterTo(changes, rowCount));
       return new Effects(List.copyOf(reads), List.copyOf(changes), tableEnds, rowCount);
     } finally {
       abort();

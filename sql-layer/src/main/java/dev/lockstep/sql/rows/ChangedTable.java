@@ -258,9 +258,13 @@ final class ChangedTable {
   /**
    * Adds the AUTOINCREMENT counter if no new row stands for it: a conflicting row uses up a key.
    */
-  void addCounterTo(Collection<KeyRange> changes) {
+  void addCounterTo(Collection<KeyRange> changes, long rowCount) {
+    boolean mayUseUpKey =
+        choosesRowid
+            || (rowCount == 0
+                && writes.stream().anyMatch(each -> each.write.kind() == Kind.INSERT));
     if (table.autoincrements
-        && choosesRowid
+        && mayUseUpKey
         && keptCounter == null
         && leastInserted == Long.MAX_VALUE) {
       changes.add(KeyRange.counterOf(table));

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +26,9 @@ import java.util.stream.Collectors;
 final class DataFlow {
   private static final int CONVERSIONS_MAX = 4;
   private static final int NESTING_MAX = 3;
+
+  /** A sum in the postfix notation of {@code lockstep_number()}, where x is the next argument. */
+  private static final Pattern SUM = Pattern.compile("x (x|\\d{1,18}) ([+-])");
 
   /**
    * A place where a bytecode instruction reads a register (a variable of SQLite's virtual machine).
@@ -245,14 +250,19 @@ final class DataFlow {
         case "NewRowid" -> newRowid(op, register, later);
         case "Param" -> argument(op, later);
         case "Concat" -> call(TextFunction.CONCATENATION, op, later, op.p2(), op.p1());
-        default -> {
-          TextFunction function = op.is("Function") ? TextFunction.UNARY.get(op.p4()) : null;
-          if (function == null) {
-            add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
-          } else {
-            call(function, op, later, op.p2());
-          }
-        }
+        case "Function" -> function(op, later);
+        default -> add(Term.Computed.UNKNOWN, "");
+      }
+    }
+
+    private void function(Instruction op, String later) throws SQLException {
+      TextFunction function = TextFunction.UNARY.get(op.p4());
+      if (function != null) {
+        call(function, op, later, op.p2());
+      } else if (op.calls("lockstep_number")) {
+        add(formula(op), later);
+      } else {
+        add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
       }
     }
 
@@ -363,11 +373,34 @@ final class DataFlow {
   }
 
   private Term sum(Instruction op) throws SQLException {
-    List<Term> left = values(op.p2(), op, SqliteValues.BLOB);
-    List<Term> right = values(op.p1(), op, SqliteValues.BLOB);
+    return sum(
+        values(op.p2(), op, SqliteValues.BLOB),
+        op.is("Add"),
+        values(op.p1(), op, SqliteValues.BLOB));
+  }
+
+  private static Term sum(List<Term> left, boolean adds, List<Term> right) {
     return isConstant(left) && isConstant(right)
-        ? new Term.Sum(left.get(0), op.is("Add") ? 1 : -1, right.get(0))
+        ? new Term.Sum(left.get(0), adds ? 1 : -1, right.get(0))
         : Term.Computed.UNKNOWN;
+  }
+
+  /** Returns the result of the standard mode's arithmetic, if that is one sum or difference. */
+  private Term formula(Instruction call) throws SQLException {
+    List<Term> first = values(call.p2(), call, SqliteValues.BLOB);
+    Matcher formula =
+        SUM.matcher(
+            first.size() == 1 && first.get(0) instanceof Term.Literal text
+                ? String.valueOf(text.constant())
+                : "");
+    if (!formula.matches()) {
+      return Term.Computed.UNKNOWN;
+    }
+    List<Term> right =
+        formula.group(1).equals("x")
+            ? values(call.p2() + 2, call, SqliteValues.BLOB)
+            : List.of(new Term.Literal(Long.valueOf(formula.group(1))));
+    return sum(values(call.p2() + 1, call, SqliteValues.BLOB), formula.group(2).equals("+"), right);
   }
 
   /**

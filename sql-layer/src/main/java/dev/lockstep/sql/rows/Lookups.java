@@ -28,8 +28,8 @@ final class Lookups {
   private static final int ROWS_MAX = 64;
 
   /**
-   * The largest LIMIT for which a range is narrowed. Beyond this, reading the rows a second time
-   * does not pay off.
+   * The largest sum of LIMIT and OFFSET for which a range is narrowed. Beyond this, reading the
+   * rows a second time does not pay off.
    */
   private static final int LIMIT_MAX = 256;
 
@@ -77,15 +77,18 @@ final class Lookups {
   private KeyRange upToLimit(Scan scan, KeyRange range) throws SQLException {
     Scan.Limit limit = scan.limit;
     Table table = scan.table;
-    if (!(limit.count().value(parameters, null) instanceof Long count)
-        || count < 1
-        || count > LIMIT_MAX) {
+    if (!(limit.count().value(parameters, null) instanceof Long returned)
+        || !(limit.offset().value(parameters, null) instanceof Long skipped)
+        || returned < 1
+        || skipped < 0
+        || returned > LIMIT_MAX - skipped) {
       return range;
     }
+    int count = (int) (skipped + returned);
     Table.Axis axis = table.axes.get(limit.axis());
     String order =
         " ORDER BY " + table.expression(limit.axis()) + (limit.ascending() ? "" : " DESC");
-    List<Object> values = select(scan, range, axis.column(), order, count.intValue());
+    List<Object> values = select(scan, range, axis.column(), order, count);
     Object last =
         values == null || values.size() < count
             ? SqliteValues.UNKNOWN

@@ -43,12 +43,12 @@ final class Scan {
       implements Condition {}
 
   /**
-   * Says that a scan reads only its first {@code count} rows, ordered by the indexed column that
-   * {@code axis} identifies.
+   * Says that a scan reads only its first {@code offset + count} rows, ordered by the indexed
+   * column that {@code axis} identifies.
    *
    * @param loopEnd the position of the instruction that moves to the next row
    */
-  record Limit(int axis, boolean ascending, Term count, int loopEnd) {}
+  record Limit(int axis, boolean ascending, Term count, Term offset, int loopEnd) {}
 
   final Table table;
   final List<Condition> conditions = new ArrayList<>();

@@ -345,21 +345,36 @@ final class ScanFinder {
       return;
     }
     Instruction exit = code.get(step.at() - 1);
-    if (exit.target() <= step.at()
-        || code.subList(body, exit.at()).stream().anyMatch(ScanFinder::maySkipRow)) {
+    Term offset = offsetOf(code.subList(body, exit.at()), seek, step);
+    if (exit.target() <= step.at() || offset == null) {
       return;
     }
     boolean ascending = ascends(seek) != order.descending();
     if (exit.is("Goto")
         && (code.get(exit.at() - 1).calls("min") || code.get(exit.at() - 1).calls("max"))) {
-      scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L), step.at());
+      scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L), offset, step.at());
     } else if (exit.is("DecrJumpZero") && ordered) {
       List<Term> count = data.values(exit.p1(), seek, SqliteValues.BLOB);
       scan.limit =
           DataFlow.isConstant(count)
-              ? new Scan.Limit(order.axis(), ascending, count.get(0), step.at())
+              ? new Scan.Limit(order.axis(), ascending, count.get(0), offset, step.at())
               : null;
     }
+  }
+
+  /** Returns the OFFSET of a loop, or null if its body may skip rows for another reason. */
+  private Term offsetOf(List<Instruction> body, Instruction seek, Instruction step)
+      throws SQLException {
+    List<Instruction> skips = body.stream().filter(ScanFinder::maySkipRow).toList();
+    if (skips.isEmpty()) {
+      return new Term.Literal(0L);
+    }
+    Instruction skip = skips.get(0);
+    if (skips.size() > 1 || !skip.is("IfPos") || skip.p3() != 1 || skip.target() != step.at()) {
+      return null;
+    }
+    List<Term> offset = data.values(skip.p1(), seek, SqliteValues.BLOB);
+    return DataFlow.isConstant(offset) ? offset.get(0) : null;
   }
 
   /** Any jump may skip a row, except the Yield by which a subquery hands the row to its caller. */

@@ -241,7 +241,7 @@ final class RandomSql {
       case "ordered" ->
           pick("", "WHERE <test>", "WHERE <c> IS NOT NULL")
               + " ORDER BY <c> <direction> LIMIT <count>";
-      case "count" -> pick("1", "2", "?");
+      case "count" -> pick("1", "2", "?") + pick("", "", " OFFSET 1", " OFFSET ?");
       case "all" -> pick("", "WHERE <where>", "WHERE <where>");
       case "not" -> pick("", "NOT");
       case "direction" -> pick("", "", "DESC");

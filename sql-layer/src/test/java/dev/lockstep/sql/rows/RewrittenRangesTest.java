@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.rewrite.StatementRewriter;
 import dev.lockstep.sql.rows.Database.Call;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.types.SqlCatalog;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,8 @@ final class RewrittenRangesTest {
   @ValueSource(
       strings = {
         "UPDATE account SET balance = balance - ? WHERE id = 1",
+        "SELECT balance FROM account WHERE id BETWEEN ? - 20 AND ? + 1",
+        "SELECT balance FROM account WHERE code = ? + ?",
         "UPDATE account SET balance = 1 WHERE id = (SELECT id FROM account WHERE code = ?)",
         "SELECT balance FROM account WHERE id = (SELECT id FROM account WHERE owner = ?)",
         "SELECT (SELECT balance FROM account WHERE owner = a.code) FROM account a WHERE id = ?"
@@ -34,6 +38,7 @@ final class RewrittenRangesTest {
     Path file = directory.resolve("db");
     try (Database database = new Database(file, SCHEMA);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      database.writer.offerValueFunctions();
       String rewritten = new StatementRewriter(new SqlCatalog(catalog)).rewrite(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
@@ -42,7 +47,8 @@ final class RewrittenRangesTest {
   }
 
   private static List<String> reads(Database database, String sql) throws Exception {
-    return database.effects(Call.of(sql, 1), true).reads().stream()
+    Object[] ones = Collections.nCopies(SqlTokens.parameterCount(sql), 1).toArray();
+    return database.effects(Call.of(sql, ones), true).reads().stream()
         .map(KeyRange::toString)
         .toList();
   }

@@ -119,6 +119,9 @@ class StatementRangesTest {
           SELECT * FROM sale WHERE store = ? AND note = 1 ORDER BY id LIMIT 1 | sale(store=1)
           SELECT * FROM job WHERE state = ? ORDER BY id LIMIT 1       | job(id=[..4] state=1)
           SELECT * FROM job WHERE state = ? LIMIT 1                   | job(state=1)
+          SELECT * FROM job ORDER BY id LIMIT 1 OFFSET ?              | job(id=[..5])
+          SELECT * FROM job ORDER BY id LIMIT 2 OFFSET -1             | job()
+          SELECT * FROM sale WHERE store = ? ORDER BY id LIMIT 1 OFFSET 0 | sale(store=1 id=[..2])
           SELECT * FROM job WHERE id > ? AND id < 9 ORDER BY id LIMIT 1 | job(id=(1..4])
           SELECT count(worker) FROM (SELECT * FROM job ORDER BY id LIMIT ?) | job(id=[..4])
           UPDATE job SET state = 2 WHERE id = (SELECT id FROM job WHERE state = ? ORDER BY id LIMIT 1) | job(id=[..4] state=1)
@@ -313,6 +316,15 @@ class StatementRangesTest {
     assertThat(shown(effects.tableEnds())).isEqualTo("job(id=[6..])");
     assertThat(effects.reads()).isEmpty();
     assertThat(effects.rowCount()).isEqualTo(1);
+  }
+
+  @Test
+  void ignoredRowWithAGivenKeyRaisesTheCounter() throws SQLException {
+    Call insert = call("INSERT INTO person VALUES (100, 'Ann', '') ON CONFLICT (mail) DO NOTHING");
+
+    assertThat(database.effects(insert, true).changes())
+        .singleElement()
+        .matches(KeyRange::isCounter);
   }
 
   @Test

@@ -164,4 +164,24 @@ final class DrawnKeysIT {
       }
     }
   }
+
+  @Test
+  void insertWithACommonTableExpressionDrawsItsKey() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+      cluster.awaitLeader(PATIENCE);
+      try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection single = DriverManager.getConnection(cluster.jdbcUrl());
+          Statement statement = first.createStatement()) {
+        statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT)");
+        statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
+        first.setAutoCommit(false);
+        statement.execute(
+            "WITH b AS (SELECT 'a') INSERT INTO sale (buyer) VALUES ((SELECT * FROM b)) RETURNING"
+                + " id");
+
+        assertThat(order(single, "b")).isEqualTo(2);
+        first.commit();
+      }
+    }
+  }
 }
