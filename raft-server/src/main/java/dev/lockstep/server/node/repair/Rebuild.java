@@ -63,8 +63,8 @@ public final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Downloads a copy of the database from another node. All methods except {@link #receive} may be
-   * called by any thread.
+   * Downloads a copy of the database from another node. All methods except {@link #receive} and
+   * {@link #discard} may be called by any thread.
    */
   public interface Source extends AutoCloseable {
     /**
@@ -78,7 +78,7 @@ public final class Rebuild implements AutoCloseable {
     /** Describes the download's progress; empty if there is no download. */
     String progress();
 
-    /** Deletes downloaded files that were not installed. */
+    /** Ends a rebuild: forgets its donors, and deletes downloaded files that were not installed. */
     void discard();
 
     /** Makes any running or future call of {@link #receive} end promptly. */

@@ -92,9 +92,7 @@ public final class StateReceiver implements Rebuild.Source {
       IOException failure = null;
       for (Member member : donors(entry.leader())) {
         try {
-          StateCopy copy = receiveFrom(member, entry.index());
-          donors.forget();
-          return copy;
+          return receiveFrom(member, entry.index());
         } catch (DiskFullException e) {
           // The local disk is full, so another source would not help.
           throw e;
@@ -197,7 +195,7 @@ public final class StateReceiver implements Rebuild.Source {
   }
 
   private StateCopy receiveFrom(Member member, long indexMin) throws IOException, SQLException {
-    discard();
+    deleteDownload();
     Files.createDirectories(directory);
     progress = "waiting for a copy of the state of " + member.id();
     try (AdminClient client = open(member).client()) {
@@ -253,9 +251,13 @@ public final class StateReceiver implements Rebuild.Source {
     current.clear();
   }
 
-  /** Deletes the downloaded files. */
   @Override
   public void discard() {
+    donors.forget();
+    deleteDownload();
+  }
+
+  private void deleteDownload() {
     try {
       StateCopy.remove(directory);
     } catch (IOException e) {
