@@ -23,6 +23,9 @@ public final class ScriptContext {
    */
   private RebuildGuard rebuilds;
 
+  /** Null on replicas, and while the statements run under the schema of their analysis. */
+  private SchemaRecheck recheck;
+
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
     this.clockMillis = clockMillis;
     this.seed = seed;
@@ -66,6 +69,23 @@ public final class ScriptContext {
     if (rebuilds != null) {
       rebuilds.forgetFrom(count);
     }
+  }
+
+  /** Makes each statement pass a {@link SchemaRecheck}. Call before the first one runs. */
+  public void recheckStatements() {
+    recheck = new SchemaRecheck();
+  }
+
+  SchemaRecheck recheck() {
+    return recheck;
+  }
+
+  /**
+   * Whether a recheck has refused a statement since the last call. Replicas would run that
+   * statement, so it must stay out of the log.
+   */
+  public boolean takeRefusal() {
+    return recheck != null && recheck.takeRefusal();
   }
 
   RebuildGuard rebuilds() {

@@ -390,6 +390,9 @@ public final class ScriptRunner {
       connection.undoing();
     }
     try {
+      if (run.script().recheck() != null) {
+        run.script().recheck().check(statement, connection.writer().connection());
+      }
       return switch (statement.kind()) {
         case CHANGE -> runCaptured(statement, run);
         case DEFINITION -> defineAndReconcile(statement, run);

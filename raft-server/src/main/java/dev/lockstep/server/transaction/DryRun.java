@@ -21,7 +21,8 @@ import java.util.function.BooleanSupplier;
  * Runs an autocommit write under a time limit on the leader's latest state, and rolls it back. This
  * shows whether the write is short enough to enter the log, where it can no longer be cancelled.
  *
- * @param result the write's result if the verdict is {@code SHORT}, otherwise null
+ * @param result the write's result if the verdict is {@code SHORT} or {@code REFUSED}, otherwise
+ *     null
  */
 public record DryRun(Verdict verdict, CommandResult result) {
   public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null);
@@ -55,8 +56,8 @@ public record DryRun(Verdict verdict, CommandResult result) {
      */
     SHORT,
     LONG,
-    /** The write handled a value larger than its {@link ValueLimit} allows. */
-    TOO_LARGE,
+    /** The write exceeds its {@link ValueLimit}, or a changed schema has made it unsafe. */
+    REFUSED,
     /** The write did not run, because a long transaction or write occupies the write connection. */
     WRITER_BUSY
   }
@@ -64,9 +65,11 @@ public record DryRun(Verdict verdict, CommandResult result) {
   /**
    * Runs the write and rolls it back. Blocks for a fraction of a second at most.
    *
+   * @param schemaVersion the version under which the write was analysed
    * @throws TransactionLostException if this node cannot run the write
    */
-  public static DryRun of(TransactionRegistry registry, ExecuteCommand write, ValueLimit limit)
+  public static DryRun of(
+      TransactionRegistry registry, ExecuteCommand write, int schemaVersion, ValueLimit limit)
       throws TransactionLostException {
     TransactionContext context = registry.context();
     WriterAccess access = context.writer;
@@ -78,7 +81,7 @@ public record DryRun(Verdict verdict, CommandResult result) {
         throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
-      return run(context, write, limit);
+      return run(context, write, schemaVersion, limit);
     } catch (SQLException e) {
       throw context.writerFailed(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
@@ -90,13 +93,17 @@ public record DryRun(Verdict verdict, CommandResult result) {
     }
   }
 
-  private static DryRun run(TransactionContext context, ExecuteCommand write, ValueLimit limit)
+  private static DryRun run(
+      TransactionContext context, ExecuteCommand write, int schemaVersion, ValueLimit limit)
       throws SQLException {
     WriterAccess access = context.writer;
     SqliteWriter writer = access.connection().writer();
     ScriptContext script =
         new ScriptContext(
             write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
+    if (schemaVersion != access.schema().version()) {
+      script.recheckStatements();
+    }
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
@@ -125,8 +132,8 @@ public record DryRun(Verdict verdict, CommandResult result) {
       writer.setNamedLocks(locks);
       access.rollback();
     }
-    if (result == ValueLimit.EXCEEDED) {
-      return new DryRun(Verdict.TOO_LARGE, null);
+    if (result == ValueLimit.EXCEEDED || script.takeRefusal()) {
+      return new DryRun(Verdict.REFUSED, result);
     }
     return timeIsOver.getAsBoolean() ? TIMED_OUT : new DryRun(Verdict.SHORT, result);
   }

@@ -301,9 +301,10 @@ final class StepExecutor {
         runner.limitNextStep(null);
         runner.sendRowsTo(RowSink.NOWHERE);
       }
-      boolean lacked = numbers.lacked(runner);
-      if (lacked || !step.large().turnsOutLarge(statements, result)) {
-        if (lacked || !step.counts(result, steps.limits)) {
+      boolean refused = script.takeRefusal();
+      boolean isVoid = numbers.lacked(runner) || refused;
+      if (isVoid || !step.large().turnsOutLarge(statements, result)) {
+        if (isVoid || !step.counts(result, steps.limits)) {
           return new Run(result, null, 0, 0);
         }
         Step digested = new Step(statements, runner.digestOf(result));

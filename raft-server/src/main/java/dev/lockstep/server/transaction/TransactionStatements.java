@@ -270,12 +270,15 @@ public final class TransactionStatements {
    * Runs an autocommit write inside this transaction, to check that the write finishes before it is
    * proposed to the log. Other writes are kept out of the log meanwhile. Takes no row locks.
    *
+   * @param schemaVersion the version under which the write was analysed
    * @param finalForm supplies the statements to run, once other writes are kept out
    */
-  CommandResult tryOut(List<StatementCommand> write, Supplier<List<StatementCommand>> finalForm)
+  CommandResult tryOut(
+      List<StatementCommand> write, int schemaVersion, Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
     session.becomeLong();
+    session.analysedUnder(schemaVersion);
     longWork.noteAutocommit();
     try {
       committer.holdLog(write);

@@ -34,6 +34,7 @@ public final class WriteTrial implements AutoCloseable {
   private final TransactionContext context;
 
   private final ActiveTransaction transaction;
+  private final int schemaVersion;
   private ExecuteCommand command;
   private CommandResult result;
   private boolean proposed;
@@ -41,13 +42,19 @@ public final class WriteTrial implements AutoCloseable {
   /**
    * Prepares the trial run of a write by beginning a transaction for it.
    *
+   * @param schemaVersion the version under which the write was analysed
    * @param timeoutMillis the client's query timeout, or 0
    */
   public WriteTrial(
-      TransactionRegistry transactions, ExecuteCommand command, StepCost cost, int timeoutMillis)
+      TransactionRegistry transactions,
+      ExecuteCommand command,
+      int schemaVersion,
+      StepCost cost,
+      int timeoutMillis)
       throws TransactionLostException {
     this.context = transactions.context();
     this.command = command;
+    this.schemaVersion = schemaVersion;
     this.transaction =
         transactions.begin(
             new TransactionStart(
@@ -104,6 +111,7 @@ public final class WriteTrial implements AutoCloseable {
             .statements()
             .tryOut(
                 original.statements(),
+                schemaVersion,
                 () -> {
                   command = finish.apply(original);
                   return command.statements();

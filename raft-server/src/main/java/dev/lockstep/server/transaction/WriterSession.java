@@ -89,8 +89,11 @@ final class WriterSession {
    */
   private boolean costly;
 
-  /** The schema under which the transaction's statements were analyzed and last run. */
+  /** The schema under which the transaction's statements last ran. */
   private SchemaStamp schema;
+
+  /** The oldest schema version under which a statement may have been analysed. */
+  private int analysedVersion;
 
   /** The time spent so far in the open SQLite transaction, which estimates the cost of a replay. */
   private long replayNanos;
@@ -110,6 +113,12 @@ final class WriterSession {
     this.locks = locks;
     this.longWork = longWork;
     this.schema = access.schema();
+    this.analysedVersion = schema.version();
+  }
+
+  /** Notes the schema version of statements that were analysed before the transaction began. */
+  void analysedUnder(int schemaVersion) {
+    analysedVersion = schemaVersion;
   }
 
   boolean isLong() {
@@ -344,6 +353,9 @@ final class WriterSession {
     invalid = false;
     replayNanos = 0;
     script = context.newScript(start);
+    if (analysedVersion != access.schema().version()) {
+      script.recheckStatements();
+    }
   }
 
   /**

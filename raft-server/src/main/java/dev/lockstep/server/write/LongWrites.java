@@ -251,7 +251,11 @@ final class LongWrites {
           request.message() instanceof Execute execute ? execute.timeoutMillis() : 0;
       try (WriteTrial trial =
           new WriteTrial(
-              database.transactions(), command, plan.cost(database.queries()), timeoutMillis)) {
+              database.transactions(),
+              command,
+              plan.schemaVersion(),
+              plan.cost(database.queries()),
+              timeoutMillis)) {
         if (!request.outcome().run(trial::cancel)) {
           return;
         }

@@ -86,18 +86,18 @@ final class WriteScreening {
 
   private boolean passesDryRun(Request request, Plan plan, ExecuteCommand write)
       throws RefusedException {
-    DryRun.Verdict verdict = dryRun(plan, write).verdict();
-    while (verdict == DryRun.Verdict.WRITER_BUSY) {
+    DryRun run = dryRun(plan, write);
+    while (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
       LogFailure failure = request.await(holds.passBarrier(write.session()));
       if (failure != null) {
         throw new RefusedException(database.failureOfRead(failure));
       }
-      verdict = dryRun(plan, write).verdict();
+      run = dryRun(plan, write);
     }
-    if (verdict == DryRun.Verdict.TOO_LARGE) {
-      throw new RefusedException(Failures.failure(ValueLimit.EXCEEDED));
+    if (run.verdict() == DryRun.Verdict.REFUSED) {
+      throw new RefusedException(Failures.failure((CommandResult.Failed) run.result()));
     }
-    return verdict == DryRun.Verdict.SHORT;
+    return run.verdict() == DryRun.Verdict.SHORT;
   }
 
   /**
@@ -136,7 +136,7 @@ final class WriteScreening {
       // transaction commits first, and its changes may alter how long this write takes.
       return holds.isHeld()
           ? DryRun.BUSY
-          : DryRun.of(database.transactions(), write, limitOf(plan));
+          : DryRun.of(database.transactions(), write, plan.schemaVersion(), limitOf(plan));
     } catch (TransactionLostException e) {
       Failure failure = Failures.of(e, database.topology());
       throw new RefusedException(

@@ -9,6 +9,7 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.sql.program.StatementCost.Loops;
+import dev.lockstep.sql.statement.Analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -36,7 +37,8 @@ final class ExactStateTest extends TransactionFixture {
   @Test
   void logStaysHeldBetweenTheTrialOfAWriteAndItsProposal() throws Exception {
     ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
-    try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
+    try (WriteTrial trial =
+        new WriteTrial(cluster.registry(), write, Analysis.NO_VERSION, RECURSIVE, 0)) {
       assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
 
       cluster.pass(100);
@@ -51,7 +53,8 @@ final class ExactStateTest extends TransactionFixture {
   void triedWriteIsNotProposedOnceItsHoldHasEnded() throws Exception {
     ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
     List<byte[]> proposed = new ArrayList<>();
-    try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
+    try (WriteTrial trial =
+        new WriteTrial(cluster.registry(), write, Analysis.NO_VERSION, RECURSIVE, 0)) {
       assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
       hold.close();
 

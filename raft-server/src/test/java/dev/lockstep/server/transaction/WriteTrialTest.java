@@ -15,6 +15,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ final class WriteTrialTest {
       assertThat(cluster.apply(write)).isInstanceOf(OverBudget.class);
 
       Waiter proposal;
-      try (WriteTrial trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0)) {
+      try (WriteTrial trial =
+          new WriteTrial(cluster.registry(), write, Analysis.NO_VERSION, StepCost.NONE, 0)) {
         assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
         proposal = propose(cluster, trial);
       }
@@ -75,7 +77,7 @@ final class WriteTrialTest {
       ExecuteCommand write =
           TestReplica.execute(
               alice, cluster.nextSequence(alice), "CREATE UNIQUE INDEX by_value ON t(v)");
-      trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0);
+      trial = new WriteTrial(cluster.registry(), write, Analysis.NO_VERSION, StepCost.NONE, 0);
       assertThat(trial.run(unchanged -> unchanged)).isInstanceOf(Executed.class);
     }
 

@@ -534,6 +534,36 @@ public final class StatementCompiler {
     return facts(shape, writes, nodeValues, program, target);
   }
 
+  /**
+   * Checks that replicas can still run a statement that was analysed under another schema. A
+   * statement that no longer compiles passes, because it fails alike on all nodes.
+   */
+  public void recheck(String translated) throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(translated);
+    if (shape.kind() != StatementKind.QUERY
+        && shape.kind() != StatementKind.DML
+        && !createsTable(shape)) {
+      return;
+    }
+    Program program;
+    try {
+      program = Program.explain(connection, translated);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      return;
+    }
+    ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
+    checkConflictResolution(program);
+    NodeValues read =
+        FunctionRules.check(program, virtualTables, stores(shape, program), !feedRoots.isEmpty());
+    if (read != NodeValues.NONE && read != NodeValues.RANK) {
+      throw Refusal.unsupported(
+          "the schema has changed, and the query now reads values that differ between nodes");
+    }
+  }
+
   private void checkConflictResolution(Program program) throws StatementException, SQLException {
     if (program.rollsBack()) {
       throw TextRules.rollback();
@@ -563,9 +593,11 @@ public final class StatementCompiler {
    * does. The only DDL that can do so is CREATE TABLE, with {@code AS SELECT}.
    */
   private static boolean stores(StatementShape shape, Program program) {
-    return shape.kind() == StatementKind.DDL
-        ? shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE")
-        : program.writes();
+    return shape.kind() == StatementKind.DDL ? createsTable(shape) : program.writes();
+  }
+
+  private static boolean createsTable(StatementShape shape) {
+    return shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE");
   }
 
   private AnalyzedStatement facts(
