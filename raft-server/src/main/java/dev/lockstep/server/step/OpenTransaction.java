@@ -40,6 +40,9 @@ final class OpenTransaction {
    */
   private long queuedNanos;
 
+  /** The latest INSERT without RETURNING, or null. Needs no lock either. */
+  String lastInsert;
+
   OpenTransaction(
       long number, TransactionStart start, ActiveTransaction provisional, LargeResults results) {
     this.number = number;

@@ -82,17 +82,31 @@ final class StepPlanner {
 
   /**
    * Whether the leader, rather than SQLite, should generate the primary keys for this INSERT. That
-   * is needed if the INSERT returns its key, or if the leader is already generating keys for the
-   * same table.
+   * is needed if the client reads the key, or if the leader is already generating keys for the same
+   * table.
    */
   boolean drawsKeys(Plan plan) throws SQLException {
     Plan.Statement only = plan.soleInsert();
     RowidAllocator keys = database.transactions().keys();
-    if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
+    boolean isRead =
+        only != null && (only.analyzed().returnsRows() || keys.isKeyAsked(only.analyzed().sql()));
+    if (only == null || (!isRead && keys.isEmpty())) {
       return false;
     }
     KeyedInsert insert = keyedInsertOf(only);
-    return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
+    return insert != null && (isRead || keys.has(insert.table()));
+  }
+
+  /** Learns which INSERTs are followed by {@code last_insert_rowid()}, as those of jOOQ are. */
+  void noteAskedKeys(Plan plan, OpenTransaction transaction) {
+    for (Plan.Statement statement : plan.statements()) {
+      if (statement.analyzed().usesLastInsertRowid() && transaction.lastInsert != null) {
+        database.transactions().keys().noteKeyAsked(transaction.lastInsert);
+      }
+      if (statement.analyzed().insertTarget() != null) {
+        transaction.lastInsert = statement.analyzed().sql();
+      }
+    }
   }
 
   /**

@@ -117,6 +117,7 @@ final class StepRunner {
     if (plan.rowLock() == null) {
       refresh(request, interrupt, commands, provisional);
     }
+    planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
         !provisional.definesSchema() && planner.drawsKeys(plan)
             ? planner.keyed(plan, commands, 0)

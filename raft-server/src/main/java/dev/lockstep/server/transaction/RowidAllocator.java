@@ -1,10 +1,14 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.cache.CacheBuilder;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.sql.text.SqlTokens;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -28,6 +32,8 @@ public final class RowidAllocator {
    * transaction had keys allocated in that table.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final int ASKED_MAX = 1_024;
 
   private static final class Counter {
     /** The greatest primary key allocated to each open transaction in this table. */
@@ -63,6 +69,11 @@ public final class RowidAllocator {
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
 
+  /** The shapes of the INSERTs whose keys clients have read with {@code last_insert_rowid()}. */
+  private final Set<Integer> asked =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(ASKED_MAX).<Integer, Boolean>build().asMap());
+
   RowidAllocator(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
@@ -73,6 +84,16 @@ public final class RowidAllocator {
    */
   public boolean isEmpty() {
     return counters.isEmpty();
+  }
+
+  /** Notes that a transaction has asked for the key of this INSERT in a later statement. */
+  public void noteKeyAsked(String insert) {
+    asked.add(ContentionPolicy.shapeOf(insert));
+  }
+
+  /** Whether transactions are known to ask for the key of this INSERT in a later statement. */
+  public boolean isKeyAsked(String insert) {
+    return !asked.isEmpty() && asked.contains(ContentionPolicy.shapeOf(insert));
   }
 
   /** Whether inserts into the table should get their keys from this allocator. */

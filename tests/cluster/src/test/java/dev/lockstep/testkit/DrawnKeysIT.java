@@ -184,4 +184,36 @@ final class DrawnKeysIT {
       }
     }
   }
+
+  @Test
+  void insertWhoseKeyWasAskedForDrawsItFromThenOn() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+      cluster.awaitLeader(PATIENCE);
+      try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection second = DriverManager.getConnection(cluster.jdbcUrl());
+          Statement statement = first.createStatement()) {
+        statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT)");
+        first.setAutoCommit(false);
+        second.setAutoCommit(false);
+        assertThat(insertAndAsk(first)).isEqualTo(1);
+        first.commit();
+
+        assertThat(insertAndAsk(first)).isEqualTo(2);
+        assertThat(insertAndAsk(second)).isEqualTo(3);
+        second.commit();
+        first.commit();
+      }
+    }
+  }
+
+  private static long insertAndAsk(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("INSERT INTO sale (buyer) VALUES ('a')");
+      try (ResultSet row =
+          statement.executeQuery("SELECT id FROM sale WHERE rowid = last_insert_rowid()")) {
+        row.next();
+        return row.getLong(1);
+      }
+    }
+  }
 }
