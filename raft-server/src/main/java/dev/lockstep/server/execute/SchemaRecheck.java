@@ -1,8 +1,10 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -17,20 +19,27 @@ final class SchemaRecheck {
   private final Set<String> passed = new HashSet<>();
   private StatementCompiler compiler;
 
-  /** Whether the script has run DDL. A rollback can then change the schema at any time. */
-  private boolean hasDefined;
-
   private boolean hasRefused;
 
   void check(StatementCommand statement, Connection connection)
       throws StatementException, SQLException {
-    hasDefined |= statement.kind() == StatementCommand.Kind.DEFINITION;
     String sql = statement.call().sql();
-    if (compiler == null || hasDefined) {
-      compiler = new StatementCompiler(connection);
-    } else if (passed.contains(sql)) {
+    if (statement.kind() == Kind.QUERY || statement.kind() == Kind.CHANGE) {
+      check(sql, connection);
       return;
     }
+    // Other definitions store nothing that they read, or are SQL that Lockstep has generated.
+    if (StatementCompiler.createsTable(StatementShape.of(sql))) {
+      check(sql, connection);
+    }
+    schemaMayChange();
+  }
+
+  private void check(String sql, Connection connection) throws StatementException, SQLException {
+    if (passed.contains(sql)) {
+      return;
+    }
+    compiler = compiler == null ? new StatementCompiler(connection) : compiler;
     try {
       compiler.recheck(sql);
     } catch (StatementException e) {
@@ -38,6 +47,11 @@ final class SchemaRecheck {
       throw e;
     }
     passed.add(sql);
+  }
+
+  void schemaMayChange() {
+    compiler = null;
+    passed.clear();
   }
 
   /** Whether a statement has been refused since the last call. */

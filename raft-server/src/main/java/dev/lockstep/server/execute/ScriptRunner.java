@@ -574,6 +574,9 @@ public final class ScriptRunner {
       boolean undone = connection.rollbackToSavepoint();
       if (connection.isBeingDefined()) {
         statements.schemaMayHaveChanged();
+        if (run.script().recheck() != null) {
+          run.script().recheck().schemaMayChange();
+        }
       }
       return undone;
     }

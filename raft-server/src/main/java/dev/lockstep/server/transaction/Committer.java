@@ -111,6 +111,11 @@ final class Committer {
     limitedValues |= cost.valueLimit().isLower();
   }
 
+  /** Returns the digest of the triggers and views with which the statements last ran. */
+  int triggerDigest() {
+    return session.triggerDigest();
+  }
+
   LeaderSteps leaderSteps() {
     return leaderSteps;
   }

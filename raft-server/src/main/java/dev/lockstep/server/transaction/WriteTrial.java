@@ -161,7 +161,7 @@ public final class WriteTrial implements AutoCloseable {
         command
             .withOperationsMax(
                 context.replica.format() >= OperationBudget.FORMAT ? operationsMax : 0)
-            .withTriggerDigest(context.writer.schema().triggerDigest());
+            .withTriggerDigest(transaction.committer().triggerDigest());
     transaction
         .committer()
         .propose(

@@ -113,7 +113,7 @@ final class WriterSession {
     this.locks = locks;
     this.longWork = longWork;
     this.schema = access.schema();
-    this.analysedVersion = schema.version();
+    this.analysedVersion = context.analyzer.schemaVersion();
   }
 
   /** Notes the schema version of statements that were analysed before the transaction began. */

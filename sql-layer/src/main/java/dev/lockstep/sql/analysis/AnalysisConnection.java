@@ -110,8 +110,11 @@ final class AnalysisConnection implements AutoCloseable {
   List<Analysis> analyzeBatch(List<String> texts) throws StatementException, SQLException {
     begin.execute();
     try {
-      readSchema();
-      return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation());
+      int version = readSchema();
+      return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation())
+          .stream()
+          .map(analysis -> analysis.withSchemaVersion(version))
+          .toList();
     } finally {
       end();
     }

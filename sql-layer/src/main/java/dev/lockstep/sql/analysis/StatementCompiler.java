@@ -539,15 +539,19 @@ public final class StatementCompiler {
    * statement that no longer compiles passes, because it fails alike on all nodes.
    */
   public void recheck(String translated) throws StatementException, SQLException {
-    StatementShape shape = StatementShape.of(translated);
+    StatementShape shape = StatementShape.of(StandardSql.withoutTruncationGuard(translated));
     if (shape.kind() != StatementKind.QUERY
         && shape.kind() != StatementKind.DML
         && !createsTable(shape)) {
       return;
     }
+    WindowRules.check(shape, connection);
+    CompoundRules.check(shape, connection);
+    ValuesRules.check(shape, connection);
+    inlining.check(shape);
     Program program;
     try {
-      program = Program.explain(connection, translated);
+      program = Program.explain(connection, shape.sql());
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
@@ -596,7 +600,7 @@ public final class StatementCompiler {
     return shape.kind() == StatementKind.DDL ? createsTable(shape) : program.writes();
   }
 
-  private static boolean createsTable(StatementShape shape) {
+  public static boolean createsTable(StatementShape shape) {
     return shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE");
   }
 

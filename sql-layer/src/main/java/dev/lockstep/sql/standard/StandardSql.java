@@ -235,4 +235,9 @@ public final class StandardSql {
   private static boolean isNoToken(SqlError error) {
     return error.message().startsWith("unrecognized token") && !error.message().contains("\":\"");
   }
+
+  /** Returns the plain DELETE of a translated TRUNCATE, and any other statement unchanged. */
+  public static String withoutTruncationGuard(String sql) {
+    return Truncation.withoutGuard(sql);
+  }
 }

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** Translates {@code TRUNCATE [TABLE] name [CONTINUE IDENTITY]} to DELETE. */
 final class Truncation {
+  private static final String GUARD_START = " WHERE (SELECT CASE WHEN NOT foreign_keys THEN 1";
+  private static final String GUARD_END = " ELSE 1 END FROM pragma_foreign_keys)";
+
   private Truncation() {}
 
   /**
@@ -38,12 +41,12 @@ final class Truncation {
                     TableDefinition.error(SqlState.FOREIGN_KEY_VIOLATION.code(), message)));
       }
     }
-    return cases.isEmpty()
-        ? null
-        : delete.sql()
-            + " WHERE (SELECT CASE WHEN NOT foreign_keys THEN 1"
-            + cases
-            + " ELSE 1 END FROM pragma_foreign_keys)";
+    return cases.isEmpty() ? null : delete.sql() + GUARD_START + cases + GUARD_END;
+  }
+
+  static String withoutGuard(String sql) {
+    int guard = sql.endsWith(GUARD_END) ? sql.indexOf(GUARD_START) : -1;
+    return guard < 0 ? sql : sql.substring(0, guard);
   }
 
   /** Returns the equivalent DELETE, or null if the statement is not a supported TRUNCATE. */

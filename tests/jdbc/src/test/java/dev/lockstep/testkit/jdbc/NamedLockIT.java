@@ -2,6 +2,7 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.Together;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -102,6 +104,36 @@ final class NamedLockIT {
     Together.all(tasks);
     try (Connection connection = connect()) {
       assertThat(query(connection, "SELECT n FROM counter")).isEqualTo(clients * rounds);
+    }
+  }
+
+  @Test
+  void waiterIsAnalysedAgainAfterItsViewHasChanged() throws Exception {
+    assertThat(lockWhileViewBecomes("SELECT lower('JOB')")).isEqualTo(1);
+    assertThatThrownBy(() -> lockWhileViewBecomes("SELECT file FROM pragma_database_list LIMIT 1"))
+        .hasStackTraceContaining("differs between nodes");
+  }
+
+  private static long lockWhileViewBecomes(String definition) throws Exception {
+    try (Connection holder = connect();
+        Connection waiter = connect()) {
+      update(holder, "DROP VIEW IF EXISTS wanted; CREATE VIEW wanted(name) AS SELECT 'job'");
+      query(holder, "SELECT lockstep_lock('job', 600)");
+      FutureTask<Long> lock =
+          new FutureTask<>(() -> query(waiter, "SELECT lockstep_lock(name, 600) FROM wanted"));
+      new Thread(lock).start();
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  query(
+                          holder,
+                          "SELECT count(*) FROM lockstep.connections WHERE text LIKE '%FROM"
+                              + " wanted'")
+                      > 0);
+      update(holder, "DROP VIEW wanted; CREATE VIEW wanted(name) AS " + definition);
+      query(holder, "SELECT lockstep_unlock('job')");
+      return lock.get();
     }
   }
 
