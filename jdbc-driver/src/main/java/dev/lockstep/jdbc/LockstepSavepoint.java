@@ -9,14 +9,18 @@ final class LockstepSavepoint implements Savepoint {
   private final int id;
   private final String name;
 
+  /** The connection's latest conflict when this savepoint was set, or null. */
+  final SQLException earlierConflict;
+
   /**
    * Creates a savepoint.
    *
    * @param name the name given by the application, or null
    */
-  LockstepSavepoint(int id, String name) {
+  LockstepSavepoint(int id, String name, SQLException earlierConflict) {
     this.id = id;
     this.name = name;
+    this.earlierConflict = earlierConflict;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Implements a connection's JDBC savepoints with SQL statements. Not thread-safe. */
 final class Savepoints {
@@ -28,27 +29,17 @@ final class Savepoints {
 
   /** Sets a savepoint, which is unnamed if {@code name} is null. */
   Savepoint set(String name) throws SQLException {
-    LockstepSavepoint savepoint = new LockstepSavepoint(++lastSavepoint, name);
+    LockstepSavepoint savepoint =
+        new LockstepSavepoint(++lastSavepoint, name, connection.client().lastConflict());
     run("SAVEPOINT " + savepoint.quotedName());
     valid.add(savepoint);
     return savepoint;
   }
 
-  /**
-   * The caller means to go on, so after a conflict it must not begin a new transaction unawares.
-   */
   void rollbackTo(Savepoint savepoint) throws SQLException {
-    if (valid.contains(savepoint)) {
-      connection.client().requireRollbackIfLost();
-    }
-    try {
-      int position = uncover(savepoint);
-      run("ROLLBACK TO " + valid.get(position).quotedName());
-      valid.subList(position + 1, valid.size()).clear();
-    } catch (SQLTransactionRollbackException e) {
-      connection.client().requireRollbackIfLost();
-      throw e;
-    }
+    int position = uncover(savepoint);
+    runOn(valid.get(position), "ROLLBACK TO ");
+    valid.subList(position + 1, valid.size()).clear();
   }
 
   void release(Savepoint savepoint) throws SQLException {
@@ -74,8 +65,33 @@ final class Savepoints {
   }
 
   private void releaseAt(int position) throws SQLException {
-    run("RELEASE " + valid.get(position).quotedName());
+    runOn(valid.get(position), "RELEASE ");
     valid.subList(position, valid.size()).clear();
+  }
+
+  private void runOn(LockstepSavepoint savepoint, String verb) throws SQLException {
+    checkNotLost(savepoint);
+    try {
+      run(verb + savepoint.quotedName());
+    } catch (SQLTransactionRollbackException e) {
+      checkNotLost(savepoint);
+      throw e;
+    }
+  }
+
+  /**
+   * Fails if a conflict has ended the savepoint's transaction. The caller means to go on with that
+   * transaction, so whatever it has run since must not commit either.
+   */
+  private void checkNotLost(LockstepSavepoint savepoint) throws SQLException {
+    SQLException conflict = connection.client().lastConflict();
+    if (!Objects.equals(conflict, savepoint.earlierConflict)) {
+      connection.client().requireRollback(conflict);
+      throw new SQLTransactionRollbackException(
+          "the whole transaction was rolled back: " + conflict.getMessage(),
+          conflict.getSQLState(),
+          conflict);
+    }
   }
 
   private void run(String sql) throws SQLException {

@@ -214,6 +214,23 @@ final class TransactionFailoverIT {
   }
 
   @Test
+  void releaseOfALostSavepointDiscardsWhatFollowedTheConflict() throws SQLException {
+    cluster.lay("SELECT 1", rows(2));
+    try (Connection connection = inTransaction("")) {
+      read(connection, "SELECT 1");
+      Savepoint savepoint = connection.setSavepoint();
+      cluster.lay("SELECT 1", rows(3));
+      killLeader(0, 1);
+      assertState(() -> write(connection, "INSERT 1"), "40001");
+      write(connection, "INSERT 2");
+      connection.releaseSavepoint(connection.setSavepoint());
+      assertState(() -> connection.releaseSavepoint(savepoint), "40001");
+      assertState(connection::commit, "25P02");
+    }
+    assertThat(cluster.applied()).containsExactly("INSERT 0");
+  }
+
+  @Test
   void generatedKeysAreTheSameAfterTheLoss() throws SQLException {
     try (Connection connection = inTransaction("");
         PreparedStatement insert =

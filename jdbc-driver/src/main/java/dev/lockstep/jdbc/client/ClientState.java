@@ -29,8 +29,8 @@ final class ClientState {
   /** The transaction in progress, or null. */
   Transaction transaction;
 
-  /** The conflict that has ended the last transaction; null once another one has begun. */
-  SQLException conflict;
+  /** The latest conflict that has ended a transaction without requiring a rollback, or null. */
+  volatile SQLException conflict;
 
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;

@@ -19,7 +19,6 @@ import dev.lockstep.protocol.SessionId;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -227,19 +226,18 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * If a conflict has just ended the transaction, throws it again, and makes statements fail until
-   * the application rolls back.
+   * Returns the latest conflict that has ended a transaction without requiring a rollback, or null.
    */
-  public void requireRollbackIfLost() throws SQLException {
+  public SQLException lastConflict() {
+    return state.conflict;
+  }
+
+  /** Like {@link #endTransaction}, but statements fail even if no transaction was open. */
+  public void requireRollback(SQLException reason) throws SQLException {
     lock.lock();
     try {
-      if (state.transaction == null && state.conflict != null) {
-        state.transaction = Transaction.failed(state, options(), state.conflict);
-        throw new SQLTransactionRollbackException(
-            "the whole transaction was rolled back: " + state.conflict.getMessage(),
-            state.conflict.getSQLState(),
-            state.conflict);
-      }
+      transactions.fail(reason);
+      state.transaction = Transaction.failed(state, options(), reason);
     } finally {
       lock.unlock();
     }

@@ -40,7 +40,6 @@ final class TransactionRunner {
     boolean first = state.transaction == null;
     if (first) {
       state.transaction = new Transaction(state, options, request);
-      state.conflict = null;
     }
     Transaction transaction = state.transaction;
     transaction.checkNotEnded();
