@@ -28,6 +28,9 @@ final class SchemaTool extends HibernateSchemaManagementTool {
       try {
         Connection connection = access.obtainConnection();
         try {
+          if (metadata.getDatabase().getDialect().hasAlterTable()) {
+            UuidColumns.omitMixedForeignKeys(metadata, connection);
+          }
           columns = AddedColumns.find(metadata, connection.getMetaData());
         } finally {
           access.releaseConnection(connection);

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.hibernate.JDBCException;
 import org.hibernate.boot.Metadata;
@@ -14,6 +15,7 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.integrator.spi.Integrator;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
+import org.hibernate.mapping.ForeignKey;
 import org.hibernate.mapping.Table;
 import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 import org.hibernate.type.SqlTypes;
@@ -70,7 +72,7 @@ public final class UuidColumns implements Integrator {
         for (Column column : table.getColumns()) {
           if (column.getValue() instanceof BasicValue value
               && value.resolve().getJdbcType() instanceof Uuids
-              && BINARY.matcher(declaredType(query, table, column, metadata)).find()) {
+              && isBinary(query, table, column, metadata)) {
             return true;
           }
         }
@@ -82,14 +84,50 @@ public final class UuidColumns implements Integrator {
   }
 
   /**
-   * Returns a column's type in the database, or in the mapping if the column does not exist yet.
+   * Keeps Hibernate from creating foreign keys between UUIDs as text and as bytes, which never
+   * match.
    */
-  private static String declaredType(
+  static void omitMixedForeignKeys(Metadata metadata, Connection connection) throws SQLException {
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(true);
+    try (PreparedStatement query = connection.prepareStatement(DECLARED_TYPE)) {
+      for (Table table : metadata.collectTableMappings()) {
+        for (ForeignKey key : table.getForeignKeys().values()) {
+          if (key.isCreationEnabled()
+              && key.isPhysicalConstraint()
+              && isMixed(query, key, metadata)) {
+            key.disableCreation();
+          }
+        }
+      }
+    } finally {
+      connection.setAutoCommit(autoCommit);
+    }
+  }
+
+  private static boolean isMixed(PreparedStatement query, ForeignKey key, Metadata metadata)
+      throws SQLException {
+    Table parent = key.getReferencedTable();
+    List<Column> targets =
+        key.isReferenceToPrimaryKey()
+            ? parent.getPrimaryKey().getColumns()
+            : key.getReferencedColumns();
+    for (int i = 0; i < Math.min(targets.size(), key.getColumnSpan()); i++) {
+      if (isBinary(query, key.getTable(), key.getColumn(i), metadata)
+          != isBinary(query, parent, targets.get(i), metadata)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a column is binary in the database, or in the mapping if it does not exist yet. */
+  private static boolean isBinary(
       PreparedStatement query, Table table, Column column, Metadata metadata) throws SQLException {
     query.setString(1, table.getName());
     query.setString(2, column.getName());
     try (ResultSet row = query.executeQuery()) {
-      return row.next() ? row.getString(1) : column.getSqlType(metadata);
+      return BINARY.matcher(row.next() ? row.getString(1) : column.getSqlType(metadata)).find();
     }
   }
 

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.hibernate.annotations.OnDelete;
 import org.hibernate.annotations.OnDeleteAction;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
@@ -55,6 +56,12 @@ final class HibernateKeysIT extends HibernateOnNodes {
     Club home;
 
     @ManyToOne Club rival;
+    @ManyToOne Badge badge;
+  }
+
+  @Entity(name = "Badge")
+  static class Badge {
+    @Id UUID id = UUID.randomUUID();
   }
 
   @Override
@@ -120,6 +127,22 @@ final class HibernateKeysIT extends HibernateOnNodes {
   }
 
   @Test
+  void newTableMayReferToUuidsThatAreStoredAsBytes() {
+    update("DROP TABLE Fan; DROP TABLE Badge; CREATE TABLE Badge (id BLOB PRIMARY KEY)");
+    reopen("update");
+    Fan fan = new Fan();
+    fan.badge = new Badge();
+
+    inTransaction(
+        session -> {
+          session.persist(fan.badge);
+          session.persist(fan);
+        });
+
+    assertThat(number("select count(*) from Fan")).isEqualTo(1);
+  }
+
+  @Test
   void bulkUpdateChangesBothTablesOfAnEntity() {
     newClub();
     inTransaction(
@@ -136,6 +159,7 @@ final class HibernateKeysIT extends HibernateOnNodes {
             .addAnnotatedClass(Club.class)
             .addAnnotatedClass(Choir.class)
             .addAnnotatedClass(Fan.class)
+            .addAnnotatedClass(Badge.class)
             .buildSessionFactory(
                 new StandardServiceRegistryBuilder()
                     .applySetting("hibernate.connection.datasource", pool)
