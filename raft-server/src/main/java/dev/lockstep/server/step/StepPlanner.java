@@ -100,7 +100,9 @@ final class StepPlanner {
   /** Learns which INSERTs are followed by {@code last_insert_rowid()}, as those of jOOQ are. */
   void noteAskedKeys(Plan plan, OpenTransaction transaction) {
     for (Plan.Statement statement : plan.statements()) {
-      if (statement.analyzed().usesLastInsertRowid() && transaction.lastInsert != null) {
+      if (statement.analyzed().usesLastInsertRowid()
+          && statement.analyzed().returnsRows()
+          && transaction.lastInsert != null) {
         database.transactions().keys().noteKeyAsked(transaction.lastInsert);
       }
       if (statement.analyzed().insertTarget() != null) {

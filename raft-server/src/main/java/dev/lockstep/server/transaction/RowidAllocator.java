@@ -4,6 +4,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.sql.text.SqlTokens;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -69,10 +70,17 @@ public final class RowidAllocator {
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
 
-  /** The shapes of the INSERTs whose keys clients have read with {@code last_insert_rowid()}. */
+  /**
+   * The shapes of the INSERTs whose keys clients have recently read with {@code
+   * last_insert_rowid()}.
+   */
   private final Set<Integer> asked =
       Collections.newSetFromMap(
-          CacheBuilder.newBuilder().maximumSize(ASKED_MAX).<Integer, Boolean>build().asMap());
+          CacheBuilder.newBuilder()
+              .maximumSize(ASKED_MAX)
+              .expireAfterWrite(Duration.ofNanos(LINGER_NANOS))
+              .<Integer, Boolean>build()
+              .asMap());
 
   RowidAllocator(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;

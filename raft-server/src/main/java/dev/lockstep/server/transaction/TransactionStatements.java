@@ -145,7 +145,10 @@ public final class TransactionStatements {
    * instead of SQLite, so that concurrent transactions get different keys.
    */
   public StepResult step(KeyedStep insert) throws TransactionLostException, LockWaitException {
-    return step(
+    state.check();
+    // The profile must not depend on whether the INSERT draws its key.
+    locks.admit(insert.withoutKeys().get(0).call().sql());
+    return stepIfItFits(
         insert.atItsLargest(),
         false,
         step -> {

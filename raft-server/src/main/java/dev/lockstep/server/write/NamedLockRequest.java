@@ -5,15 +5,10 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
-import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.SchemaStamp;
-import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlTokens;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,10 +25,6 @@ final class NamedLockRequest implements PendingWrite.Proposer {
       Failures.statement(
           SqlState.STATEMENT_TOO_COMPLEX,
           "a statement that uses a named lock must not take long: ask for the lock alone");
-
-  /** Makes the driver send the statement again, so that it is analysed anew. */
-  private static final Failure SCHEMA_CHANGED =
-      Failures.busy("the schema has changed while the statement waited for a named lock");
 
   private final ServedDatabase database;
   private final Proposals proposals;
@@ -83,23 +74,6 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     this.request = request;
     this.refusals = refusals;
     this.command = command;
-  }
-
-  /**
-   * Returns the digest that guards all attempts, or 0 if no statement can read a view. Such a
-   * request keeps its place in the queue during a migration.
-   */
-  static int triggerDigestOf(Plan plan, SchemaStamp schema) throws RefusedException {
-    if (plan.statements().stream().noneMatch(each -> mayReadView(each.call().sql()))) {
-      return 0;
-    }
-    RefusedException.throwIfAny(plan.schemaVersion() == schema.version() ? null : SCHEMA_CHANGED);
-    return schema.triggerDigest();
-  }
-
-  private static boolean mayReadView(String sql) {
-    return SqlTokens.of(sql).stream()
-        .anyMatch(token -> token.isWord(sql, "FROM") || token.isWord(sql, "IN"));
   }
 
   /**
@@ -153,17 +127,13 @@ final class NamedLockRequest implements PendingWrite.Proposer {
 
   /**
    * Called when an attempt's log entry was applied but had no effect. If the reason is that another
-   * session holds the lock, queues the request for a retry. Otherwise a view or trigger has changed
-   * or, before format 3, the statement was too expensive.
+   * session holds the lock, queues the request for a retry. Otherwise the statement was too
+   * expensive to run, and the request fails.
    */
   @Override
   public void returned(Request tried, CommandResult why) {
     if (!(why instanceof LockBusy busy)) {
-      notDone(
-          tried,
-          database.replica().format() >= OperationBudget.UNCOUNTED_FORMAT
-              ? SCHEMA_CHANGED
-              : TAKES_LONG);
+      notDone(tried, TAKES_LONG);
       return;
     }
     Failure ended = request.outcome().takeBack(this::end);

@@ -178,7 +178,6 @@ public final class Writes implements AutoCloseable {
     boolean isShort = screening.isShort(request, plan, command, schema, mayBlock);
     if (plan.usesNamedLocks()) {
       RefusedException.throwIfAny(isShort ? null : NamedLockRequest.TAKES_LONG);
-      int digest = NamedLockRequest.triggerDigestOf(plan, schema);
       request.park(why -> outcomes.notDone(request, why));
       new NamedLockRequest(
               database,
@@ -186,10 +185,7 @@ public final class Writes implements AutoCloseable {
               lockWaits,
               request,
               outcomes,
-              waits ->
-                  command(execute, plan, statements, foreignKeys, waits)
-                      .withTriggerDigest(digest)
-                      .encode())
+              waits -> command(execute, plan, statements, foreignKeys, waits).encode())
           .tryAgain();
       return;
     }
