@@ -163,7 +163,8 @@ final class BatchApplier {
     return new SchemaStamp(
         (int) schemaVersion,
         format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
-        settings.standardMode());
+        settings.standardMode(),
+        applier.views());
   }
 
   /** Users and rights as of the last commit. */

@@ -39,6 +39,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.feed.FeedStorage;
 import java.sql.SQLException;
+import java.util.Set;
 
 /**
  * Applies one command inside the open SQLite transaction. Enforces the session rules, and checks
@@ -72,6 +73,8 @@ final class CommandApplier {
 
   /** The digest of the committed schema's triggers and views. */
   private int triggerDigest;
+
+  private Set<String> views = Set.of();
 
   /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
   private long savepointsUntil;
@@ -219,6 +222,11 @@ final class CommandApplier {
    */
   void readSchema() throws SQLException {
     triggerDigest = connection.schema().triggerDigest();
+    views = connection.schema().views();
+  }
+
+  Set<String> views() {
+    return views;
   }
 
   int triggerDigest() {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Command;
+import java.util.Set;
 
 /**
  * Identifies one version of the committed schema, so that schema changes can be detected.
@@ -9,5 +10,6 @@ import dev.lockstep.server.command.Command;
  * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
  *     cluster still uses a log format without that hash
  * @param isStandard whether the database is in the standard SQL mode
+ * @param views the names of all views and virtual tables in lower case
  */
-public record SchemaStamp(int version, int triggerDigest, boolean isStandard) {}
+public record SchemaStamp(int version, int triggerDigest, boolean isStandard, Set<String> views) {}

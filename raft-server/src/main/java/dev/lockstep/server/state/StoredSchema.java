@@ -58,6 +58,20 @@ public final class StoredSchema {
     return (int) digest.low() | 1;
   }
 
+  /** Returns the lower-case names of all views, and of virtual tables, which may read views. */
+  public Set<String> views() throws SQLException {
+    Set<String> names = new HashSet<>();
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT lower(name) FROM sqlite_schema WHERE type <> 'trigger' AND rootpage = 0")) {
+      while (rows.next()) {
+        names.add(rows.getString(1));
+      }
+    }
+    return Set.copyOf(names);
+  }
+
   /**
    * Returns whether the schema has a full-text search table. Such tables flush their writes at
    * commit time.

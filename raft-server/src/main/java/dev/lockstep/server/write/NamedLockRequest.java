@@ -5,6 +5,8 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -35,10 +37,12 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   private final PendingWrite.Proposer refusals;
 
   /**
-   * Builds the log entry for one attempt. The argument says whether the request should keep waiting
+   * Builds the command for one attempt. The argument says whether the request should keep waiting
    * if another session holds the lock.
    */
-  private final Function<Boolean, byte[]> command;
+  private final Function<Boolean, ExecuteCommand> command;
+
+  private final ViewGuard views;
 
   private final long begun = System.nanoTime();
 
@@ -67,7 +71,9 @@ final class NamedLockRequest implements PendingWrite.Proposer {
       NamedLockWaiters waits,
       Request request,
       PendingWrite.Proposer refusals,
-      Function<Boolean, byte[]> command) {
+      ViewGuard views,
+      Function<Boolean, ExecuteCommand> command) {
+    this.views = views;
     this.database = database;
     this.proposals = proposals;
     this.waits = waits;
@@ -105,7 +111,11 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     }
     byte[] entry;
     try {
-      entry = command.apply(waiting);
+      entry =
+          command
+              .apply(waiting)
+              .withTriggerDigest(views.digestUnder(database.replica().access().schema()))
+              .encode();
     } catch (ProtocolException e) {
       notDone(request, Failures.entryTooLarge(e.getMessage()));
       return false;
@@ -127,18 +137,27 @@ final class NamedLockRequest implements PendingWrite.Proposer {
 
   /**
    * Called when an attempt's log entry was applied but had no effect. If the reason is that another
-   * session holds the lock, queues the request for a retry. Otherwise the statement was too
-   * expensive to run, and the request fails.
+   * session holds the lock, queues the request for a retry. Otherwise a view or trigger has changed
+   * or, before format 3, the statement was too expensive.
    */
   @Override
   public void returned(Request tried, CommandResult why) {
-    if (!(why instanceof LockBusy busy)) {
-      notDone(tried, TAKES_LONG);
+    SchemaStamp schema = database.replica().access().schema();
+    if (!(why instanceof LockBusy)
+        && (views.digestUnder(schema) == 0 || views.mayReadView(schema))) {
+      notDone(tried, views.digestUnder(schema) == 0 ? TAKES_LONG : ViewGuard.SCHEMA_CHANGED);
       return;
     }
     Failure ended = request.outcome().takeBack(this::end);
     if (ended != null) {
       end(ended);
+      return;
+    }
+    if (!(why instanceof LockBusy busy)) {
+      synchronized (this) {
+        trying = false;
+      }
+      tryAgain();
       return;
     }
     boolean first;

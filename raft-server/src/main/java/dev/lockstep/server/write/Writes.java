@@ -178,6 +178,7 @@ public final class Writes implements AutoCloseable {
     boolean isShort = screening.isShort(request, plan, command, schema, mayBlock);
     if (plan.usesNamedLocks()) {
       RefusedException.throwIfAny(isShort ? null : NamedLockRequest.TAKES_LONG);
+      ViewGuard views = new ViewGuard(plan, schema);
       request.park(why -> outcomes.notDone(request, why));
       new NamedLockRequest(
               database,
@@ -185,7 +186,8 @@ public final class Writes implements AutoCloseable {
               lockWaits,
               request,
               outcomes,
-              waits -> command(execute, plan, statements, foreignKeys, waits).encode())
+              views,
+              waits -> command(execute, plan, statements, foreignKeys, waits))
           .tryAgain();
       return;
     }

@@ -114,6 +114,23 @@ final class NamedLockIT {
         .hasStackTraceContaining("differs between nodes");
   }
 
+  @Test
+  void waiterThatReadsATableTimesOutWhileViewsKeepChanging() throws Exception {
+    try (Connection holder = connect();
+        Connection waiter = connect()) {
+      update(holder, "CREATE TABLE tasks AS SELECT 'task' AS name");
+      query(holder, "SELECT lockstep_lock('task', 600)");
+      FutureTask<Long> lock =
+          new FutureTask<>(() -> query(waiter, "SELECT lockstep_lock(name, 1) FROM tasks"));
+      new Thread(lock).start();
+      for (int i = 0; !lock.isDone(); i++) {
+        update(holder, "DROP VIEW IF EXISTS other; CREATE VIEW other AS SELECT " + i);
+      }
+
+      assertThat(lock.get()).isZero();
+    }
+  }
+
   private static long lockWhileViewBecomes(String definition) throws Exception {
     try (Connection holder = connect();
         Connection waiter = connect()) {
