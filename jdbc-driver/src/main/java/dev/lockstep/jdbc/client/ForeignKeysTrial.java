@@ -63,6 +63,7 @@ final class ForeignKeysTrial {
     client.transactions().rollback(transaction);
     transaction.leave();
     Transaction copy = transaction.copyWithoutForeignKeys();
+    SQLException earlierConflict = state.conflict;
     state.transaction = copy;
     try {
       client.transactions().step(copy, CHANGES, false);
@@ -70,6 +71,7 @@ final class ForeignKeysTrial {
       throw refusal("the transaction's earlier statements have other results without foreign keys");
     } finally {
       state.transaction = transaction;
+      state.conflict = earlierConflict;
       client.transactions().rollback(copy);
     }
   }

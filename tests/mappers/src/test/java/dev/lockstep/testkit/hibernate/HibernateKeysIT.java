@@ -62,6 +62,7 @@ final class HibernateKeysIT extends HibernateOnNodes {
   @Entity(name = "Badge")
   static class Badge {
     @Id UUID id = UUID.randomUUID();
+    int stars;
   }
 
   @Override
@@ -132,6 +133,7 @@ final class HibernateKeysIT extends HibernateOnNodes {
     reopen("update");
     Fan fan = new Fan();
     fan.badge = new Badge();
+    fan.badge.stars = 3;
 
     inTransaction(
         session -> {
@@ -139,7 +141,8 @@ final class HibernateKeysIT extends HibernateOnNodes {
           session.persist(fan);
         });
 
-    assertThat(number("select count(*) from Fan")).isEqualTo(1);
+    assertThat(number("select sum(b.stars) from Fan f join f.badge b")).isEqualTo(3);
+    inTransaction(session -> assertThat(session.find(Fan.class, 0L).badge.stars).isEqualTo(3));
   }
 
   @Test
