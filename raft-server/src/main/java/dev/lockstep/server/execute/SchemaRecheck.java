@@ -28,7 +28,7 @@ final class SchemaRecheck {
       check(sql, connection);
       return;
     }
-    // Other definitions store nothing that they read, or are SQL that Lockstep has generated.
+    // Of the DDL that clients write, only CREATE TABLE … AS stores what it reads.
     if (StatementCompiler.createsTable(StatementShape.of(sql))) {
       check(sql, connection);
     }

@@ -40,7 +40,7 @@ final class OpenTransaction {
    */
   private long queuedNanos;
 
-  /** The latest INSERT without RETURNING, or null. Needs no lock either. */
+  /** The latest INSERT without RETURNING, or null. Used by one request at a time. */
   String lastInsert;
 
   OpenTransaction(

@@ -34,6 +34,7 @@ public final class RowidAllocator {
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** Bounds the memory of {@link #asked}. */
   private static final int ASKED_MAX = 1_024;
 
   private static final class Counter {

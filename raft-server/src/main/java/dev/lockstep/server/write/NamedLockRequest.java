@@ -142,10 +142,9 @@ final class NamedLockRequest implements PendingWrite.Proposer {
    */
   @Override
   public void returned(Request tried, CommandResult why) {
-    SchemaStamp schema = database.replica().access().schema();
-    if (!(why instanceof LockBusy)
-        && (views.digestUnder(schema) == 0 || views.mayReadView(schema))) {
-      notDone(tried, views.digestUnder(schema) == 0 ? TAKES_LONG : ViewGuard.SCHEMA_CHANGED);
+    Failure refusal = why instanceof LockBusy ? null : refusalOfUnappliedAttempt();
+    if (refusal != null) {
+      notDone(tried, refusal);
       return;
     }
     Failure ended = request.outcome().takeBack(this::end);
@@ -175,6 +174,17 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     if (next) {
       tryAgain();
     }
+  }
+
+  /**
+   * Returns why the request must fail, or null if only an unrelated view or trigger has changed.
+   */
+  private Failure refusalOfUnappliedAttempt() {
+    SchemaStamp schema = database.replica().access().schema();
+    if (views.digestUnder(schema) == 0) {
+      return TAKES_LONG;
+    }
+    return views.mayReadView(schema) ? ViewGuard.SCHEMA_CHANGED : null;
   }
 
   private void endAfter(long waitMillis) {
