@@ -30,10 +30,12 @@ final class GroupingSets {
   private final Rewriter rewriter;
   private final SqlSelect select;
   private final Set<String> columns;
+  private final UnqualifiedNames unqualified;
 
   GroupingSets(Rewriter rewriter, SqlSelect select) throws SQLException {
     this.rewriter = rewriter;
     this.select = select;
+    this.unqualified = new UnqualifiedNames(rewriter);
     this.columns = rewriter.sourceColumns(select);
   }
 
@@ -55,7 +57,11 @@ final class GroupingSets {
    * @return a query that selects {@code items} and an extra {@code count(*)}, which makes SQLite
    *     treat each SELECT as an aggregate query
    */
-  SqlNode expand(List<SqlNode> items) throws UntranslatableException {
+  SqlNode expand(List<SqlNode> items) throws UntranslatableException, SQLException {
+    for (String column : columns) {
+      unqualified.search(Nodes.list(items), column);
+      unqualified.search(select.getHaving(), column);
+    }
     List<List<SqlNode>> sets = List.of(List.of());
     if (select.getGroup() != null) {
       for (SqlNode item : select.getGroup()) {
@@ -252,7 +258,8 @@ final class GroupingSets {
         return Nodes.nothing();
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(call, this::inSubquery, GroupingSets::isAggregate)
+          ? OuterReferences.replace(
+              call, this::inSubquery, GroupingSets::isAggregate, unqualified::isOuter)
           : super.visit(call);
     }
 

@@ -285,7 +285,7 @@ final class Laterals {
                 call.getParserPosition(), replaced, call.operand(1));
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(call, this::visit, inner -> false)
+          ? OuterReferences.replace(call, this::visit, inner -> false, name -> false)
           : super.visit(call);
     }
   }

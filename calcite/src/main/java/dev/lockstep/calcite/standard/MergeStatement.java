@@ -2,6 +2,7 @@ package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.standard.SchemaNames;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
@@ -44,6 +45,9 @@ final class MergeStatement {
     SqlIdentifier target = (SqlIdentifier) merge.getTargetTable();
     this.table = target.names.get(target.names.size() - 1);
     this.alias = merge.getAlias() == null ? table : merge.getAlias().getSimple();
+    if (!target.isSimple()) {
+      SchemaNames.check(target.names.get(target.names.size() - 2), table);
+    }
     readTable();
   }
 

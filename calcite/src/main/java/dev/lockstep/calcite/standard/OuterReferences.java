@@ -18,29 +18,39 @@ import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * Replaces a subquery's references to the columns of enclosing queries. An unqualified name may be
- * the subquery's own column, so it counts only where {@link Quantified} has moved it from outside.
+ * the subquery's own column, so it counts only if the caller knows better, or where {@link
+ * Quantified} has moved it from outside.
  */
 final class OuterReferences extends SqlShuttle {
   private final Function<SqlIdentifier, SqlNode> replacement;
   private final Predicate<SqlCall> kept;
+  private final Predicate<SqlIdentifier> knownOuter;
   private final Deque<SqlSelect> scopes = new ArrayDeque<>();
 
-  private OuterReferences(Function<SqlIdentifier, SqlNode> replacement, Predicate<SqlCall> kept) {
+  private OuterReferences(
+      Function<SqlIdentifier, SqlNode> replacement,
+      Predicate<SqlCall> kept,
+      Predicate<SqlIdentifier> knownOuter) {
+    this.knownOuter = knownOuter;
     this.replacement = replacement;
     this.kept = kept;
   }
 
   /**
-   * Returns the subquery with its references replaced, except those inside the {@code kept} calls.
+   * Returns the subquery with its references replaced, except inside those {@code kept} calls that
+   * use no column of the subquery.
    */
   static SqlNode replace(
-      SqlNode subquery, Function<SqlIdentifier, SqlNode> replacement, Predicate<SqlCall> kept) {
-    return subquery.accept(new OuterReferences(replacement, kept));
+      SqlNode subquery,
+      Function<SqlIdentifier, SqlNode> replacement,
+      Predicate<SqlCall> kept,
+      Predicate<SqlIdentifier> knownOuter) {
+    return subquery.accept(new OuterReferences(replacement, kept, knownOuter));
   }
 
   @Override
   public SqlNode visit(SqlCall call) {
-    if (kept.test(call)) {
+    if (kept.test(call) && !usesOwnColumn(call)) {
       return call;
     }
     SqlSelect innermost = scopes.peek();
@@ -58,6 +68,15 @@ final class OuterReferences extends SqlShuttle {
       replaced = super.visit(call);
     }
     return replaced;
+  }
+
+  private boolean usesOwnColumn(SqlNode node) {
+    if (node instanceof SqlIdentifier name) {
+      return !name.isStar() && !isOuter(name);
+    }
+    return node != null
+        && !node.isA(SqlKind.QUERY)
+        && Nodes.children(node).stream().anyMatch(this::usesOwnColumn);
   }
 
   /** Returns the query whose names an ORDER BY sees, or any other call unchanged. */
@@ -80,7 +99,8 @@ final class OuterReferences extends SqlShuttle {
 
   private boolean isOuter(SqlIdentifier name) {
     if (name.isSimple()) {
-      return !scopes.isEmpty() && scopes.stream().allMatch(Quantified::isComparison);
+      return knownOuter.test(name)
+          || (!scopes.isEmpty() && scopes.stream().allMatch(Quantified::isComparison));
     }
     return scopes.stream().noneMatch(select -> hasTableOf(select, name));
   }
@@ -92,7 +112,7 @@ final class OuterReferences extends SqlShuttle {
         .anyMatch(source -> SqlNames.same(table, Rewriter.alias(source)));
   }
 
-  private static Stream<SqlNode> sources(SqlNode from) {
+  static Stream<SqlNode> sources(SqlNode from) {
     return from instanceof SqlJoin join
         ? Stream.concat(sources(join.getLeft()), sources(join.getRight()))
         : Stream.ofNullable(from);

@@ -106,6 +106,12 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.keyword("COLLATE");
         writer.identifier(ParserText.collation(call.operand(1)), true);
       }
+      // Without a frame, Calcite omits the parentheses of their subquery right after HAVING.
+      case EXISTS, NOT, IS_NULL, IS_NOT_NULL -> {
+        SqlWriter.Frame frame = writer.startList(SqlWriter.FrameTypeEnum.SIMPLE);
+        super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
+        writer.endList(frame);
+      }
       case CAST -> writeCast(writer, call);
       case RLIKE -> writeMatch(writer, call, "GLOB");
       case SIMILAR -> writeMatch(writer, call, "REGEXP");

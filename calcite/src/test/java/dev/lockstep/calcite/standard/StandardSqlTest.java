@@ -285,4 +285,25 @@ final class StandardSqlTest {
                     "UPDATE t SET b = b > ANY (SELECT b FROM r), a = (SELECT sum(t.id))"))
         .hasMessageContaining("misuse of aggregate");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "MERGE INTO %s.t USING r ON t.a = r.a WHEN MATCHED THEN UPDATE SET b = r.b",
+        "ALTER TABLE ONLY %s.t ALTER COLUMN b SET DEFAULT 1",
+        "COMMENT ON COLUMN %s.t.a IS 'x'"
+      })
+  void tableOfAnotherSchemaIsNotMistakenForOurs(String sql) throws Exception {
+    assertThatThrownBy(() -> analyzer.analyze(sql.formatted("archive")))
+        .hasMessage("no such table: archive.t [42P01]");
+    assertThat(analyzer.analyze(sql.formatted("public")).statements()).isNotEmpty();
+  }
+
+  @Test
+  void parametersOfAnUpdateWithFromKeepTheirNumbers() throws Exception {
+    String sql = "UPDATE t SET a = ? FROM (VALUES (?)) AS n(id) WHERE t.id = n.id + ?";
+
+    assertThat(analyzer.analyze(sql).statements().get(0).sql())
+        .containsSubsequence("?1", "?2", "?3");
+  }
 }

@@ -31,7 +31,9 @@ final class CommentOn {
         && !words.isOneOf(2, "TABLE", "VIEW", "INDEX", "SEQUENCE", "CONSTRAINT", "TRIGGER")) {
       return null;
     }
-    String name = words.unquoted(ofColumn ? is - 3 : is - 1);
+    int target = ofColumn ? is - 3 : is - 1;
+    SchemaNames.check(words, target);
+    String name = words.unquoted(target);
     if (!schema.isUsed(name)) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_TABLE.code(), "no such table, view or index: " + name);

@@ -29,6 +29,7 @@ final class Definitions {
       return words.are(1, "SEQUENCE") ? Sequences.drop(words, schema) : drop(words, schema);
     }
     if (words.are(0, "ALTER")) {
+      SchemaNames.check(words, words.afterName(2) - 1);
       if (words.are(1, "SEQUENCE")) {
         return Sequences.alter(words, schema);
       }

@@ -107,10 +107,8 @@ public final class StandardSql {
     if (definition != null) {
       return definition;
     }
-    String query =
-        hasQueries()
-            ? query(Suffix.begin(words) < words.size() ? Suffix.numbered(words) : words, schema)
-            : null;
+    boolean hasParts = Suffix.begin(words) < words.size() || UpdateFrom.begin(words) >= 0;
+    String query = hasQueries() ? query(hasParts ? Suffix.numbered(words) : words, schema) : null;
     return query == null ? null : List.of(query);
   }
 
@@ -119,7 +117,10 @@ public final class StandardSql {
     int begin = Prefix.end(words.sql(), words.tokens());
     int suffix = Suffix.begin(words);
     String body = words.sql().substring(begin, words.tokens().get(suffix - 1).end());
-    String translated = QUERIES.translate(body, schema);
+    String translated =
+        UpdateFrom.begin(words) >= 0
+            ? UpdateFrom.translate(Words.of(body), schema)
+            : QUERIES.translate(body, schema);
     String head = words.sql().substring(0, begin) + (translated == null ? body : translated);
     if (suffix == words.size()) {
       return translated == null ? null : head;

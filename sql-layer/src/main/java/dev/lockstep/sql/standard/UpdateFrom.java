@@ -1,0 +1,40 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.text.TwoPhaseUpdate;
+import java.sql.SQLException;
+
+/**
+ * Translates {@code UPDATE … FROM}, which Calcite cannot parse, in two parts: the assignments as an
+ * UPDATE, and the rest as a query.
+ */
+final class UpdateFrom {
+  private UpdateFrom() {}
+
+  /** Returns the token index of an UPDATE's FROM clause, or -1 for any other statement. */
+  static int begin(Words words) {
+    int end = words.are(0, "UPDATE") ? Suffix.begin(words) : 0;
+    int at = 1;
+    while (at < end) {
+      if (words.are(at, "FROM") && !words.are(at - 1, "DISTINCT")) {
+        return at;
+      }
+      at = words.isSymbol(at, '(') ? words.close(at) + 1 : at + 1;
+    }
+    return -1;
+  }
+
+  /** Translates such an UPDATE, which must have numbered parameters and no RETURNING clause. */
+  static String translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    Words.Range source = new Words.Range(begin(words), words.size());
+    if (words.contains(source, "LATERAL")) {
+      // Its translation renames the columns that the assignments use.
+      throw new UntranslatableException("UPDATE with LATERAL");
+    }
+    String assignments = StandardSql.fragment("UPDATE", words.text(1, source.begin()), schema);
+    return "UPDATE "
+        + TwoPhaseUpdate.without(assignments)
+        + " "
+        + StandardSql.fragment("SELECT *", words.text(source), schema);
+  }
+}
