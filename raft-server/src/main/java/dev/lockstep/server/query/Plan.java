@@ -15,11 +15,13 @@ import dev.lockstep.server.transaction.StepCost;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.FeedStatement;
+import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.PairwiseCalls;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.standard.PortableCasts;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -65,7 +67,19 @@ public record Plan(
    * @param call the SQL of this statement only, with its parameter rows
    * @param tableDigest see {@link Analysis#tableDigests}; 0 for none
    */
-  public record Statement(StatementCall call, AnalyzedStatement analyzed, int tableDigest) {}
+  public record Statement(StatementCall call, AnalyzedStatement analyzed, int tableDigest) {
+    private Statement withPortableCasts() {
+      // DDL would store the replacement, and a row lock has SQL of its own.
+      if (analyzed.kind() == StatementKind.DDL || analyzed.lock() != null) {
+        return this;
+      }
+      String sql = PortableCasts.of(call.sql());
+      return sql.equals(call.sql())
+          ? this
+          : new Statement(
+              new StatementCall(sql, call.parameterRows()), analyzed.withSql(sql), tableDigest);
+    }
+  }
 
   /** Whether the planned statements run in autocommit mode or within a transaction. */
   public enum Purpose {
@@ -184,6 +198,15 @@ public record Plan(
             i);
       }
     }
+  }
+
+  /** Returns this plan without the casts that replicas lack in the given format, where possible. */
+  public Plan forFormat(int agreedFormat) {
+    if (agreedFormat >= ValueFunctions.FORMAT) {
+      return this;
+    }
+    List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();
+    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest);
   }
 
   /**

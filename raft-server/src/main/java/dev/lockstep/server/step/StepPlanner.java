@@ -40,7 +40,12 @@ final class StepPlanner {
         texts -> provisional.schema().analyze(database.analyzer(), texts);
     List<Analysis> analyses =
         new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
-    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
+    return planOf(execute, analyses);
+  }
+
+  private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
+    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION)
+        .forFormat(database.replica().format());
   }
 
   /**
@@ -70,7 +75,7 @@ final class StepPlanner {
       Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
       return analysis.statements().size() != 1 || analysis.statements().get(0).access() != null
           ? null
-          : new EarlyPlan(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
+          : new EarlyPlan(analysis, planOf(execute, List.of(analysis)));
     } catch (StatementException | RefusedException | SQLException e) {
       return null;
     } finally {

@@ -131,7 +131,8 @@ public final class Writes implements AutoCloseable {
       throws RefusedException {
     SequenceUpdate.Query query = queryOfNumber(plan);
     if (query == null) {
-      write(request, execute, plan, traits, foreignKeys, mayBlock);
+      Plan agreed = plan.forFormat(database.replica().format());
+      write(request, execute, agreed, traits, foreignKeys, mayBlock);
       return;
     }
     request.park(why -> outcomes.notDone(request, why));

@@ -9,6 +9,10 @@ import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.OtherVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +78,31 @@ final class RollingUpgradeIT {
       }
       assertOldVersionIsRefused(cluster);
       assertAlike(cluster);
+    }
+  }
+
+  @Test
+  void numericCastsWorkBeforeTheirFunctionIsAgreed() throws Exception {
+    try (LocalCluster cluster =
+            LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, 2));
+        Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE TABLE t (x, y); INSERT INTO t (x) VALUES ('1'), (2.5), (NULL), ('1x')");
+      statement.execute("UPDATE t SET y = x::int + x::boolean WHERE rowid IN (1, 3)");
+      connection.setAutoCommit(false);
+      statement.execute("UPDATE t SET y = x::numeric(5, 2)::float WHERE rowid = 2");
+
+      for (int row : List.of(2, 4)) {
+        assertThatThrownBy(() -> statement.execute("UPDATE t SET y = x::int WHERE rowid = " + row))
+            .hasMessageContaining("until all nodes are upgraded");
+      }
+      try (ResultSet row = statement.executeQuery("SELECT count(y)::int, group_concat(y) FROM t")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getInt("count(y)::int")).isEqualTo(2);
+        assertThat(row.getString(2)).isEqualTo("2,2.5");
+      }
+      connection.commit();
     }
   }
 
