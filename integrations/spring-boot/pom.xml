@@ -85,6 +85,11 @@
       <artifactId>spring-data-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-jdbc</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- An annotation of spring-boot-health names it: compiler and Javadoc want to see it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

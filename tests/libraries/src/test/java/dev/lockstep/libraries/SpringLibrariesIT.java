@@ -3,6 +3,7 @@ package dev.lockstep.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.spring.boot.LockstepChannelQueries;
 import dev.lockstep.testkit.junit.LockstepExtension;
 import dev.lockstep.testkit.support.TestedMode;
 import java.time.Instant;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quartz.Job;
 import org.quartz.JobBuilder;
 import org.quartz.JobExecutionContext;
@@ -38,6 +41,7 @@ import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
 import org.springframework.integration.jdbc.metadata.JdbcMetadataStore;
 import org.springframework.integration.jdbc.store.JdbcChannelMessageStore;
 import org.springframework.integration.jdbc.store.channel.H2ChannelMessageStoreQueryProvider;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.messaging.support.GenericMessage;
 import org.springframework.modulith.events.ApplicationModuleListener;
 import org.springframework.modulith.events.CompletedEventPublications;
@@ -50,7 +54,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * An application with all of Spring's libraries that keep something in a database. It has their own
- * schemas and no code for Lockstep. In each test the leader is lost.
+ * schemas and no code for Lockstep. In most tests the leader is lost.
  */
 final class SpringLibrariesIT {
   @RegisterExtension
@@ -185,6 +189,40 @@ final class SpringLibrariesIT {
     assertThat(messages.pollMessageFromGroup("orders").getPayload()).isEqualTo("first");
     assertThat(messages.pollMessageFromGroup("orders").getPayload()).isEqualTo("second");
     assertThat(messages.pollMessageFromGroup("orders")).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void messageIsNotPolledWhileAnotherPollerHandlesIt(boolean byPriority, boolean cachesIds) {
+    JdbcChannelMessageStore store =
+        new JdbcChannelMessageStore(application.getBean(DataSource.class));
+    store.setChannelMessageStoreQueryProvider(new LockstepChannelQueries());
+    store.setPriorityEnabled(byPriority);
+    store.setUsingIdCache(cachesIds);
+    store.afterPropertiesSet();
+    store.addMessageToGroup("mail", new GenericMessage<>("first"));
+    store.addMessageToGroup("mail", new GenericMessage<>("second"));
+    TransactionTemplate poller =
+        new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
+    poller.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
+
+    List<Object> polled =
+        poller.execute(
+            slow ->
+                List.of(
+                    store.pollMessageFromGroup("mail").getPayload(),
+                    poller.execute(other -> store.pollMessageFromGroup("mail").getPayload())));
+
+    assertThat(polled).containsExactly("first", "second");
+    assertThat(store.messageGroupSize("mail")).isZero();
+  }
+
+  @Test
+  void quartzChecksInOftenEnoughToRepeatAFailedAttempt() {
+    JdbcTemplate sql = new JdbcTemplate(application.getBean(DataSource.class));
+
+    assertThat(sql.queryForList("SELECT checkin_interval FROM qrtz_scheduler_state", Long.class))
+        .containsExactly(2_000L);
   }
 
   private static DefaultLockRepository otherInstance(DataSource dataSource) {

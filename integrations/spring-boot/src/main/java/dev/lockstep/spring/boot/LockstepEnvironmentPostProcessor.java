@@ -61,6 +61,15 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
    */
   private static final String QUARTZ_STORE = "spring.quartz.job-store-type";
 
+  /**
+   * The intervals, in milliseconds, that let a Quartz instance survive a 40001 of its check-in.
+   * Once a check-in is 7.5 s late, the other instances start its running jobs again.
+   */
+  private static final Map<String, String> QUARTZ_INTERVALS =
+      Map.of(
+          "spring.quartz.properties.org.quartz.jobStore.clusterCheckinInterval", "2000",
+          "spring.quartz.properties.org.quartz.scheduler.dbFailureRetryInterval", "2000");
+
   /** Runs last, after the application's own settings have been loaded. */
   @Override
   public int getOrder() {
@@ -87,6 +96,7 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
     }
     if ("jdbc".equalsIgnoreCase(environment.getProperty(QUARTZ_STORE))) {
       driverProperties.put("requireRollback", "true");
+      defaults.putAll(QUARTZ_INTERVALS);
     }
     driverProperties.forEach(
         (name, value) -> {
