@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
+import java.util.Objects;
 
 /** Tracks a transaction that a BEGIN statement started in autocommit mode. Not thread-safe. */
 final class ExplicitTransaction {
@@ -14,6 +15,9 @@ final class ExplicitTransaction {
    * statement after BEGIN starts the transaction.
    */
   private boolean begun;
+
+  /** The connection's latest conflict before BEGIN, or null. */
+  private SQLException earlierConflict;
 
   ExplicitTransaction(ClusterClient client) {
     this.client = client;
@@ -49,6 +53,7 @@ final class ExplicitTransaction {
     }
     open = !manual;
     begun = false;
+    earlierConflict = client.lastConflict();
   }
 
   private void commit(boolean manual) throws SQLException {
@@ -57,7 +62,7 @@ final class ExplicitTransaction {
       open = false;
       client.rollback();
       throw DriverSqlState.TRANSACTION_LOST.exception(
-          "the transaction had already been rolled back; nothing was committed");
+          "the transaction had already been rolled back; nothing was committed", aborted());
     }
     try {
       client.commit();
@@ -82,14 +87,20 @@ final class ExplicitTransaction {
   /** Throws if the cluster has rolled the transaction back. Call before each statement. */
   void checkNotLost() throws SQLException {
     if (isLost()) {
-      throw DriverSqlState.TRANSACTION_ABORTED.exception(
-          "the transaction was rolled back; statements are refused until ROLLBACK or COMMIT");
+      throw aborted();
     }
+  }
+
+  private static SQLException aborted() {
+    return DriverSqlState.TRANSACTION_ABORTED.exception(
+        "the transaction was rolled back; statements are refused until ROLLBACK or COMMIT");
   }
 
   /** Records whether the transaction has started on the cluster. Call after each statement. */
   void executed() {
-    begun |= open && client.isInTransaction();
+    // A conflict of the very first statement leaves no transaction behind.
+    boolean hasConflicted = !Objects.equals(earlierConflict, client.lastConflict());
+    begun |= open && (client.isInTransaction() || hasConflicted);
   }
 
   /** Stops tracking the transaction. The caller must roll it back. */

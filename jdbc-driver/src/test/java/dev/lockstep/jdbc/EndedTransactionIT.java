@@ -141,4 +141,18 @@ final class EndedTransactionIT {
     write("INSERT 3");
     assertThat(cluster.applied()).containsExactly("INSERT 3");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"25L01", "40001"})
+  void aTypedTransactionStaysLostIfItsFirstStatementLosesIt(String state) throws SQLException {
+    connection.rollback();
+    connection.setAutoCommit(true);
+    write("BEGIN");
+    cluster.next(Execute.class, Reaction.fail(FailureKind.TRANSACTION_LOST, state));
+    assertState(() -> write("INSERT 1"), state);
+
+    assertState(() -> write("INSERT 2"), "25P02");
+    assertState(() -> write("COMMIT"), "40001");
+    assertThat(cluster.applied()).isEmpty();
+  }
 }

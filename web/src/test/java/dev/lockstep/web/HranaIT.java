@@ -217,7 +217,7 @@ class HranaIT {
   }
 
   @Test
-  void aFailedCommitMayBeFollowedByRollback() {
+  void aFailedCommitMustBeFollowedByRollback() {
     stream.run(
         "INSERT INTO t VALUES (1, 1)",
         "BEGIN",
@@ -226,6 +226,9 @@ class HranaIT {
     client.run("UPDATE t SET n = 2 WHERE id = 1");
 
     assertThat(stream.error("COMMIT")).isEqualTo("SQLITE_BUSY 40001");
+    assertThat(stream.error("COMMIT")).isEqualTo("SQLITE_ABORT 25P02");
+    assertThat(stream.error("INSERT INTO t VALUES (8, 8)")).isEqualTo("SQLITE_ABORT 25P02");
+    assertThat(stream.isAutocommit()).isFalse();
     assertThat(stream.run("ROLLBACK", "SELECT sum(n) FROM t")).isEqualTo("2");
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.web.hrana;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.JsonContent;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -62,9 +63,16 @@ final class BufferedBatch implements JsonContent {
           mayRepeat
               && inTransaction
               && HranaError.isConflict(e)
+              && !followsRollback(e)
               && HranaBatch.isOneTransaction(batch.texts(executor.stream()));
       return StepCondition.Outcome.ERROR;
     }
+  }
+
+  /** Whether a COMMIT has failed only because an earlier error had ended the transaction. */
+  private static boolean followsRollback(SQLException failure) {
+    return failure.getCause() instanceof SQLException cause
+        && SqlState.IN_FAILED_TRANSACTION.code().equals(cause.getSQLState());
   }
 
   @Override

@@ -57,7 +57,7 @@ final class HranaStream {
   }
 
   boolean isAutocommit() {
-    return connection == null || !connection.raw().isInTransaction();
+    return connection == null || !connection.isInTransaction();
   }
 
   /**

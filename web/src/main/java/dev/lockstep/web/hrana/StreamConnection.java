@@ -44,7 +44,10 @@ final class StreamConnection implements AutoCloseable {
    */
   private boolean hasInserted;
 
-  /** Whether the last statement was a COMMIT that failed. */
+  /**
+   * Whether a COMMIT has failed, and no ROLLBACK or BEGIN has followed. In SQLite, the transaction
+   * would still be open.
+   */
   private boolean commitFailed;
 
   StreamConnection(Account account) throws SQLException {
@@ -66,7 +69,11 @@ final class StreamConnection implements AutoCloseable {
    * and foreign keys enforced.
    */
   boolean isStateless() {
-    return !raw.isInTransaction() && raw.enforcesForeignKeys() && !mayHoldNamedLocks;
+    return !isInTransaction() && raw.enforcesForeignKeys() && !mayHoldNamedLocks;
+  }
+
+  boolean isInTransaction() {
+    return commitFailed || raw.isInTransaction();
   }
 
   boolean isBroken() {
@@ -76,11 +83,11 @@ final class StreamConnection implements AutoCloseable {
   /** Executes BEGIN, COMMIT or ROLLBACK. */
   void control(StatementText text) throws SQLException {
     boolean wasOpen = raw.isInTransaction();
-    boolean followsFailedCommit = commitFailed;
-    commitFailed = false;
-    if (!wasOpen && text.verb() == StatementText.Verb.ROLLBACK && followsFailedCommit) {
-      // Accept the ROLLBACK: clients send it because in SQLite a failed COMMIT leaves the
-      // transaction open. Throwing here would mask the COMMIT's error.
+    if (text.verb() == StatementText.Verb.COMMIT) {
+      checkNoFailedCommit();
+    }
+    if (commitFailed && text.verb() == StatementText.Verb.ROLLBACK) {
+      commitFailed = false;
       return;
     }
     if (!wasOpen && text.verb() == StatementText.Verb.COMMIT) {
@@ -90,6 +97,7 @@ final class StreamConnection implements AutoCloseable {
     try {
       raw.execute(text.sql(), NO_VALUES, false, 0).close();
       if (text.verb() == StatementText.Verb.BEGIN) {
+        commitFailed = false;
         jdbc.setReadOnly(text.has(StatementText.Trait.READ_ONLY));
       } else if (text.verb() == StatementText.Verb.ROLLBACK) {
         forgetStream();
@@ -110,13 +118,21 @@ final class StreamConnection implements AutoCloseable {
   /** Executes a statement other than BEGIN, COMMIT or ROLLBACK. */
   RawResult execute(StatementText text, Object[] values, boolean generatedKeys, long rowsMax)
       throws SQLException {
-    commitFailed = false;
+    checkNoFailedCommit();
     checkSessionFunctions(text);
     mayHoldNamedLocks |= text.has(StatementText.Trait.NAMED_LOCK);
     if (text.verb() == StatementText.Verb.ROLLBACK_TO) {
       forgetStream();
     }
     return raw.execute(text.sql(), values, generatedKeys, rowsMax);
+  }
+
+  private void checkNoFailedCommit() throws SQLException {
+    if (commitFailed) {
+      throw new SQLException(
+          "the commit has failed; statements are refused until ROLLBACK",
+          SqlState.IN_FAILED_TRANSACTION.code());
+    }
   }
 
   /**
@@ -180,11 +196,11 @@ final class StreamConnection implements AutoCloseable {
 
   /**
    * Whether this connection holds state that the client's next request may need: the effect of a
-   * write on functions such as {@code changes()}, or the fact that a COMMIT failed. If so, that
-   * request should get the same connection.
+   * write on functions such as {@code changes()}. If so, that request should get the same
+   * connection.
    */
   boolean remembersStream() {
-    return hasWritten || commitFailed;
+    return hasWritten;
   }
 
   void forgetStream() {
