@@ -2,6 +2,7 @@ package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,7 +45,6 @@ final class Shell implements AutoCloseable {
   private OutputFormat format;
   private PrintWriter warnings = new PrintWriter(Writer.nullWriter());
   private boolean timing;
-  private boolean inTransaction;
 
   /** The running statement, for {@link #cancel}; null if there is none. */
   private volatile Statement running;
@@ -139,7 +139,11 @@ final class Shell implements AutoCloseable {
 
   /** Whether an explicit transaction is open. */
   boolean inTransaction() {
-    return inTransaction;
+    try {
+      return connection.unwrap(RawConnection.class).isInTransaction();
+    } catch (SQLException closed) {
+      return false;
+    }
   }
 
   /** Runs a statement or backslash command and prints its result. */
@@ -165,16 +169,10 @@ final class Shell implements AutoCloseable {
       } else if (format.isForPeople()) {
         out.println(outcome(sql, statement.getLargeUpdateCount()));
       }
-    } catch (SQLException e) {
-      // A failed COMMIT or ROLLBACK still ends the transaction.
-      if (!firstWord(sql).equals("BEGIN")) {
-        followTransaction(sql);
-      }
-      throw e;
+
     } finally {
       running = null;
     }
-    followTransaction(sql);
     if (timing && format.isForPeople()) {
       out.printf(
           Locale.ROOT,
@@ -324,15 +322,6 @@ final class Shell implements AutoCloseable {
     return String.format(Locale.ROOT, "%,d %s%s", count, what, count == 1 ? "" : "s");
   }
 
-  private void followTransaction(String sql) {
-    switch (firstWord(sql)) {
-      case "BEGIN" -> inTransaction = true;
-      case "COMMIT", "END" -> inTransaction = false;
-      case "ROLLBACK" -> inTransaction = inTransaction && sql.matches("(?is).*\\bto\\b.*");
-      default -> {}
-    }
-  }
-
   private static String firstWord(String sql) {
     return sql.split("\\W", 2)[0].toUpperCase(Locale.ROOT);
   }
@@ -364,7 +353,6 @@ final class Shell implements AutoCloseable {
     if (!connection.isClosed()) {
       return false;
     }
-    inTransaction = false;
     connection = connect();
     return true;
   }

@@ -338,12 +338,26 @@ final class SqlCommandIT {
     try (Shell shell = shell(new PrintWriter(new StringWriter()))) {
       shell.run(new ScriptReader.Item("BEGIN", 1));
       shell.run(new ScriptReader.Item("INSERT INTO pet VALUES (7)", 1));
+      assertThatThrownBy(() -> shell.run(new ScriptReader.Item("COMMIT ALL OF IT", 1)))
+          .isInstanceOf(SQLException.class);
       assertThat(shell.inTransaction()).isTrue();
 
       assertThatThrownBy(() -> shell.run(new ScriptReader.Item("COMMIT", 1)))
           .isInstanceOf(SQLException.class);
 
       assertThat(shell.inTransaction()).isFalse();
+    }
+  }
+
+  @Test
+  void failedImportInATransactionOffersNoLineToResumeFrom(@TempDir Path files) throws Exception {
+    Path file = Files.writeString(files.resolve("twice.csv"), "id\n1\n1\n");
+    try (Shell shell = shell(new PrintWriter(new StringWriter()))) {
+      shell.run(new ScriptReader.Item("CREATE TABLE once (id INTEGER PRIMARY KEY)", 1));
+      shell.run(new ScriptReader.Item("BEGIN", 1));
+
+      assertThatThrownBy(() -> shell.run(new ScriptReader.Item("\\import " + file + " once", 1)))
+          .hasMessageEndingWith("roll back, and import the whole file again");
     }
   }
 

@@ -28,6 +28,8 @@ public final class ImportBatch {
      * with {@code --from-line}.
      */
     GOES_ON,
+    /** The import is part of the user's transaction, so nothing is stored yet. */
+    UNCOMMITTED,
     /** The failed import is undone: the caller deletes all imported data and tells the user so. */
     TAKEN_BACK
   }
@@ -178,6 +180,9 @@ public final class ImportBatch {
   }
 
   private String rest() {
+    if (after == After.UNCOMMITTED) {
+      return "; nothing is committed: roll back, and import the whole file again";
+    }
     if (after == After.TAKEN_BACK) {
       return "";
     }

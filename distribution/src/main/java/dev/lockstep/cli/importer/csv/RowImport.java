@@ -8,6 +8,7 @@ import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.jdbc.RawConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,7 +54,12 @@ public final class RowImport implements Import {
       rows.read((place, values, chars) -> parameters.of(values, place));
       report.refuseLosses(file.toString());
     }
-    ImportBatch batch = new ImportBatch("rows", ImportBatch.After.GOES_ON);
+    ImportBatch batch =
+        new ImportBatch(
+            "rows",
+            isInTransaction(connection)
+                ? ImportBatch.After.UNCOMMITTED
+                : ImportBatch.After.GOES_ON);
     long size = Files.size(file);
     try (PreparedStatement insert =
         connection.prepareStatement(ImportSql.insert(table, rows.columns()))) {
@@ -108,5 +114,10 @@ public final class RowImport implements Import {
       }
     }
     return columns;
+  }
+
+  private static boolean isInTransaction(Connection connection) throws SQLException {
+    return connection.isWrapperFor(RawConnection.class)
+        && connection.unwrap(RawConnection.class).isInTransaction();
   }
 }
