@@ -154,7 +154,8 @@ final class Calls {
             statements,
             new ReadOnlyTransactions(
                 database, shared.workers(), freshness, readers, statements, runner, reads),
-            new WritingTransactions(database, freshness, writes.proposals(), steps, spooled));
+            new WritingTransactions(
+                database, freshness, writes.proposals(), steps, spooled, permissions));
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
 

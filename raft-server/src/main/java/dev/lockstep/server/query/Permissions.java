@@ -5,6 +5,7 @@ import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.Rights;
+import dev.lockstep.server.access.Users;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
@@ -59,8 +60,17 @@ public final class Permissions {
     return switch (caller.kind()) {
       case NODE -> Rights.ALL;
       case ANYBODY -> database.loginRequired() ? null : Rights.ALL;
-      case USER -> database.replica().users().rightsOf(caller.user());
+      case USER -> users().rightsOf(caller.user());
     };
+  }
+
+  /** Returns all users and rights. Each change yields a new instance. */
+  Users users() {
+    return database.replica().users();
+  }
+
+  boolean isOfUser() {
+    return caller.kind() == Caller.Kind.USER;
   }
 
   /** Whether the client has these rights now. Writes no audit entry. */
@@ -304,7 +314,7 @@ public final class Permissions {
   }
 
   private boolean logs(List<Analysis> analyses) {
-    if (caller.kind() != Caller.Kind.USER) {
+    if (!isOfUser()) {
       return false;
     }
     for (Analysis analysis : analyses) {

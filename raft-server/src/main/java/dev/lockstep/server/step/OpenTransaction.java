@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommitDelay;
+import dev.lockstep.server.query.PermittedWrites;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.ActiveTransaction;
@@ -30,6 +31,7 @@ final class OpenTransaction {
   private final TransactionStart start;
   private final ActiveTransaction provisional;
   private final LargeResults results;
+  private final PermittedWrites writes;
   private boolean over;
   private boolean committing;
   private boolean rollbackWanted;
@@ -44,11 +46,16 @@ final class OpenTransaction {
   String lastInsert;
 
   OpenTransaction(
-      long number, TransactionStart start, ActiveTransaction provisional, LargeResults results) {
+      long number,
+      TransactionStart start,
+      ActiveTransaction provisional,
+      LargeResults results,
+      PermittedWrites writes) {
     this.number = number;
     this.start = start;
     this.provisional = provisional;
     this.results = results;
+    this.writes = writes;
   }
 
   long number() {
@@ -61,6 +68,10 @@ final class OpenTransaction {
 
   LargeResults results() {
     return results;
+  }
+
+  PermittedWrites writes() {
+    return writes;
   }
 
   /** Returns the time that all statements of the transaction see as the current time. */
@@ -161,6 +172,7 @@ final class OpenTransaction {
   /** Marks the transaction as ended without rolling it back. */
   synchronized void ended() {
     over = true;
+    writes.clear();
   }
 
   /**
@@ -209,7 +221,7 @@ final class OpenTransaction {
       if (over || committing) {
         return;
       }
-      over = true;
+      ended();
     }
     provisional.rollback();
   }

@@ -34,13 +34,15 @@ final class StepPlanner {
   }
 
   /** Plans a request under the schema that the transaction sees, and checks its permissions. */
-  Plan plan(Execute execute, ActiveTransaction provisional)
+  Plan plan(Execute execute, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> analyzer =
-        texts -> provisional.schema().analyze(database.analyzer(), texts);
+        texts -> transaction.provisional().schema().analyze(database.analyzer(), texts);
     List<Analysis> analyses =
         new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
-    return planOf(execute, analyses);
+    Plan plan = planOf(execute, analyses);
+    transaction.writes().add(analyses);
+    return plan;
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {

@@ -72,7 +72,7 @@ final class StepRunner {
 
     Plan plan;
     try {
-      plan = planner.plan(execute, provisional);
+      plan = planner.plan(execute, transaction);
     } catch (RefusedException e) {
       if (e.probe() != null) {
         // The error is recorded as a query, so it needs the read index like any first query.
@@ -89,7 +89,7 @@ final class StepRunner {
       }
       // The error was caused by the schema, such as a missing table, but refusal() could not
       // reproduce it. The schema may have changed in between, so plan the statement again.
-      plan = planner.plan(execute, provisional);
+      plan = planner.plan(execute, transaction);
     }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
@@ -152,7 +152,7 @@ final class StepRunner {
     boolean isPlaceholder = false;
     try {
       long given = OpenTransaction.firstKeyOf(step.seen());
-      Plan plan = planner.plan(execute, provisional);
+      Plan plan = planner.plan(execute, transaction);
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }

@@ -15,6 +15,8 @@ import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.PermittedWrites;
 import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.DatabaseClock;
@@ -40,6 +42,8 @@ import java.util.OptionalLong;
  */
 public final class WritingTransactions {
   static final String OVER = "the transaction is over: it was rolled back";
+  private static final String REVOKED =
+      "could not serialize access: the rights for a write of the transaction have changed";
 
   /**
    * How far a resumed transaction's timestamp may be ahead of this node's clock. The limit matters
@@ -52,6 +56,7 @@ public final class WritingTransactions {
   private final Proposals proposals;
   private final Steps steps;
   private final SpooledResults spooled;
+  private final Permissions permissions;
 
   /** The most recent transaction, open or not; null before the first. */
   private volatile OpenTransaction latest;
@@ -61,12 +66,14 @@ public final class WritingTransactions {
       Freshness freshness,
       Proposals proposals,
       Steps steps,
-      SpooledResults spooled) {
+      SpooledResults spooled,
+      Permissions permissions) {
     this.database = database;
     this.freshness = freshness;
     this.proposals = proposals;
     this.steps = steps;
     this.spooled = spooled;
+    this.permissions = permissions;
   }
 
   /** Begins a transaction with the options in its first request. */
@@ -92,11 +99,22 @@ public final class WritingTransactions {
     if (execute.seen().count() > 0) {
       return transaction.results().claim(request, execute, database.replica().appliedIndex());
     }
-    return transaction.results().step(execute, () -> steps.run(request, execute, transaction));
+    return transaction.results().step(execute, () -> step(request, execute, transaction));
+  }
+
+  /** Runs a step, and withholds its answer if it may stem from a write that is now forbidden. */
+  private ServerMessage step(Request request, Execute execute, OpenTransaction transaction)
+      throws RefusedException {
+    ServerMessage answer = steps.run(request, execute, transaction);
+    if (transaction.writes().areStillPermitted()) {
+      return answer;
+    }
+    transaction.rollback();
+    return Failures.transactionLost(REVOKED);
   }
 
   boolean commitsAtOnce(long number) {
-    return has(number) && latest.provisional().commitsAtOnce();
+    return has(number) && !latest.writes().needCheck() && latest.provisional().commitsAtOnce();
   }
 
   /**
@@ -168,7 +186,8 @@ public final class WritingTransactions {
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
       provisional.statements().allowAnySize(results::sink);
     }
-    latest = new OpenTransaction(number, start, provisional, results);
+    latest =
+        new OpenTransaction(number, start, provisional, results, new PermittedWrites(permissions));
   }
 
   /**
@@ -250,6 +269,10 @@ public final class WritingTransactions {
       // would move that clock into the future.
       transaction.abort();
       return Failures.transactionLost("the transaction began while a clock was wrong");
+    }
+    if (!transaction.writes().areStillPermitted()) {
+      transaction.abort();
+      return Failures.transactionLost(REVOKED);
     }
     if (commit.session().isNone() && provisional.hasWritten()) {
       return Failures.sessionRequired();

@@ -85,22 +85,9 @@ final class AccessSchema implements AutoCloseable {
     List<String> tables = new ArrayList<>();
     try (Statement statement = source.createStatement();
         ResultSet views =
-            statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'");
-        PreparedStatement columns =
-            source.prepareStatement("SELECT name FROM temp.pragma_table_xinfo(?)")) {
+            statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'")) {
       while (views.next()) {
-        columns.setString(1, views.getString(1));
-        List<String> names = new ArrayList<>();
-        try (ResultSet column = columns.executeQuery()) {
-          while (column.next()) {
-            names.add(SqlNames.quoted(column.getString(1)));
-          }
-        } catch (SQLException e) {
-          // A view on a dropped table cannot be read, so it is left out.
-          if (!SqlErrors.classify(e).isStatementError()) {
-            throw e;
-          }
-        }
+        List<String> names = quotedColumns(source, views.getString(1));
         if (!names.isEmpty()) {
           tables.add(
               "CREATE TABLE "
@@ -112,6 +99,26 @@ final class AccessSchema implements AutoCloseable {
       }
     }
     return tables;
+  }
+
+  /** Returns a view's column names, or none if it is broken, as after its table was dropped. */
+  private static List<String> quotedColumns(Connection source, String view) throws SQLException {
+    List<String> names = new ArrayList<>();
+    // Each view needs its own statement, because sqlite-jdbc closes one that fails.
+    try (PreparedStatement columns =
+        source.prepareStatement("SELECT name FROM temp.pragma_table_xinfo(?)")) {
+      columns.setString(1, view);
+      try (ResultSet column = columns.executeQuery()) {
+        while (column.next()) {
+          names.add(SqlNames.quoted(column.getString(1)));
+        }
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+    }
+    return names;
   }
 
   RequiredRights required(AnalyzedStatement statement) throws SQLException {
