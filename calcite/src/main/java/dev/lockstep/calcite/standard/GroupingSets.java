@@ -58,10 +58,10 @@ final class GroupingSets {
    *     treat each SELECT as an aggregate query
    */
   SqlNode expand(List<SqlNode> items) throws UntranslatableException, SQLException {
-    for (String column : columns) {
-      unqualified.search(Nodes.list(items), column);
-      unqualified.search(select.getHaving(), column);
+    for (SqlNode item : items) {
+      unqualified.resolve(item);
     }
+    unqualified.resolve(select.getHaving());
     List<List<SqlNode>> sets = List.of(List.of());
     if (select.getGroup() != null) {
       for (SqlNode item : select.getGroup()) {
@@ -258,8 +258,7 @@ final class GroupingSets {
         return Nodes.nothing();
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(
-              call, this::inSubquery, GroupingSets::isAggregate, unqualified::isOuter)
+          ? OuterReferences.replace(call, this::inSubquery, GroupingSets::isAggregate, unqualified)
           : super.visit(call);
     }
 

@@ -285,7 +285,8 @@ final class Laterals {
                 call.getParserPosition(), replaced, call.operand(1));
       }
       return call.isA(SqlKind.QUERY)
-          ? OuterReferences.replace(call, this::visit, inner -> false, name -> false)
+          ? OuterReferences.replace(
+              call, this::visit, inner -> false, new UnqualifiedNames(rewriter))
           : super.visit(call);
     }
   }

@@ -18,20 +18,23 @@ import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * Replaces a subquery's references to the columns of enclosing queries. An unqualified name may be
- * the subquery's own column, so it counts only if the caller knows better, or where {@link
+ * the subquery's own column, so it counts only if {@link UnqualifiedNames} says so, or where {@link
  * Quantified} has moved it from outside.
  */
 final class OuterReferences extends SqlShuttle {
   private final Function<SqlIdentifier, SqlNode> replacement;
   private final Predicate<SqlCall> kept;
-  private final Predicate<SqlIdentifier> knownOuter;
+  private final UnqualifiedNames unqualified;
   private final Deque<SqlSelect> scopes = new ArrayDeque<>();
+
+  /** The call that its FILTER or OVER clause has just shown to belong to the subquery. */
+  private SqlNode ownAggregate;
 
   private OuterReferences(
       Function<SqlIdentifier, SqlNode> replacement,
       Predicate<SqlCall> kept,
-      Predicate<SqlIdentifier> knownOuter) {
-    this.knownOuter = knownOuter;
+      UnqualifiedNames unqualified) {
+    this.unqualified = unqualified;
     this.replacement = replacement;
     this.kept = kept;
   }
@@ -44,14 +47,17 @@ final class OuterReferences extends SqlShuttle {
       SqlNode subquery,
       Function<SqlIdentifier, SqlNode> replacement,
       Predicate<SqlCall> kept,
-      Predicate<SqlIdentifier> knownOuter) {
-    return subquery.accept(new OuterReferences(replacement, kept, knownOuter));
+      UnqualifiedNames unqualified) {
+    return subquery.accept(new OuterReferences(replacement, kept, unqualified));
   }
 
   @Override
   public SqlNode visit(SqlCall call) {
-    if (kept.test(call) && !usesOwnColumn(call)) {
+    if (call != ownAggregate && kept.test(call) && !usesOwnColumn(call)) {
       return call;
+    }
+    if (call.getKind() == SqlKind.FILTER || call.getKind() == SqlKind.OVER) {
+      ownAggregate = call.operand(0);
     }
     SqlSelect innermost = scopes.peek();
     SqlNode replaced;
@@ -72,7 +78,7 @@ final class OuterReferences extends SqlShuttle {
 
   private boolean usesOwnColumn(SqlNode node) {
     if (node instanceof SqlIdentifier name) {
-      return !name.isStar() && !isOuter(name);
+      return name.isSimple() ? unqualified.isOwn(name) : !name.isStar() && !isOuter(name);
     }
     return node != null
         && !node.isA(SqlKind.QUERY)
@@ -99,7 +105,7 @@ final class OuterReferences extends SqlShuttle {
 
   private boolean isOuter(SqlIdentifier name) {
     if (name.isSimple()) {
-      return knownOuter.test(name)
+      return unqualified.isOuter(name)
           || (!scopes.isEmpty() && scopes.stream().allMatch(Quantified::isComparison));
     }
     return scopes.stream().noneMatch(select -> hasTableOf(select, name));

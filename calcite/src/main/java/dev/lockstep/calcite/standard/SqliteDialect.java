@@ -86,6 +86,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.endList(order);
         writer.endList(list);
       }
+      case COLLECTION_TABLE -> call.operand(0).unparse(writer, 0, 0);
       case EXPLICIT_TABLE -> {
         writer.keyword("SELECT * FROM");
         call.operand(0).unparse(writer, leftPrecedence, rightPrecedence);
@@ -107,7 +108,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.identifier(ParserText.collation(call.operand(1)), true);
       }
       // Without a frame, Calcite omits the parentheses of their subquery right after HAVING.
-      case EXISTS, NOT, IS_NULL, IS_NOT_NULL -> {
+      case EXISTS, NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE -> {
         SqlWriter.Frame frame = writer.startList(SqlWriter.FrameTypeEnum.SIMPLE);
         super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
         writer.endList(frame);

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
@@ -15,27 +17,43 @@ import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
 
-/** Finds the unqualified names by which subqueries refer to a column of the enclosing query. */
+/**
+ * Finds out whether the unqualified names in subqueries mean their own columns or those of an
+ * enclosing query. Names in derived tables, in queries with WITH, and beside correlated sources
+ * stay undecided.
+ */
 final class UnqualifiedNames {
   private final Rewriter rewriter;
-  private final Set<SqlNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<SqlNode> outer = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<SqlNode> own = Collections.newSetFromMap(new IdentityHashMap<>());
 
   UnqualifiedNames(Rewriter rewriter) {
     this.rewriter = rewriter;
   }
 
-  /** Whether a search has found this very node. */
   boolean isOuter(SqlIdentifier name) {
-    return found.contains(name);
+    return outer.contains(name);
   }
 
-  /** Searches an expression for a column. Passes over derived tables and queries with WITH. */
-  void search(SqlNode node, String column) throws UntranslatableException, SQLException {
-    if (!mentions(node, column) || node instanceof SqlWith) {
+  boolean isOwn(SqlIdentifier name) {
+    return own.contains(name);
+  }
+
+  /** Decides the names in an expression of the enclosing query, which may be null. */
+  void resolve(SqlNode expression) throws UntranslatableException, SQLException {
+    Set<String> columns = new TreeSet<>(SqlNames.ORDER);
+    names(expression).forEach(name -> columns.add(name.getSimple()));
+    for (String column : columns) {
+      search(expression, column);
+    }
+  }
+
+  private void search(SqlNode node, String column) throws UntranslatableException, SQLException {
+    if (node == null || node instanceof SqlWith) {
       return;
     }
     if (node instanceof SqlIdentifier) {
-      found.add(node);
+      outer.addAll(mentions(node, column));
     } else if (node instanceof SqlOrderBy ordered && ordered.query instanceof SqlSelect select) {
       searchSelect(select, ordered.orderList, column);
     } else if (node instanceof SqlOrderBy ordered) {
@@ -53,8 +71,16 @@ final class UnqualifiedNames {
 
   private void searchSelect(SqlSelect select, SqlNode order, String column)
       throws UntranslatableException, SQLException {
+    if (mentions(select, column).isEmpty() && mentions(order, column).isEmpty()) {
+      return;
+    }
     for (SqlNode source : OuterReferences.sources(select.getFrom()).toList()) {
-      if (!canSelect(Nodes.star(), source) || canSelect(Nodes.name(column), source)) {
+      if (canSelect(Nodes.name(column), source)) {
+        own.addAll(mentions(select.getSelectList(), column));
+        own.addAll(mentions(select.getHaving(), column));
+        return;
+      }
+      if (!canSelect(Nodes.star(), source)) {
         return;
       }
     }
@@ -93,9 +119,13 @@ final class UnqualifiedNames {
                 !(item instanceof SqlIdentifier) && SqlNames.same(column, Rewriter.alias(item)));
   }
 
-  private static boolean mentions(SqlNode node, String column) {
+  private static List<SqlIdentifier> mentions(SqlNode node, String column) {
+    return names(node).filter(name -> SqlNames.same(column, name.getSimple())).toList();
+  }
+
+  private static Stream<SqlIdentifier> names(SqlNode node) {
     return node instanceof SqlIdentifier name
-        ? name.isSimple() && SqlNames.same(column, name.getSimple())
-        : Nodes.children(node).stream().anyMatch(child -> mentions(child, column));
+        ? Stream.of(name).filter(SqlIdentifier::isSimple)
+        : Nodes.children(node).stream().flatMap(UnqualifiedNames::names);
   }
 }

@@ -12,6 +12,10 @@ public final class PortableCasts {
   /** Bounds the growth of nested casts, each of which repeats its operand. */
   private static final int DEPTH_MAX = 3;
 
+  /** Keeps an integer, and rounds any other number to the 15 digits of a decimal. */
+  private static final String DECIMAL =
+      "CAST(iif(typeof(%1$s) IN ('integer', 'null'), %1$s, printf('%%.15g', %1$s)) AS NUMERIC)";
+
   private static final String FAILURE =
       "lockstep_error('until all nodes are upgraded, :: takes only numbers that need no rounding')";
 
@@ -65,7 +69,7 @@ public final class PortableCasts {
       case REAL -> "CAST(" + value + " AS REAL)";
       case DECIMAL ->
           type.scale() == ColumnType.UNLIMITED
-              ? "CAST(" + value + " AS NUMERIC)"
+              ? DECIMAL.formatted(value)
               : "CAST(round(" + value + ", " + type.scale() + ") AS NUMERIC)";
       default -> null;
     };

@@ -23,18 +23,27 @@ final class UpdateFrom {
     return -1;
   }
 
-  /** Translates such an UPDATE, which must have numbered parameters and no RETURNING clause. */
+  /**
+   * Translates such an UPDATE, which must have numbered parameters and no RETURNING clause. Returns
+   * null if it needs no translation, or is not standard SQL.
+   */
   static String translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
+    if (schema.compiles(words.sql())) {
+      return null;
+    }
     Words.Range source = new Words.Range(begin(words), words.size());
     if (words.contains(source, "LATERAL")) {
       // Its translation renames the columns that the assignments use.
       throw new UntranslatableException("UPDATE with LATERAL");
     }
-    String assignments = StandardSql.fragment("UPDATE", words.text(1, source.begin()), schema);
-    return "UPDATE "
-        + TwoPhaseUpdate.without(assignments)
-        + " "
-        + StandardSql.fragment("SELECT *", words.text(source), schema);
+    String assignments = words.text(1, source.begin());
+    String newAssignments = StandardSql.fragment("UPDATE", assignments, schema);
+    String newSource = StandardSql.fragment("SELECT *", words.text(source), schema);
+    String translated = "UPDATE " + TwoPhaseUpdate.without(newAssignments) + " " + newSource;
+    // A part that Calcite cannot parse stays as it is, and SQLite's own error then has the
+    // position.
+    boolean isPartial = newAssignments.equals(assignments) || newSource.equals(words.text(source));
+    return isPartial && !schema.compiles(translated) ? null : translated;
   }
 }

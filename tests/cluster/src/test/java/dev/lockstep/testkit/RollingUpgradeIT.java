@@ -91,8 +91,11 @@ final class RollingUpgradeIT {
           "CREATE TABLE t (x, y); INSERT INTO t (x) VALUES ('1'), (2.5), (NULL), ('1x')");
       statement.execute("UPDATE t SET y = x::int + x::boolean WHERE rowid IN (1, 3)");
       connection.setAutoCommit(false);
-      statement.execute("UPDATE t SET y = x::numeric(5, 2)::float WHERE rowid = 2");
+      statement.execute(
+          "UPDATE t SET y = x::numeric(5, 2)::float * x::numeric / x WHERE rowid = 2");
 
+      assertThatThrownBy(() -> statement.execute("UPDATE t SET y = (0.1 + 0.2)::numeric"))
+          .hasMessageContaining("until all nodes are upgraded");
       for (int row : List.of(2, 4)) {
         assertThatThrownBy(() -> statement.execute("UPDATE t SET y = x::int WHERE rowid = " + row))
             .hasMessageContaining("until all nodes are upgraded");
