@@ -185,7 +185,8 @@ public record ClusterReport(List<Member> members) {
     } else if (leader().isEmpty()) {
       problems.add(
           "There is no leader. An election takes a second or two: ask again. If there is still"
-              + " none, check the connections between the nodes' ports for nodes.");
+              + " none, the winner may be applying a long write; or check the connections between"
+              + " the nodes' ports for nodes.");
     }
     members.forEach(member -> problemsOf(member, problems));
     TreeSet<String> versions = new TreeSet<>();

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
 import dev.lockstep.protocol.ClientMessage.GetMembers;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Members;
 import dev.lockstep.server.cli.common.Addresses;
@@ -192,8 +193,31 @@ public final class MemberCommand implements Runnable {
   }
 
   private void request(String node, ChangeMember change) throws IOException {
-    ask(node, ServerMessage.Done.class, change);
+    askWhileBusy(node, change);
     leaderNanos = Math.max(ELECTION_NANOS, TimeUnit.SECONDS.toNanos(waitSeconds));
+  }
+
+  private void askWhileBusy(String node, ChangeMember change) throws IOException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+    String shown = "";
+    while (true) {
+      try {
+        ask(node, ServerMessage.Done.class, change);
+        return;
+      } catch (AdminClient.RefusedException e) {
+        if (e.failure().kind() != FailureKind.BUSY) {
+          throw e;
+        }
+        if (System.nanoTime() - deadline > 0) {
+          throw new IOException(e.getMessage() + "; nothing was changed", e);
+        }
+        if (!shown.equals(e.getMessage())) {
+          shown = e.getMessage();
+          spec.commandLine().getErr().println(shown + "; trying again");
+        }
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
   }
 
   /** An action that sends requests to nodes. */

@@ -35,18 +35,21 @@ public final class MemberChanges implements Membership {
   private final ReplicatedLog log;
   private final MembershipProposer ledger;
   private final PeerStatuses statuses;
+  private final Successors successors;
 
   public MemberChanges(
       NodeConfig config,
       Members members,
       ReplicatedLog log,
       MembershipProposer ledger,
-      PeerStatuses statuses) {
+      PeerStatuses statuses,
+      Successors successors) {
     this.config = config;
     this.members = members;
     this.log = log;
     this.ledger = ledger;
     this.statuses = statuses;
+    this.successors = successors;
   }
 
   @Override
@@ -269,7 +272,8 @@ public final class MemberChanges implements Membership {
     if (members.isAlone()) {
       throw new MemberChangeException("there is no other node that could lead");
     }
-    new LeadershipTransfer(log::transferLeadership, log::status).to(id);
+    successors.awaitReady(id);
+    new LeadershipTransfer(successors::transfer, log::status).to(id);
   }
 
   private static MemberList founded(MemberList list) throws MemberChangeException {

@@ -385,7 +385,8 @@ public final class MembershipReconciler implements AutoCloseable {
       await(completion -> log.changeMembers(change.members(), completion));
     } else if (plan instanceof MemberPlan.HandOver) {
       LOG.info("{} is being removed and hands over the leadership", config.node());
-      await(completion -> log.transferLeadership("", completion));
+      Successors successors = new Successors(members, statuses, log, replica::appliedIndex);
+      await(completion -> successors.transfer("", completion));
     } else if (plan instanceof MemberPlan.Forget forget) {
       ledger.write(
           members.identity().clusterId(),

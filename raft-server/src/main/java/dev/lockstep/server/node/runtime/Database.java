@@ -21,6 +21,7 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.MembershipProposer;
 import dev.lockstep.server.node.membership.MembershipReconciler;
 import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.node.membership.Successors;
 import dev.lockstep.server.node.repair.DivergenceDetector;
 import dev.lockstep.server.node.repair.DivergenceSearch;
 import dev.lockstep.server.node.repair.LeaderStepDown;
@@ -75,6 +76,7 @@ public final class Database {
   private DivergenceDetector divergence;
   private MembershipProposer proposer;
   private FormatUpgrader formats;
+  private Successors successors;
   private MembershipReconciler reconciler;
   private NodeDescription description;
   private DatabaseService service;
@@ -167,6 +169,7 @@ public final class Database {
     divergence =
         replication.push(
             new DivergenceDetector(config, members, log, replica, transactions::count, search));
+    successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
     formats =
         new FormatUpgrader(config, members.identity().clusterId(), replica, proposer, statuses);
@@ -185,7 +188,7 @@ public final class Database {
     if (archive != null) {
       description.add(archive::describe);
     }
-    MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses);
+    MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses, successors);
     ServedDatabase served =
         new ServedDatabase(
             options, changes, formats, log, replica, transactions, analyzer, pools.timer());
@@ -289,7 +292,7 @@ public final class Database {
       return;
     }
     CountDownLatch done = new CountDownLatch(1);
-    log.transferLeadership("", failure -> done.countDown());
+    successors.transfer("", failure -> done.countDown());
     try {
       if (!done.await(4L * config.electionTimeoutMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("the leadership of {} was not handed over in time", config.node());
