@@ -133,4 +133,18 @@ final class BuiltInTablesTest {
                 .tables())
         .containsOnlyKeys("Ärzte");
   }
+
+  @Test
+  void columnCountsDifferBetweenNodesOnlyBesideABrokenView() throws Exception {
+    String store = "INSERT INTO t(x) SELECT ncol FROM pragma_table_list";
+    writer.execute("CREATE VIEW whole AS SELECT * FROM t");
+    assertThat(analyzer.analyze(store)).matches(Analysis::writes);
+
+    writer.execute("CREATE VIEW broken AS SELECT * FROM gone");
+    analyzer.schemaChanged(writer.schemaVersion());
+
+    assertThat(refusal(store)).isEqualTo("0AL01");
+    assertThat(analyzer.analyze("PRAGMA table_list").statements().get(0).ofTheNode()).isTrue();
+    assertThat(analyzer.analyze(store.replace("ncol", "name"))).matches(Analysis::writes);
+  }
 }

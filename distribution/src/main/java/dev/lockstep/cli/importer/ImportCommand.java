@@ -205,8 +205,8 @@ public final class ImportCommand implements Callable<Integer> {
     } finally {
       StateCopy.remove(scratch);
     }
-    List<String> dangling = ForeignFile.danglingRows(copy);
-    if (!dangling.isEmpty() && !acceptDanglingRows) {
+    List<String> dangling = acceptDanglingRows ? List.of() : ForeignFile.danglingRows(copy);
+    if (!dangling.isEmpty()) {
       throw new BackupException(
           file
               + " has rows that violate its foreign keys (--accept-dangling-rows accepts them):\n"

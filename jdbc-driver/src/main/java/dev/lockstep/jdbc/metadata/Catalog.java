@@ -254,7 +254,7 @@ final class Catalog {
                 "pragma_table_list t",
                 "pragma_table_list t, pragma_foreign_key_list(t.name, 'main') f LEFT JOIN"
                     + " pragma_table_list p ON p.schema = 'main' AND p.name = f.\"table\" COLLATE"
-                    + " NOCASE")
+                    + " NOCASE AND p.type = 'table'")
             + " ORDER BY t.name, f.id, f.seq",
         row -> {
           String child = row.getString(1);

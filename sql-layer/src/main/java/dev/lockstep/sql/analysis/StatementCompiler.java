@@ -463,12 +463,10 @@ public final class StatementCompiler {
     if (decision.compilable()) {
       StatementShape executed =
           new StatementShape(decision.sql(), shape.tokens(), decision.kind(), 0);
-      return facts(
-          executed,
-          false,
-          decision.ofTheContent() ? NodeValues.NONE : NodeValues.ALONE,
-          null,
-          null);
+      boolean isAlike =
+          decision.ofTheContent()
+              && !(PragmaRules.isTableList(shape) && virtualTables.hasBrokenTable());
+      return facts(executed, false, isAlike ? NodeValues.NONE : NodeValues.ALONE, null, null);
     }
     return new AnalyzedStatement(
         decision.sql(),

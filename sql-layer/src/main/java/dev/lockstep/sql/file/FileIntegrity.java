@@ -4,6 +4,7 @@ import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,6 +17,13 @@ import org.sqlite.SQLiteConnection;
  * files.
  */
 public final class FileIntegrity {
+  /**
+   * Matches full-text tables that the application itself keeps in step with their content. SQLite
+   * reports a stale one as damage.
+   */
+  private static final String MAY_BE_STALE =
+      "(type = 'table' AND rootpage = 0 AND sql LIKE '%fts%content%=%')";
+
   private FileIntegrity() {}
 
   /**
@@ -51,13 +59,10 @@ public final class FileIntegrity {
                 connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
       }
       List<String> problems = new ArrayList<>();
-      try (Statement statement = connection.createStatement();
-          ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + problemsMax + ")")) {
-        while (rows.next()) {
-          problems.add(rows.getString(1));
-        }
+      for (String scope : scopes(connection, problemsMax)) {
+        problems.addAll(texts(connection, "PRAGMA integrity_check(" + scope + ")"));
       }
-      return problems.equals(List.of("ok")) ? List.of() : problems;
+      return problems.stream().filter(text -> !text.equals("ok")).limit(problemsMax).toList();
     } catch (SQLException e) {
       if (functions != Functions.OF_SQLITE
           || !e.getMessage().contains("unknown function: lockstep_")) {
@@ -69,5 +74,28 @@ public final class FileIntegrity {
         replaced.close();
       }
     }
+  }
+
+  /** Returns the PRAGMA's arguments: a limit to check the whole file, or else table names. */
+  private static List<String> scopes(Connection connection, int problemsMax) throws SQLException {
+    if (texts(connection, "SELECT name FROM sqlite_schema WHERE " + MAY_BE_STALE).isEmpty()) {
+      return List.of(String.valueOf(problemsMax));
+    }
+    return texts(
+        connection,
+        "SELECT 'sqlite_schema' UNION ALL SELECT quote(name) FROM sqlite_schema WHERE type ="
+            + " 'table' AND NOT "
+            + MAY_BE_STALE);
+  }
+
+  private static List<String> texts(Connection connection, String sql) throws SQLException {
+    List<String> texts = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        texts.add(rows.getString(1));
+      }
+    }
+    return texts;
   }
 }

@@ -57,6 +57,8 @@ public final class VirtualTables {
   private static final String VIRTUAL_TABLES =
       " FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY rowid";
 
+  private static final String COLUMN_COUNTS = "SELECT ncol FROM " + BUILT_IN + "pragma_table_list";
+
   private final Connection connection;
   private Set<String> writing;
   private Map<String, String> namesOfTheNode;
@@ -77,7 +79,23 @@ public final class VirtualTables {
     if (namesOfTheNode == null) {
       namesOfTheNode = findTablesOfTheNode();
     }
-    return nameAmong(namesOfTheNode, program);
+    String name = nameAmong(namesOfTheNode, program);
+    return name == null && readsColumnCounts(program) && hasBrokenTable()
+        ? "with a broken view, pragma_table_list.ncol"
+        : name;
+  }
+
+  private boolean readsColumnCounts(Program program) throws SQLException {
+    return !Collections.disjoint(
+        program.virtualColumns(), Program.explain(connection, COLUMN_COUNTS).virtualColumns());
+  }
+
+  /**
+   * Whether a view or virtual table cannot be loaded. {@code PRAGMA table_list} then counts the
+   * columns only of those views that its connection happens to have used.
+   */
+  public boolean hasBrokenTable() throws SQLException {
+    return !query(COLUMN_COUNTS + " WHERE ncol = 0").isEmpty();
   }
 
   /** Takes note of a new view, which may be the content of a full-text table. */

@@ -128,6 +128,10 @@ public final class PragmaRules {
         && VirtualTables.PRAGMAS_OF_THE_CONTENT.contains(new PragmaRules(shape).name);
   }
 
+  public static boolean isTableList(StatementShape pragma) {
+    return new PragmaRules(pragma).name.equals("table_list");
+  }
+
   private Decision decide() throws StatementException {
     if (name.isEmpty()) {
       throw Refusal.of(Refusal.SYNTAX, "PRAGMA without a name");

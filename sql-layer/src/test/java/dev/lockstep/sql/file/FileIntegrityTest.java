@@ -10,6 +10,8 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes compute mathematical functions by StrictMath, SQLite alone by the system's library. */
 final class FileIntegrityTest {
@@ -50,5 +52,26 @@ final class FileIntegrityTest {
     assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isNotEmpty();
     ForeignFile.computeAsNodesDo(file);
     assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INSERT INTO doc VALUES ('not indexed')", "DROP TABLE doc"})
+  void staleFullTextIndexIsNoDamageAndHidesNone(String change, @TempDir Path place)
+      throws Exception {
+    Path stale = place.resolve("stale.db");
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + stale);
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate(
+          "CREATE TABLE doc (x); CREATE VIRTUAL TABLE words USING fts4(content=doc); CREATE TABLE"
+              + " \"2026\" AS SELECT NULL AS x;"
+              + change);
+      assertThat(FileIntegrity.problems(stale, FileIntegrity.Functions.OF_SQLITE, 5)).isEmpty();
+
+      statement.executeUpdate(
+          "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'x', 'x NOT"
+              + " NULL') WHERE name = '2026'");
+      assertThat(FileIntegrity.problems(stale, FileIntegrity.Functions.OF_SQLITE, 5))
+          .containsExactly("NULL value in 2026.x");
+    }
   }
 }

@@ -106,6 +106,21 @@ final class DatabaseMetaDataIT {
     connection.close();
   }
 
+  @Test
+  void keyThatRefersToABrokenViewHidesNoOtherKeys() throws SQLException {
+    connection.setAutoCommit(false);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("CREATE VIEW broken AS SELECT * FROM gone");
+      statement.execute("CREATE TABLE stray (x REFERENCES broken)");
+      try (ResultSet keys = meta.getExportedKeys(null, null, "parent")) {
+        assertThat(keys.next()).isTrue();
+        assertThat(keys.getString("FKTABLE_NAME")).isEqualTo("child");
+      }
+    } finally {
+      connection.rollback();
+    }
+  }
+
   // ---- every method
 
   @ParameterizedTest
