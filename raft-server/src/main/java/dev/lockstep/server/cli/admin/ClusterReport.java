@@ -50,6 +50,10 @@ public record ClusterReport(List<Member> members) {
     boolean serves() {
       return answers() && text("fault").isEmpty();
     }
+
+    boolean canStore() {
+      return serves() && text("disk.full").isEmpty();
+    }
   }
 
   public ClusterReport {
@@ -126,10 +130,8 @@ public record ClusterReport(List<Member> members) {
   }
 
   boolean takesWrites() {
-    return spare() >= 0
-        && leader()
-            .filter(member -> member.serves() && member.text("disk.full").isEmpty())
-            .isPresent();
+    return voters().stream().filter(Member::canStore).count() >= majority()
+        && leader().filter(Member::canStore).isPresent();
   }
 
   long behind(Member member) {

@@ -58,14 +58,16 @@ public final class Successors {
     long needed = appliedIndex.getAsLong();
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     while (true) {
-      Optional<PeerStatus> behind = candidate(id).filter(peer -> peer.appliedIndex() < needed);
-      if (behind.isEmpty()) {
+      PeerStatus peer = candidate(id).orElse(null);
+      if (peer != null && !obstacle(peer).isEmpty()) {
+        throw new MemberChangeException(peer.node() + " cannot lead: " + obstacle(peer));
+      }
+      if (peer == null || peer.appliedIndex() >= needed) {
         return;
       }
       if (System.nanoTime() - deadline > 0) {
         throw new MemberChangeException(
-            new LogFailure(
-                LogFailure.Kind.BUSY, behind.get().node() + " is still applying the log"));
+            new LogFailure(LogFailure.Kind.BUSY, peer.node() + " is still applying the log"));
       }
       try {
         Thread.sleep(POLL_MILLIS);
@@ -76,6 +78,7 @@ public final class Successors {
     }
   }
 
+  /** Returns the voter with this id or, if the id is empty, the fittest one. */
   private Optional<PeerStatus> candidate(String id) {
     Map<String, PeerStatus> answers = statuses.ask();
     return members.list().members().stream()
@@ -83,7 +86,12 @@ public final class Successors {
         .filter(member -> id.isEmpty() || id.equals(member.id()))
         .map(member -> answers.get(member.id()))
         .filter(Objects::nonNull)
-        .filter(peer -> peer.belongsTo(members.identity().clusterId()) && peer.fault().isEmpty())
+        .filter(peer -> peer.belongsTo(members.identity().clusterId()))
+        .filter(peer -> !id.isEmpty() || obstacle(peer).isEmpty())
         .max(Comparator.comparingLong(PeerStatus::appliedIndex));
+  }
+
+  private static String obstacle(PeerStatus peer) {
+    return peer.fault().isEmpty() ? peer.values().getOrDefault("disk.full", "") : peer.fault();
   }
 }

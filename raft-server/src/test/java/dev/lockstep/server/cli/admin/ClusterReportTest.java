@@ -99,6 +99,11 @@ final class ClusterReportTest {
   }
 
   @Test
+  void writesNeedAMajorityWithRoom() {
+    assertThat(report(LEADER, member("n2", "disk.full", "3 MiB left")).takesWrites()).isFalse();
+  }
+
+  @Test
   void eachTroubleOfANodeIsTold() {
     assertTold("fault", "the file is damaged", "n2 is out of service: the file is damaged");
     assertTold("rebuild", "31 %", "n2 is copying the state of another node: 31 %");
