@@ -141,9 +141,12 @@ final class BuiltInTablesTest {
     assertThat(analyzer.analyze(store)).matches(Analysis::writes);
 
     writer.execute("CREATE VIEW broken AS SELECT * FROM gone");
+    writer.execute("CREATE VIEW counts AS SELECT ncol FROM pragma_table_list");
+    writer.execute("CREATE VIRTUAL TABLE f USING fts5(ncol, content=counts)");
     analyzer.schemaChanged(writer.schemaVersion());
 
     assertThat(refusal(store)).isEqualTo("0AL01");
+    assertThat(refusal("INSERT INTO t(x) SELECT ncol FROM f")).isEqualTo("0AL01");
     assertThat(analyzer.analyze("PRAGMA table_list").statements().get(0).ofTheNode()).isTrue();
     assertThat(analyzer.analyze(store.replace("ncol", "name"))).matches(Analysis::writes);
   }

@@ -183,7 +183,6 @@ public final class ImportCommand implements Callable<Integer> {
           progress.at("checking the copy", "");
           BackupFile.checkIntegrity(target);
           check(target);
-          ForeignFile.computeAsNodesDo(target);
         });
     return config.dataDirectory()
         + " is node "

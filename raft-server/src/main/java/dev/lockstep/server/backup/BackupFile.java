@@ -1,7 +1,8 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.FileIntegrity;
-import dev.lockstep.sql.file.FileIntegrity.Functions;
+import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,37 +46,34 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public void verify() throws IOException {
     manifest.check(file);
+    checkIntegrity(file);
+  }
+
+  /** Copies a verified backup to the file from which a new cluster is made. */
+  public void copyTo(Path target) throws IOException, SQLException {
+    Files.copy(file, target);
     if (manifest.form() == BackupManifest.Form.PLAIN) {
-      checkIntegrity(file);
-    } else {
-      check(file, problems(file, Functions.OF_A_NODE));
+      try {
+        PlainFileMode.restoreUnchanged(target);
+      } catch (StatementException e) {
+        throw new BackupException(e.error().message(), e);
+      }
     }
   }
 
   /**
-   * Runs SQLite's integrity check on a plain database file, which must not be written meanwhile.
+   * Runs SQLite's integrity check on a database file, which must not be written meanwhile.
    *
    * @throws BackupException if the integrity check fails
    */
   public static void checkIntegrity(Path file) throws IOException {
-    List<String> problems = problems(file, Functions.OF_SQLITE);
-    // If the check fails, repeat it with Lockstep's replacements for SQLite's functions. Older
-    // Lockstep versions used the replacements to compute a backup's indexes, so such a backup is
-    // intact if the second check passes.
-    if (!problems.isEmpty() && !problems(file, Functions.OF_A_NODE).isEmpty()) {
-      check(file, problems);
-    }
-  }
-
-  private static List<String> problems(Path file, Functions functions) throws IOException {
+    List<String> problems;
     try {
-      return FileIntegrity.problems(file, functions, PROBLEMS_MAX);
+      problems = FileIntegrity.problems(file, PROBLEMS_MAX);
     } catch (SQLException e) {
       throw new BackupException(file + " cannot be read by SQLite: " + e.getMessage(), e);
     }
-  }
 
-  private static void check(Path file, List<String> problems) throws BackupException {
     if (!problems.isEmpty()) {
       throw new BackupException(file + " is damaged: " + String.join("; ", problems));
     }

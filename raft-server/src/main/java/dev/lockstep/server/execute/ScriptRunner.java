@@ -23,6 +23,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.Feed;
 import dev.lockstep.sql.feed.FeedReconciliation;
 import dev.lockstep.sql.feed.FeedStatement;
+import dev.lockstep.sql.file.IndexedDates;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.ValueFunctions;
@@ -412,7 +413,13 @@ public final class ScriptRunner {
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     boolean replaces = connection.feeds().beginReplace(statement.call().sql());
     try {
-      return statements.run(statement, run);
+      // Earlier statements differ between nodes, so their calls must not count.
+      connection.writer().takeClockReaders();
+      StatementResult result = statements.run(statement, run);
+      if (connection.hasAgreedOn(IndexedDates.FORMAT)) {
+        statements.checkIndexedDates(statement, connection.writer());
+      }
+      return result;
     } finally {
       if (replaces) {
         connection.feeds().endReplace();

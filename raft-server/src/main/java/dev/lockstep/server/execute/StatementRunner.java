@@ -21,6 +21,8 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.file.IndexedDates;
+import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
 import dev.lockstep.sql.value.InvalidValueException;
@@ -31,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongToIntFunction;
 
 /** Executes one SQL statement, once for each set of parameter values, and encodes its result. */
@@ -80,6 +83,8 @@ public final class StatementRunner {
    * changes()}; null if not yet known.
    */
   private Boolean schemaUsesSession;
+
+  private IndexedDates indexedDates;
 
   /** An LRU cache of result columns by SQL string. Entries stay valid until the schema changes. */
   private final Map<String, List<Column>> knownColumns =
@@ -385,9 +390,31 @@ public final class StatementRunner {
     }
   }
 
+  /** Fails if the write that has just run has left {@code 'now'} where an index reads a date. */
+  void checkIndexedDates(StatementCommand write, SqliteWriter writer)
+      throws SQLException, StatementRefused {
+    Set<DateFunction> clockReaders = writer.takeClockReaders();
+    if (clockReaders.isEmpty()) {
+      return;
+    }
+    if (indexedDates == null) {
+      indexedDates = new IndexedDates(writer.connection());
+    }
+    String table =
+        indexedDates.tableWithNow(write.call().sql(), write.call().parameterRows(), clockReaders);
+    if (table != null) {
+      throw new StatementRefused(
+          SqlState.INVALID_OBJECT_DEFINITION.code(),
+          "an index of "
+              + table
+              + " reads a date from a value such as 'now'; store the time itself in all its rows");
+    }
+  }
+
   /** Clears schema caches. Call after DDL and after its rollback. */
   void schemaMayHaveChanged() {
     knownColumns.clear();
+    indexedDates = null;
     schemaUsesSession = null;
     if (rowids != null && schema.isBeingDefined()) {
       rowids.schemaMayHaveChanged();

@@ -231,4 +231,35 @@ final class UncountedFormatTest {
 
     assertThat(triggerDigest()).isNotEqualTo(before);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "due (date(day))",
+        "due (made) WHERE unixepoch(day) < 5",
+        "due (month)",
+        "due (datetime(day))"
+      })
+  void storedNowIsRefusedWhereAnIndexReadsItOnceTheFormatIsRaised(String index) throws Exception {
+    String store = "UPDATE due SET day = 'Now'";
+    String month = index.contains("month") ? ", month AS (strftime('%m', day))" : "";
+    cluster.execute(
+        alice,
+        "CREATE TABLE due (day, note, made DEFAULT (datetime('now'))" + month + ")",
+        "INSERT INTO due (day) VALUES ('2020-01-01')",
+        "CREATE INDEX by_day ON " + index);
+    assertThat(cluster.execute(alice, store, "DELETE FROM due")).isInstanceOf(Executed.class);
+    raiseFormat();
+
+    assertThat(cluster.execute(alice, "INSERT INTO due (day, note) VALUES (date('now'), 'now')"))
+        .isInstanceOf(Executed.class);
+    assertThat(((Failed) cluster.execute(alice, store)).sqlState()).isEqualTo("42P17");
+    assertThat(
+            ((Failed) cluster.execute(alice, "CREATE INDEX by_note ON due (datetime(note))"))
+                .sqlState())
+        .isEqualTo("42P17");
+
+    assertThat(cluster.follower.query("SELECT length(day) FROM due")).containsExactly("10");
+    cluster.assertEqual();
+  }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.connection;
 
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.function.FeedFunctions;
 import dev.lockstep.sql.function.NamedLocks;
 import dev.lockstep.sql.function.NextValueFunction;
@@ -19,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 import org.sqlite.ProgressHandler;
@@ -179,6 +181,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   @Override
   public void forgetRollbacks() {
     rollbacks.reset();
+  }
+
+  /** See {@link StatementContext#takeClockReaders}. */
+  public Set<DateFunction> takeClockReaders() {
+    return context.takeClockReaders();
   }
 
   @Override

@@ -1,8 +1,11 @@
 package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.connection.Connections;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.standard.Words;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,34 +13,28 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import org.sqlite.SQLiteConnection;
+import java.util.regex.Pattern;
 
 /**
  * Runs SQLite's integrity check on a database file that is not being written. Creates no side
  * files.
+ *
+ * <p>Two of SQLite's findings are no damage. The entries of {@link FunctionIndexes} are computed
+ * anew for a new cluster. And an FTS4 table may be stale if the application maintains its content.
  */
 public final class FileIntegrity {
-  /**
-   * Matches full-text tables that the application itself keeps in step with their content. SQLite
-   * reports a stale one as damage.
-   */
-  private static final String MAY_BE_STALE =
-      "(type = 'table' AND rootpage = 0 AND sql LIKE '%fts%content%=%')";
+  private static final Pattern EXTERNAL_CONTENT = Pattern.compile("(?i)\\bcontent\\s*=");
 
-  private FileIntegrity() {}
+  private final Connection connection;
+  private final int problemsMax;
+  private final List<String> problems = new ArrayList<>();
 
-  /**
-   * Whether the file's expression indexes were built with SQLite's SQL functions or with Lockstep's
-   * replacements for them.
-   */
-  public enum Functions {
-    /**
-     * The indexes were built with the deterministic functions that Lockstep uses in place of some
-     * of SQLite's own.
-     */
-    OF_A_NODE,
-    /** SQLite's built-in functions. */
-    OF_SQLITE
+  /** Parts of the findings that are no damage. Each ends with a space. */
+  private final List<String> harmless = new ArrayList<>();
+
+  private FileIntegrity(Connection connection, int problemsMax) {
+    this.connection = connection;
+    this.problemsMax = problemsMax;
   }
 
   /**
@@ -46,56 +43,54 @@ public final class FileIntegrity {
    * @param problemsMax the most problems to report
    * @throws SQLException if SQLite cannot read the file at all
    */
-  public static List<String> problems(Path file, Functions functions, int problemsMax)
-      throws SQLException {
-    SQLiteConnection connection = Connections.unchanging(file);
-    ReplacedFunctions replaced = null;
-    try (connection) {
-      if (functions == Functions.OF_A_NODE) {
-        StatementContext context = new StatementContext();
-        context.begin(0, 0, 0);
-        replaced =
+  public static List<String> problems(Path file, int problemsMax) throws SQLException {
+    StatementContext context = new StatementContext();
+    context.begin(0, 0, 0);
+    try (Connection connection = Connections.unchanging(file);
+        ReplacedFunctions functions =
             ReplacedFunctions.register(
-                connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
-      }
-      List<String> problems = new ArrayList<>();
-      for (String scope : scopes(connection, problemsMax)) {
-        problems.addAll(texts(connection, "PRAGMA integrity_check(" + scope + ")"));
-      }
-      return problems.stream().filter(text -> !text.equals("ok")).limit(problemsMax).toList();
+                connection, context, ReplacedFunctions.Session.OF_THE_CLIENT)) {
+      return new FileIntegrity(connection, problemsMax).checkAll();
+    }
+  }
+
+  private List<String> checkAll() throws SQLException {
+    List<StoredDefinition> tables = StoredDefinition.ofTypes(connection, "table");
+    harmless.add("unable to validate the inverted index for FTS4 ");
+    FunctionIndexes.names(connection).forEach(name -> harmless.add("index " + name + " "));
+    tables.stream()
+        .filter(table -> EXTERNAL_CONTENT.matcher(table.sql()).find())
+        .forEach(table -> harmless.add("FTS4 table main." + table.name() + " "));
+    try {
+      check(String.valueOf(Integer.MAX_VALUE));
     } catch (SQLException e) {
-      if (functions != Functions.OF_SQLITE
-          || !e.getMessage().contains("unknown function: lockstep_")) {
+      if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      return List.of("an index needs a function of the standard mode");
-    } finally {
-      if (replaced != null) {
-        replaced.close();
+      // One virtual table that cannot be loaded fails the whole check.
+      for (StoredDefinition table : tables) {
+        if (!table.sql().startsWith("CREATE VIRTUAL")) {
+          check(Words.string(table.name()));
+        }
       }
     }
+    return problems;
   }
 
-  /** Returns the PRAGMA's arguments: a limit to check the whole file, or else table names. */
-  private static List<String> scopes(Connection connection, int problemsMax) throws SQLException {
-    if (texts(connection, "SELECT name FROM sqlite_schema WHERE " + MAY_BE_STALE).isEmpty()) {
-      return List.of(String.valueOf(problemsMax));
-    }
-    return texts(
-        connection,
-        "SELECT 'sqlite_schema' UNION ALL SELECT quote(name) FROM sqlite_schema WHERE type ="
-            + " 'table' AND NOT "
-            + MAY_BE_STALE);
-  }
-
-  private static List<String> texts(Connection connection, String sql) throws SQLException {
-    List<String> texts = new ArrayList<>();
+  private void check(String limitOrTable) throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(sql)) {
-      while (rows.next()) {
-        texts.add(rows.getString(1));
+        ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + limitOrTable + ")")) {
+      while (problems.size() < problemsMax && rows.next()) {
+        rows.getString(1)
+            .lines()
+            .filter(this::isDamage)
+            .limit(problemsMax - problems.size())
+            .forEach(problems::add);
       }
     }
-    return texts;
+  }
+
+  private boolean isDamage(String finding) {
+    return !finding.equals("ok") && harmless.stream().noneMatch((finding + " ")::contains);
   }
 }

@@ -1,59 +1,73 @@
 package dev.lockstep.sql.file;
 
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.function.MathFunction;
+import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Rebuilds indexes on math functions, whose last digits differ between Lockstep and plain SQLite. A
- * file that moves between the two needs this, or index lookups would miss rows.
+ * Rebuilds indexes on the functions that Lockstep replaces. The last digits of math functions
+ * differ from plain SQLite's, and a date function may have read a stored {@code 'now'}. A file that
+ * moves needs this, or index lookups would miss rows.
  */
 final class FunctionIndexes {
   private static final Set<String> FUNCTIONS =
-      Arrays.stream(MathFunction.values())
-          .map(MathFunction::sqlName)
+      Stream.concat(
+              Arrays.stream(MathFunction.values()).map(MathFunction::sqlName),
+              Arrays.stream(DateFunction.values()).map(DateFunction::sqlName))
           .collect(Collectors.toUnmodifiableSet());
 
   private FunctionIndexes() {}
 
-  /**
-   * Runs REINDEX on each index whose definition calls a math function. The indexed values then
-   * match what this connection's implementation of the function returns.
-   */
+  static List<String> names(Connection connection) throws SQLException {
+    return IndexedExpression.readAll(connection).stream()
+        .filter(expression -> callsOne(expression.words()))
+        .map(IndexedExpression::index)
+        .distinct()
+        .toList();
+  }
+
+  /** Makes the indexed values match what this connection's functions return. */
   static void rebuild(Connection connection) throws SQLException {
-    List<String> names = new ArrayList<>();
-    try (Statement statement = connection.createStatement()) {
-      try (ResultSet rows =
-          statement.executeQuery(
-              "SELECT name, sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL")) {
-        while (rows.next()) {
-          if (callsOne(StatementShape.of(rows.getString(2)))) {
-            names.add(rows.getString(1));
-          }
+    for (String name : names(connection)) {
+      reindex(connection, name);
+    }
+  }
+
+  /** Like {@link #rebuild}, but keeps an index that plain SQLite cannot compute. */
+  static void rebuildWherePossible(Connection connection) throws SQLException {
+    for (String name : names(connection)) {
+      try {
+        reindex(connection, name);
+      } catch (SQLException e) {
+        if (!SqlErrors.classify(e).isStatementError()) {
+          throw e;
         }
-      }
-      for (String name : names) {
-        statement.execute("REINDEX " + SqlNames.quoted(name));
       }
     }
   }
 
-  private static boolean callsOne(StatementShape definition) {
-    for (int i = 0; i < definition.tokens().size(); i++) {
-      if (definition.isSymbol(i + 1, '(')
-          && FUNCTIONS.contains(SqlNames.lower(definition.text(i)))) {
-        return true;
-      }
+  private static void reindex(Connection connection, String name) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("REINDEX main." + SqlNames.quoted(name));
     }
-    return false;
+  }
+
+  private static boolean callsOne(Words words) {
+    return IntStream.range(0, words.size())
+        .anyMatch(
+            i ->
+                words.isSymbol(i + 1, '(')
+                    && FUNCTIONS.contains(SqlNames.lower(words.unquoted(i))));
   }
 }

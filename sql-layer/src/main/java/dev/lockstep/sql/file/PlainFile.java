@@ -22,7 +22,11 @@ import java.util.List;
 public final class PlainFile {
   private static final String REMOVED_PREFIX = "lockstep_removed_";
   private static final String OWN =
-      "substr(tbl_name, 1, " + TextRules.INTERNAL_PREFIX.length() + ") = '";
+      "substr(tbl_name, 1, "
+          + TextRules.INTERNAL_PREFIX.length()
+          + ") = '"
+          + TextRules.INTERNAL_PREFIX
+          + "'";
 
   private PlainFile() {}
 
@@ -46,29 +50,26 @@ public final class PlainFile {
       for (Feed feed : feeds) {
         statement.execute("DROP VIEW " + SqlNames.quoted(feed.name()));
       }
-      rename(statement);
-      for (String table :
+      List<String> internal =
           names(
               statement,
-              "SELECT name FROM sqlite_schema WHERE type = 'table' AND substr(name, 1, "
-                  + REMOVED_PREFIX.length()
-                  + ") = '"
-                  + REMOVED_PREFIX
-                  + "'")) {
+              "SELECT " + renamed("name") + " FROM sqlite_schema WHERE type = 'table' AND " + OWN);
+      rename(statement);
+      for (String table : internal) {
         statement.execute("DROP TABLE " + SqlNames.quoted(table));
       }
-      FunctionIndexes.rebuild(connection);
+      FunctionIndexes.rebuildWherePossible(connection);
     }
   }
 
   /** Renames the internal tables, because SQLite refuses to drop tables with reserved names. */
   private static void rename(Statement statement) throws SQLException {
-    String own = OWN + TextRules.INTERNAL_PREFIX + "'";
+
     for (String statistics :
         names(
             statement,
             "SELECT name FROM sqlite_schema WHERE name LIKE 'sqlite^_stat_' ESCAPE '^'")) {
-      statement.execute("DELETE FROM " + statistics + " WHERE " + own.replace("tbl_name", "tbl"));
+      statement.execute("DELETE FROM " + statistics + " WHERE " + OWN.replace("tbl_name", "tbl"));
     }
     statement.execute("PRAGMA writable_schema = ON");
     statement.execute(
@@ -79,7 +80,7 @@ public final class PlainFile {
             + ", sql = "
             + renamed("sql")
             + " WHERE "
-            + own);
+            + OWN);
     // RESET also turns writable_schema off.
     statement.execute("PRAGMA writable_schema = RESET");
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /**
  * Preserves the standard SQL mode when a database is exported to a plain SQLite file, which lacks
@@ -72,6 +73,19 @@ public final class PlainFileMode {
    * @throws StatementException if something in the file does not fit the standard mode
    */
   public static void restore(Path file) throws StatementException, SQLException {
+    switchBack(file, false);
+  }
+
+  /**
+   * Like {@link #restore} for a file that nobody has changed since its export. Validation could
+   * refuse what the database has held, such as a view on a feed.
+   */
+  public static void restoreUnchanged(Path file) throws StatementException, SQLException {
+    switchBack(file, true);
+  }
+
+  private static void switchBack(Path file, boolean isUnchanged)
+      throws StatementException, SQLException {
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       if (!SqlMode.hasMarkerView(writer.connection())) {
         return;
@@ -80,7 +94,12 @@ public final class PlainFileMode {
       writer.offerValueFunctions();
       writer.execute("BEGIN");
       writer.execute("DROP VIEW " + SqlMode.MARKER_VIEW);
-      for (String sql : ModeSwitch.statements(writer.connection())) {
+      Connection connection = writer.connection();
+      List<String> statements =
+          isUnchanged
+              ? ModeSwitch.statements(connection, caseIndexes(connection))
+              : ModeSwitch.statements(connection);
+      for (String sql : statements) {
         writer.execute(sql);
       }
       writer.execute("COMMIT");
@@ -91,5 +110,12 @@ public final class PlainFileMode {
       }
       throw e;
     }
+  }
+
+  /** Returns the indexes that {@link #mark} may have changed. */
+  private static List<StoredDefinition> caseIndexes(Connection connection) throws SQLException {
+    return StoredDefinition.ofTypes(connection, "index").stream()
+        .filter(index -> index.sql().matches("(?s).*\\b(lower|upper)\\b.*"))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.text.SqlNames;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -29,6 +30,19 @@ public enum DateFunction {
   DateFunction(String sqlName, int timeValueIndex) {
     this.sqlName = sqlName;
     this.timeValueIndex = timeValueIndex;
+  }
+
+  /** Returns the function with this SQL name, or null. */
+  public static DateFunction named(String name) {
+    return Arrays.stream(values())
+        .filter(each -> SqlNames.same(each.sqlName, name))
+        .findAny()
+        .orElse(null);
+  }
+
+  /** Whether the argument at this index is a time value. */
+  public boolean takesTime(int argument) {
+    return this == TIMEDIFF || argument == timeValueIndex;
   }
 
   public String sqlName() {
@@ -108,7 +122,8 @@ public enum DateFunction {
     return pure.toArray();
   }
 
-  private static boolean isPresent(Object value) {
+  /** Whether a time value means the current time, as {@code 'now'} does. */
+  public static boolean isPresent(Object value) {
     return isText(value, "now") || isSubsecond(value);
   }
 

@@ -287,6 +287,9 @@ public final class ReplacedFunctions implements AutoCloseable {
       Object[] arguments = new Object[args()];
       for (int i = 0; i < arguments.length; i++) {
         arguments[i] = argument(i);
+        if (function.takesTime(i) && DateFunction.isPresent(arguments[i])) {
+          context.noteClockReader(function);
+        }
       }
       Object[] pure;
       try {

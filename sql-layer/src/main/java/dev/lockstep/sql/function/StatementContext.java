@@ -5,7 +5,9 @@ import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 
@@ -27,6 +29,7 @@ public final class StatementContext {
   private static final int SECONDS_CHARACTERS = 19;
 
   private final CommandRandom random = new CommandRandom();
+  private final Set<DateFunction> clockReaders = EnumSet.noneOf(DateFunction.class);
   private RandomKey randomKey;
   private long clockMillis;
   private long seed;
@@ -154,6 +157,17 @@ public final class StatementContext {
       isoNow = ISO.format(LocalDateTime.ofEpochSecond(second, nanos, ZoneOffset.UTC));
     }
     return isoNow;
+  }
+
+  void noteClockReader(DateFunction function) {
+    clockReaders.add(function);
+  }
+
+  /** Returns the date functions that have got {@code 'now'} since the last call. */
+  public Set<DateFunction> takeClockReaders() {
+    Set<DateFunction> taken = clockReaders.isEmpty() ? Set.of() : EnumSet.copyOf(clockReaders);
+    clockReaders.clear();
+    return taken;
   }
 
   String currentDate() {

@@ -53,6 +53,15 @@ public final class ModeSwitch {
     return new ModeSwitch(connection).plan();
   }
 
+  /**
+   * Returns the statements that switch a database whose values and definitions are those of the
+   * standard mode already, except for the given indexes.
+   */
+  public static List<String> statements(Connection connection, List<StoredDefinition> indexes)
+      throws StatementException, SQLException {
+    return new ModeSwitch(connection).plan(indexes);
+  }
+
   private List<String> plan() throws StatementException, SQLException {
     List<StoredDefinition> triggers = StoredDefinition.ofTypes(connection, "trigger");
     // Drop and recreate all triggers, even unchanged ones. Their firing order depends on their
@@ -62,6 +71,11 @@ public final class ModeSwitch {
     definitions.addAll(StoredDefinition.ofTypes(connection, "index", "view"));
     definitions.removeIf(each -> each.type().equals("view") && Feed.isView(each.sql()));
     definitions.addAll(triggers);
+    return plan(definitions);
+  }
+
+  private List<String> plan(List<StoredDefinition> definitions)
+      throws StatementException, SQLException {
     for (StoredDefinition definition : definitions) {
       try {
         convert(definition);

@@ -220,6 +220,10 @@ public final class VirtualTables {
     if (program == null) {
       return null;
     }
+    // This answer is cached, so it must also hold once a view breaks.
+    if (readsColumnCounts(program)) {
+      return "pragma_table_list.ncol";
+    }
     return program.readsRootPages() ? "sqlite_schema.rootpage" : nameAmong(known, program);
   }
 

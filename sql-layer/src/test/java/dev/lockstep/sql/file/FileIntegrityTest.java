@@ -3,10 +3,11 @@ package dev.lockstep.sql.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.file.FileIntegrity.Functions;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,11 +33,11 @@ final class FileIntegrityTest {
       writer.execute(PLACES);
     }
 
-    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isEmpty();
+    assertThat(findingsOfANode(file)).isEmpty();
     // Otherwise this test could not tell one from the other.
-    assertThat(FileIntegrity.problems(file, Functions.OF_SQLITE, 10)).isNotEmpty();
+    assertThat(findingsOfSqlite(file)).isNotEmpty();
     PlainFile.make(file);
-    assertThat(FileIntegrity.problems(file, Functions.OF_SQLITE, 10)).isEmpty();
+    assertThat(findingsOfSqlite(file)).isEmpty();
   }
 
   @Test
@@ -49,9 +50,10 @@ final class FileIntegrityTest {
       statement.execute(PLACES);
     }
 
-    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isNotEmpty();
+    assertThat(findingsOfANode(file)).isNotEmpty();
+    assertThat(FileIntegrity.problems(file, 10)).isEmpty();
     ForeignFile.computeAsNodesDo(file);
-    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isEmpty();
+    assertThat(findingsOfANode(file)).isEmpty();
   }
 
   @ParameterizedTest
@@ -65,13 +67,31 @@ final class FileIntegrityTest {
           "CREATE TABLE doc (x); CREATE VIRTUAL TABLE words USING fts4(content=doc); CREATE TABLE"
               + " \"2026\" AS SELECT NULL AS x;"
               + change);
-      assertThat(FileIntegrity.problems(stale, FileIntegrity.Functions.OF_SQLITE, 5)).isEmpty();
+      assertThat(FileIntegrity.problems(stale, 5)).isEmpty();
 
       statement.executeUpdate(
           "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'x', 'x NOT"
               + " NULL') WHERE name = '2026'");
-      assertThat(FileIntegrity.problems(stale, FileIntegrity.Functions.OF_SQLITE, 5))
-          .containsExactly("NULL value in 2026.x");
+      assertThat(FileIntegrity.problems(stale, 5)).containsExactly("NULL value in 2026.x");
+    }
+  }
+
+  private static String findingsOfANode(Path file) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      return findings(writer.connection());
+    }
+  }
+
+  private static String findingsOfSqlite(Path file) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      return findings(connection);
+    }
+  }
+
+  private static String findings(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("PRAGMA integrity_check(1)")) {
+      return row.getString(1).equals("ok") ? "" : row.getString(1);
     }
   }
 }

@@ -196,7 +196,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     progress.at("writing the node's data directory", "");
     try {
-      NewCluster.create(config, target -> Files.copy(backup.file(), target));
+      NewCluster.create(config, backup::copyTo);
       // Show the user the log index at which the backup was taken, not that of the new cluster. The
       // new log starts at index 1 if the backup is a plain SQLite file, which would look like data
       // loss.

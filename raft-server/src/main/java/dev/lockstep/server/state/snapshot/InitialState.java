@@ -10,6 +10,7 @@ import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.feed.FeedStorage;
+import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,9 @@ public final class InitialState {
     Path file = StateCopy.fileIn(directory);
     if (isState(file)) {
       rename(file, options);
+      ForeignFile.computeAsNodesDo(file);
     } else {
+      ForeignFile.computeAsNodesDo(file);
       try {
         PlainFileMode.restore(file);
       } catch (StatementException e) {

@@ -186,7 +186,7 @@ final class ModeSwitchIT {
     assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
 
     InitialState.found(restored, new StateOptions(restored, "another", "shop"));
-    assertThat(FileIntegrity.problems(file, FileIntegrity.Functions.OF_A_NODE, 1)).isEmpty();
+    assertThat(FileIntegrity.problems(file,  1)).isEmpty();
     BackupFile.checkIntegrity(file);
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();

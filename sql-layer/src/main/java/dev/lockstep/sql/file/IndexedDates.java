@@ -1,0 +1,138 @@
+package dev.lockstep.sql.file;
+
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.DateFunction;
+import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Finds a stored {@code 'now'} that an index reads as a date. Its entry would change with the
+ * clock, which corrupts the index. Valid until the schema changes.
+ *
+ * <p>Unlike SQLite's own date functions, their replacements cannot tell that an index calls them.
+ * So the table is scanned after a write in which such a function got {@code 'now'}, unless a call
+ * like {@code date('now')} explains that. Beside such a call, a computed {@code 'now'} is missed.
+ */
+public final class IndexedDates {
+  /** The first log format in which such a write fails. */
+  public static final int FORMAT = 3;
+
+  private static final String SCAN =
+      "SELECT 1 FROM main.%1$s NOT INDEXED WHERE (%2$s) AND (%3$s LIKE 'now' OR %3$s LIKE 'subsec'"
+          + " OR %3$s LIKE 'subsecond') LIMIT 1";
+
+  private record Scan(DateFunction function, String table, String query) {}
+
+  /** The argument that gives a call of a date function its time. */
+  private record TimeValue(DateFunction function, String sql, boolean isNow) {}
+
+  private final Connection connection;
+  private final Set<Scan> scans = new LinkedHashSet<>();
+
+  /** The functions that a default, trigger or view calls with the literal {@code 'now'}. */
+  private final Set<DateFunction> explainedBySchema = EnumSet.noneOf(DateFunction.class);
+
+  public IndexedDates(Connection connection) throws SQLException {
+    this.connection = connection;
+    for (IndexedExpression indexed : IndexedExpression.readAll(connection)) {
+      for (TimeValue time : timeValues(indexed.words())) {
+        String text = "CAST(" + time.sql() + " AS TEXT)";
+        String query = SCAN.formatted(SqlNames.quoted(indexed.table()), indexed.condition(), text);
+        scans.add(new Scan(time.function(), indexed.table(), query));
+      }
+    }
+    if (!scans.isEmpty()) {
+      for (StoredDefinition each :
+          StoredDefinition.ofTypes(connection, "table", "trigger", "view")) {
+        explainedBySchema.addAll(callsWithNow(Words.of(each.sql())));
+      }
+    }
+  }
+
+  /**
+   * Returns a table in which an index reads {@code 'now'} after a write, or null.
+   *
+   * @param clockReaders the functions that got {@code 'now'} during that write
+   */
+  public String tableWithNow(
+      String sql, List<Object[]> parameterRows, Set<DateFunction> clockReaders)
+      throws SQLException {
+    List<Scan> affected =
+        scans.stream().filter(scan -> clockReaders.contains(scan.function())).toList();
+    if (affected.isEmpty()) {
+      return null;
+    }
+    Set<DateFunction> explained = explained(Words.of(sql), parameterRows);
+    for (Scan scan : affected) {
+      if (!explained.contains(scan.function()) && findsRow(scan.query())) {
+        return scan.table();
+      }
+    }
+    return null;
+  }
+
+  private Set<DateFunction> explained(Words write, List<Object[]> parameterRows) {
+    List<DateFunction> calls = callsWithNow(write);
+    if (write.isOneOf(0, "CREATE", "ALTER")
+        || IntStream.range(0, write.size()).filter(i -> isNow(write, i)).count() > calls.size()
+        || parameterRows.stream().flatMap(Arrays::stream).anyMatch(DateFunction::isPresent)) {
+      return Set.of();
+    }
+    Set<DateFunction> explained = EnumSet.copyOf(explainedBySchema);
+    explained.addAll(calls);
+    return explained;
+  }
+
+  private boolean findsRow(String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      return rows.next();
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // The index evaluates this argument only under a CASE.
+      return false;
+    }
+  }
+
+  private static List<DateFunction> callsWithNow(Words words) {
+    return timeValues(words).stream().filter(TimeValue::isNow).map(TimeValue::function).toList();
+  }
+
+  private static List<TimeValue> timeValues(Words words) {
+    List<TimeValue> values = new ArrayList<>();
+    for (int open = 1; open < words.size(); open++) {
+      DateFunction function =
+          words.isSymbol(open, '(') ? DateFunction.named(words.unquoted(open - 1)) : null;
+      List<Words.Range> arguments =
+          function == null ? List.of() : words.items(open + 1, words.close(open));
+      for (int i = 0; i < arguments.size(); i++) {
+        Words.Range argument = arguments.get(i);
+        if (function.takesTime(i)) {
+          boolean isNow = argument.size() == 1 && isNow(words, argument.begin());
+          values.add(new TimeValue(function, words.text(argument), isNow));
+        }
+      }
+    }
+    return values;
+  }
+
+  private static boolean isNow(Words words, int index) {
+    return words.tokens().get(index).type() != SqlToken.Type.WORD
+        && DateFunction.isPresent(words.unquoted(index));
+  }
+}
