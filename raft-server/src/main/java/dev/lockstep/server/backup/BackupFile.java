@@ -2,6 +2,7 @@ package dev.lockstep.server.backup;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.FileIntegrity;
+import dev.lockstep.sql.file.FileIntegrity.Origin;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public void verify() throws IOException {
     manifest.check(file);
-    checkIntegrity(file);
+    checkIntegrity(file, Origin.BACKUP);
   }
 
   /** Copies a verified backup to the file from which a new cluster is made. */
@@ -67,9 +68,13 @@ public record BackupFile(Path file, BackupManifest manifest) {
    * @throws BackupException if the integrity check fails
    */
   public static void checkIntegrity(Path file) throws IOException {
+    checkIntegrity(file, Origin.UNKNOWN);
+  }
+
+  private static void checkIntegrity(Path file, Origin origin) throws IOException {
     List<String> problems;
     try {
-      problems = FileIntegrity.problems(file, PROBLEMS_MAX);
+      problems = FileIntegrity.problems(file, origin, PROBLEMS_MAX);
     } catch (SQLException e) {
       throw new BackupException(file + " cannot be read by SQLite: " + e.getMessage(), e);
     }

@@ -262,4 +262,19 @@ final class UncountedFormatTest {
     assertThat(cluster.follower.query("SELECT length(day) FROM due")).containsExactly("10");
     cluster.assertEqual();
   }
+
+  @Test
+  void nowThatNoIndexReadsRefusesNoWrite() {
+    raiseFormat();
+
+    assertThat(
+            cluster.execute(
+                alice,
+                "CREATE TABLE job (name TEXT PRIMARY KEY, ended, age AS (julianday(coalesce(ended,"
+                    + " 'now'))))",
+                "CREATE INDEX by_end ON job (CASE WHEN ended <> 'now' THEN date(ended) END)",
+                "INSERT INTO job VALUES ('a', 'now')",
+                "INSERT INTO t VALUES (date(coalesce(NULL, 'now')))"))
+        .isInstanceOf(Executed.class);
+  }
 }

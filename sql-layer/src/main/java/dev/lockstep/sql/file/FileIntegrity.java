@@ -23,6 +23,14 @@ import java.util.regex.Pattern;
  * anew for a new cluster. And an FTS4 table may be stale if the application maintains its content.
  */
 public final class FileIntegrity {
+  /** Where a file comes from, which decides what may be wrong with its {@link FunctionIndexes}. */
+  public enum Origin {
+    /** A node has written it, and a checksum shows that it is unchanged. */
+    BACKUP,
+    /** It may be a torn copy, so only the values of math functions may differ. */
+    UNKNOWN
+  }
+
   private static final Pattern EXTERNAL_CONTENT = Pattern.compile("(?i)\\bcontent\\s*=");
 
   private final Connection connection;
@@ -43,21 +51,29 @@ public final class FileIntegrity {
    * @param problemsMax the most problems to report
    * @throws SQLException if SQLite cannot read the file at all
    */
-  public static List<String> problems(Path file, int problemsMax) throws SQLException {
+  public static List<String> problems(Path file, Origin origin, int problemsMax)
+      throws SQLException {
     StatementContext context = new StatementContext();
     context.begin(0, 0, 0);
     try (Connection connection = Connections.unchanging(file);
         ReplacedFunctions functions =
             ReplacedFunctions.register(
                 connection, context, ReplacedFunctions.Session.OF_THE_CLIENT)) {
-      return new FileIntegrity(connection, problemsMax).checkAll();
+      return new FileIntegrity(connection, problemsMax).checkAll(origin);
     }
   }
 
-  private List<String> checkAll() throws SQLException {
+  private List<String> checkAll(Origin origin) throws SQLException {
     List<StoredDefinition> tables = StoredDefinition.ofTypes(connection, "table");
     harmless.add("unable to validate the inverted index for FTS4 ");
-    FunctionIndexes.names(connection).forEach(name -> harmless.add("index " + name + " "));
+    if (origin == Origin.BACKUP) {
+      FunctionIndexes.names(connection).forEach(name -> harmless.add("index " + name + " "));
+    } else {
+      for (String name : FunctionIndexes.namesWithMath(connection)) {
+        harmless.add("missing from index " + name + " ");
+        harmless.add("index " + name + " stores an imprecise ");
+      }
+    }
     tables.stream()
         .filter(table -> EXTERNAL_CONTENT.matcher(table.sql()).find())
         .forEach(table -> harmless.add("FTS4 table main." + table.name() + " "));

@@ -11,9 +11,9 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Rebuilds indexes on the functions that Lockstep replaces. The last digits of math functions
@@ -21,17 +21,25 @@ import java.util.stream.Stream;
  * moves needs this, or index lookups would miss rows.
  */
 final class FunctionIndexes {
-  private static final Set<String> FUNCTIONS =
-      Stream.concat(
-              Arrays.stream(MathFunction.values()).map(MathFunction::sqlName),
-              Arrays.stream(DateFunction.values()).map(DateFunction::sqlName))
+  private static final Set<String> MATH =
+      Arrays.stream(MathFunction.values())
+          .map(MathFunction::sqlName)
           .collect(Collectors.toUnmodifiableSet());
 
   private FunctionIndexes() {}
 
   static List<String> names(Connection connection) throws SQLException {
+    return calling(connection, name -> MATH.contains(name) || DateFunction.named(name) != null);
+  }
+
+  static List<String> namesWithMath(Connection connection) throws SQLException {
+    return calling(connection, MATH::contains);
+  }
+
+  private static List<String> calling(Connection connection, Predicate<String> functions)
+      throws SQLException {
     return IndexedExpression.readAll(connection).stream()
-        .filter(expression -> callsOne(expression.words()))
+        .filter(expression -> callsOne(expression.words(), functions))
         .map(IndexedExpression::index)
         .distinct()
         .toList();
@@ -63,11 +71,9 @@ final class FunctionIndexes {
     }
   }
 
-  private static boolean callsOne(Words words) {
+  private static boolean callsOne(Words words, Predicate<String> functions) {
     return IntStream.range(0, words.size())
         .anyMatch(
-            i ->
-                words.isSymbol(i + 1, '(')
-                    && FUNCTIONS.contains(SqlNames.lower(words.unquoted(i))));
+            i -> words.isSymbol(i + 1, '(') && functions.test(SqlNames.lower(words.unquoted(i))));
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.file;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -24,7 +25,8 @@ import java.util.stream.IntStream;
  *
  * <p>Unlike SQLite's own date functions, their replacements cannot tell that an index calls them.
  * So the table is scanned after a write in which such a function got {@code 'now'}, unless a call
- * like {@code date('now')} explains that. Beside such a call, a computed {@code 'now'} is missed.
+ * like {@code date('now')} in the write or anywhere in the schema explains that. Beside such a
+ * call, a computed {@code 'now'} is missed.
  */
 public final class IndexedDates {
   /** The first log format in which such a write fails. */
@@ -75,9 +77,12 @@ public final class IndexedDates {
     if (affected.isEmpty()) {
       return null;
     }
-    Set<DateFunction> explained = explained(Words.of(sql), parameterRows);
+    Words write = Words.of(sql);
+    Set<DateFunction> explained = explained(write, parameterRows);
     for (Scan scan : affected) {
-      if (!explained.contains(scan.function()) && findsRow(scan.query())) {
+      if (!explained.contains(scan.function())
+          && mayChange(write, scan.table())
+          && findsRow(scan.query())) {
         return scan.table();
       }
     }
@@ -87,13 +92,34 @@ public final class IndexedDates {
   private Set<DateFunction> explained(Words write, List<Object[]> parameterRows) {
     List<DateFunction> calls = callsWithNow(write);
     if (write.isOneOf(0, "CREATE", "ALTER")
-        || IntStream.range(0, write.size()).filter(i -> isNow(write, i)).count() > calls.size()
+        || IntStream.range(0, write.size())
+                .filter(i -> isNow(write, i) && !isSubsecond(write, i))
+                .count()
+            > calls.size()
         || parameterRows.stream().flatMap(Arrays::stream).anyMatch(DateFunction::isPresent)) {
       return Set.of();
     }
     Set<DateFunction> explained = EnumSet.copyOf(explainedBySchema);
     explained.addAll(calls);
     return explained;
+  }
+
+  private boolean mayChange(Words write, String table) throws SQLException {
+    if (write.isOneOf(0, "CREATE", "ALTER", "DROP")) {
+      // DDL that has run may no longer compile.
+      return IntStream.range(0, write.size())
+          .anyMatch(i -> SqlNames.same(table, write.unquoted(i)));
+    }
+    String root = "SELECT rootpage FROM main.sqlite_schema WHERE type = 'table' AND name = ";
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(root + Words.string(table))) {
+      return row.next() && Program.explain(connection, write.sql()).writes(Set.of(row.getInt(1)));
+    }
+  }
+
+  /** Whether the token may be the modifier in {@code datetime('now', 'subsec')}. */
+  private static boolean isSubsecond(Words words, int index) {
+    return SqlNames.lower(words.unquoted(index)).startsWith("subsec");
   }
 
   private boolean findsRow(String query) throws SQLException {

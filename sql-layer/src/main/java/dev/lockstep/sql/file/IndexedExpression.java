@@ -1,24 +1,31 @@
 package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * SQL that SQLite may evaluate to find a row's entry in an index: its keys, its WHERE clause, or a
- * virtual column of its table.
+ * virtual column that these use.
  *
  * @param condition the SQL condition for the rows on which it is evaluated
  */
 record IndexedExpression(String index, String table, Words words, String condition) {
   private static final String ALL_ROWS = "1";
   private static final String INDEXES =
-      "SELECT i.name, t.name, i.sql, t.sql FROM main.sqlite_schema AS i JOIN main.sqlite_schema AS"
-          + " t ON t.name = i.tbl_name WHERE i.type = 'index' AND t.type = 'table' ORDER BY i.name";
+      "SELECT i.name, t.name, i.sql, t.sql, (SELECT group_concat(quote(name)) FROM"
+          + " temp.pragma_index_info(i.name, 'main')) FROM main.sqlite_schema AS i JOIN"
+          + " main.sqlite_schema AS t ON t.name = i.tbl_name WHERE i.type = 'index' AND t.type ="
+          + " 'table' ORDER BY i.name";
 
   static List<IndexedExpression> readAll(Connection connection) throws SQLException {
     List<IndexedExpression> all = new ArrayList<>();
@@ -27,22 +34,30 @@ record IndexedExpression(String index, String table, Words words, String conditi
       while (row.next()) {
         String index = row.getString(1);
         String table = row.getString(2);
-        if (row.getString(3) != null) {
-          all.addAll(ofDefinition(index, table, Words.of(row.getString(3))));
-        }
-        for (Words column : virtualColumns(Words.of(row.getString(4)))) {
-          all.add(new IndexedExpression(index, table, column, ALL_ROWS));
+        // The index of a UNIQUE constraint has no SQL, only columns.
+        String definition =
+            Objects.requireNonNullElse(row.getString(3), "(" + row.getString(5) + ")");
+        Map<String, Words> unused = virtualColumns(Words.of(row.getString(4)));
+        for (IndexedExpression part : ofDefinition(index, table, Words.of(definition))) {
+          part.addWithColumns(unused, all);
         }
       }
     }
     return all;
   }
 
-  private static List<IndexedExpression> ofDefinition(String index, String table, Words create) {
-    int open = 0;
-    while (open < create.size() && !create.isSymbol(open, '(')) {
-      open++;
+  private void addWithColumns(Map<String, Words> unused, List<IndexedExpression> all) {
+    all.add(this);
+    for (int i = 0; i < words.size(); i++) {
+      Words column = unused.remove(SqlNames.lower(words.unquoted(i)));
+      if (column != null) {
+        new IndexedExpression(index, table, column, ALL_ROWS).addWithColumns(unused, all);
+      }
     }
+  }
+
+  private static List<IndexedExpression> ofDefinition(String index, String table, Words create) {
+    int open = firstParenthesis(create);
     int close = create.close(open);
     String where =
         create.are(close + 1, "WHERE") ? create.text(close + 2, create.size()) : ALL_ROWS;
@@ -51,15 +66,28 @@ record IndexedExpression(String index, String table, Words words, String conditi
         new IndexedExpression(index, table, Words.of(where), ALL_ROWS));
   }
 
-  private static List<Words> virtualColumns(Words table) {
-    List<Words> columns = new ArrayList<>();
-    for (int i = 1; i < table.size(); i++) {
-      if (table.are(i - 1, "AS")
-          && table.isSymbol(i, '(')
-          && !table.are(table.close(i) + 1, "STORED")) {
-        columns.add(Words.of(table.text(i + 1, table.close(i))));
+  /** Returns the expressions of a table's virtual columns, by lower-case name. */
+  private static Map<String, Words> virtualColumns(Words table) {
+    Map<String, Words> columns = new HashMap<>();
+    int open = firstParenthesis(table);
+    for (Words.Range column : table.items(open + 1, table.close(open))) {
+      for (int i = column.begin(); i < column.end(); i++) {
+        if (table.are(i - 1, "AS")
+            && table.isSymbol(i, '(')
+            && !table.are(table.close(i) + 1, "STORED")) {
+          columns.put(
+              SqlNames.lower(table.unquoted(column.begin())),
+              Words.of(table.text(i + 1, table.close(i))));
+        }
       }
     }
     return columns;
+  }
+
+  private static int firstParenthesis(Words create) {
+    return IntStream.range(0, create.size())
+        .filter(i -> create.isSymbol(i, '('))
+        .findFirst()
+        .orElseThrow();
   }
 }

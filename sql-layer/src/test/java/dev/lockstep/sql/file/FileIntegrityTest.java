@@ -3,6 +3,7 @@ package dev.lockstep.sql.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.file.FileIntegrity.Origin;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -51,7 +52,7 @@ final class FileIntegrityTest {
     }
 
     assertThat(findingsOfANode(file)).isNotEmpty();
-    assertThat(FileIntegrity.problems(file, 10)).isEmpty();
+    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN, 10)).isEmpty();
     ForeignFile.computeAsNodesDo(file);
     assertThat(findingsOfANode(file)).isEmpty();
   }
@@ -67,13 +68,28 @@ final class FileIntegrityTest {
           "CREATE TABLE doc (x); CREATE VIRTUAL TABLE words USING fts4(content=doc); CREATE TABLE"
               + " \"2026\" AS SELECT NULL AS x;"
               + change);
-      assertThat(FileIntegrity.problems(stale, 5)).isEmpty();
+      assertThat(FileIntegrity.problems(stale, Origin.UNKNOWN, 5)).isEmpty();
 
       statement.executeUpdate(
           "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'x', 'x NOT"
               + " NULL') WHERE name = '2026'");
-      assertThat(FileIntegrity.problems(stale, 5)).containsExactly("NULL value in 2026.x");
+      assertThat(FileIntegrity.problems(stale, Origin.UNKNOWN, 5))
+          .containsExactly("NULL value in 2026.x");
     }
+  }
+
+  @Test
+  void wrongEntryOfADateIndexIsExcusedOnlyInABackup() throws Exception {
+    Path file = directory.resolve("now.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.beginStatement(1L << 40, 0, 0);
+      writer.execute("CREATE TABLE due AS SELECT 'now' AS day");
+      writer.execute("CREATE INDEX by_day ON due (date(day))");
+    }
+
+    assertThat(FileIntegrity.problems(file, Origin.BACKUP, 5)).isEmpty();
+    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN, 5))
+        .containsExactly("row 1 missing from index by_day");
   }
 
   private static String findingsOfANode(Path file) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.mode;
 
+import dev.lockstep.sql.file.FileIntegrity.Origin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -186,7 +187,7 @@ final class ModeSwitchIT {
     assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
 
     InitialState.found(restored, new StateOptions(restored, "another", "shop"));
-    assertThat(FileIntegrity.problems(file,  1)).isEmpty();
+    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN,  1)).isEmpty();
     BackupFile.checkIntegrity(file);
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();
