@@ -277,4 +277,19 @@ final class UncountedFormatTest {
                 "INSERT INTO t VALUES (date(coalesce(NULL, 'now')))"))
         .isInstanceOf(Executed.class);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INSERT INTO due VALUES ('now', date('subsec'))", "DROP TABLE day"})
+  void storedNowIsFoundBesideOtherCallsAndAfterACascade(String write) {
+    raiseFormat();
+    cluster.execute(
+        alice,
+        "CREATE TABLE day (d PRIMARY KEY)",
+        "INSERT INTO day VALUES ('now'), ('2020-01-01')",
+        "CREATE TABLE due (d REFERENCES day ON DELETE SET NULL, note)",
+        "CREATE INDEX by_day ON due (date(coalesce(d, note)))",
+        "INSERT INTO due VALUES ('2020-01-01', 'now')");
+
+    assertThat(((Failed) cluster.execute(alice, write)).sqlState()).isEqualTo("42P17");
+  }
 }

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds a stored {@code 'now'} that an index reads as a date. Its entry would change with the
@@ -38,8 +39,8 @@ public final class IndexedDates {
 
   private record Scan(DateFunction function, String table, String query) {}
 
-  /** The argument that gives a call of a date function its time. */
-  private record TimeValue(DateFunction function, String sql, boolean isNow) {}
+  /** An argument of a date function; its time value if {@code isTime}. */
+  private record Argument(DateFunction function, String sql, boolean isTime, boolean isNow) {}
 
   private final Connection connection;
   private final Set<Scan> scans = new LinkedHashSet<>();
@@ -50,7 +51,7 @@ public final class IndexedDates {
   public IndexedDates(Connection connection) throws SQLException {
     this.connection = connection;
     for (IndexedExpression indexed : IndexedExpression.readAll(connection)) {
-      for (TimeValue time : timeValues(indexed.words())) {
+      for (Argument time : timeValues(indexed.words()).toList()) {
         String text = "CAST(" + time.sql() + " AS TEXT)";
         String query = SCAN.formatted(SqlNames.quoted(indexed.table()), indexed.condition(), text);
         scans.add(new Scan(time.function(), indexed.table(), query));
@@ -90,36 +91,29 @@ public final class IndexedDates {
   }
 
   private Set<DateFunction> explained(Words write, List<Object[]> parameterRows) {
-    List<DateFunction> calls = callsWithNow(write);
+    long literals = IntStream.range(0, write.size()).filter(i -> isNow(write, i)).count();
     if (write.isOneOf(0, "CREATE", "ALTER")
-        || IntStream.range(0, write.size())
-                .filter(i -> isNow(write, i) && !isSubsecond(write, i))
-                .count()
-            > calls.size()
+        || literals > arguments(write).stream().filter(Argument::isNow).count()
         || parameterRows.stream().flatMap(Arrays::stream).anyMatch(DateFunction::isPresent)) {
       return Set.of();
     }
     Set<DateFunction> explained = EnumSet.copyOf(explainedBySchema);
-    explained.addAll(calls);
+    explained.addAll(callsWithNow(write));
     return explained;
   }
 
   private boolean mayChange(Words write, String table) throws SQLException {
     if (write.isOneOf(0, "CREATE", "ALTER", "DROP")) {
-      // DDL that has run may no longer compile.
-      return IntStream.range(0, write.size())
-          .anyMatch(i -> SqlNames.same(table, write.unquoted(i)));
+      // DDL that has run may no longer compile. DROP TABLE can cascade to any table.
+      return write.are(0, "DROP")
+          || IntStream.range(0, write.size())
+              .anyMatch(i -> SqlNames.same(table, write.unquoted(i)));
     }
     String root = "SELECT rootpage FROM main.sqlite_schema WHERE type = 'table' AND name = ";
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(root + Words.string(table))) {
       return row.next() && Program.explain(connection, write.sql()).writes(Set.of(row.getInt(1)));
     }
-  }
-
-  /** Whether the token may be the modifier in {@code datetime('now', 'subsec')}. */
-  private static boolean isSubsecond(Words words, int index) {
-    return SqlNames.lower(words.unquoted(index)).startsWith("subsec");
   }
 
   private boolean findsRow(String query) throws SQLException {
@@ -136,11 +130,15 @@ public final class IndexedDates {
   }
 
   private static List<DateFunction> callsWithNow(Words words) {
-    return timeValues(words).stream().filter(TimeValue::isNow).map(TimeValue::function).toList();
+    return timeValues(words).filter(Argument::isNow).map(Argument::function).toList();
   }
 
-  private static List<TimeValue> timeValues(Words words) {
-    List<TimeValue> values = new ArrayList<>();
+  private static Stream<Argument> timeValues(Words words) {
+    return arguments(words).stream().filter(Argument::isTime);
+  }
+
+  private static List<Argument> arguments(Words words) {
+    List<Argument> values = new ArrayList<>();
     for (int open = 1; open < words.size(); open++) {
       DateFunction function =
           words.isSymbol(open, '(') ? DateFunction.named(words.unquoted(open - 1)) : null;
@@ -148,10 +146,9 @@ public final class IndexedDates {
           function == null ? List.of() : words.items(open + 1, words.close(open));
       for (int i = 0; i < arguments.size(); i++) {
         Words.Range argument = arguments.get(i);
-        if (function.takesTime(i)) {
-          boolean isNow = argument.size() == 1 && isNow(words, argument.begin());
-          values.add(new TimeValue(function, words.text(argument), isNow));
-        }
+
+        boolean isNow = argument.size() == 1 && isNow(words, argument.begin());
+        values.add(new Argument(function, words.text(argument), function.takesTime(i), isNow));
       }
     }
     return values;

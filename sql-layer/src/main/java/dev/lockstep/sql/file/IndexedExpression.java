@@ -37,9 +37,9 @@ record IndexedExpression(String index, String table, Words words, String conditi
         // The index of a UNIQUE constraint has no SQL, only columns.
         String definition =
             Objects.requireNonNullElse(row.getString(3), "(" + row.getString(5) + ")");
-        Map<String, Words> unused = virtualColumns(Words.of(row.getString(4)));
+        Map<String, Words> columns = virtualColumns(Words.of(row.getString(4)));
         for (IndexedExpression part : ofDefinition(index, table, Words.of(definition))) {
-          part.addWithColumns(unused, all);
+          part.addWithColumns(new HashMap<>(columns), all);
         }
       }
     }
@@ -49,9 +49,10 @@ record IndexedExpression(String index, String table, Words words, String conditi
   private void addWithColumns(Map<String, Words> unused, List<IndexedExpression> all) {
     all.add(this);
     for (int i = 0; i < words.size(); i++) {
-      Words column = unused.remove(SqlNames.lower(words.unquoted(i)));
+      boolean isCall = words.isSymbol(i + 1, '(');
+      Words column = isCall ? null : unused.remove(SqlNames.lower(words.unquoted(i)));
       if (column != null) {
-        new IndexedExpression(index, table, column, ALL_ROWS).addWithColumns(unused, all);
+        new IndexedExpression(index, table, column, condition).addWithColumns(unused, all);
       }
     }
   }
