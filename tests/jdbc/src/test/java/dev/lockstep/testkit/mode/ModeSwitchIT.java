@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.mode;
 
-import dev.lockstep.sql.file.FileIntegrity.Origin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +10,7 @@ import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.file.FileIntegrity;
+import dev.lockstep.sql.file.FileIntegrity.Origin;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFile;
 import dev.lockstep.testkit.LocalCluster;
@@ -187,7 +187,7 @@ final class ModeSwitchIT {
     assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
 
     InitialState.found(restored, new StateOptions(restored, "another", "shop"));
-    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN,  1)).isEmpty();
+    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN, 1)).isEmpty();
     BackupFile.checkIntegrity(file);
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();
