@@ -46,7 +46,7 @@ public final class ForeignFile {
   /**
    * Rebuilds the expression indexes that call an SQL function for which Lockstep has its own
    * implementation, whose results may differ from SQLite's. The file must be a private copy that
-   * has passed an integrity check .
+   * has passed an integrity check.
    */
   public static void computeAsNodesDo(Path file) throws SQLException {
     ReplacedFunctions functions = null;
