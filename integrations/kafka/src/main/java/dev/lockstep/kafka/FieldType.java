@@ -12,6 +12,7 @@ import java.time.LocalTime;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -28,6 +29,12 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
    */
   private static final int GUARD_DIGITS = 4;
 
+  /** The leading digits of a double that remain exact after hundreds of additions. */
+  private static final int EXACT_DIGITS = 13;
+
+  /** Types that SQLite takes for integers only because their names contain "INT". */
+  private static final Pattern NO_INTEGERS = Pattern.compile("(?i)INTERVAL|POINT");
+
   /**
    * Reads a row's values by column name. The row may come from a change feed or from a result set;
    * both convert values in the same way.
@@ -38,6 +45,9 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
 
   static FieldType<?> of(String declaration) {
     DeclaredType type = DeclaredType.of(declaration);
+    if (NO_INTEGERS.matcher(type.name()).find()) {
+      return byName(type.name());
+    }
     return switch (type.jdbcType()) {
       case Types.BOOLEAN -> optional(SchemaBuilder.bool(), Boolean.class, value -> value);
       // Use int64 for all integer types, because in SQLite mode even a TINYINT column may hold a
@@ -116,8 +126,9 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
    * @throws ArithmeticException if significant digits would be lost, as for 0.205
    */
   private static BigDecimal withScale(BigDecimal value, int scale) {
+    int exactScale = EXACT_DIGITS - (value.precision() - value.scale());
     return value
-        .setScale(scale + GUARD_DIGITS, RoundingMode.HALF_UP)
+        .setScale(Math.max(scale, Math.min(scale + GUARD_DIGITS, exactScale)), RoundingMode.HALF_UP)
         .setScale(scale, RoundingMode.UNNECESSARY);
   }
 

@@ -9,8 +9,10 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
@@ -33,6 +35,9 @@ final class InitialCopyReader implements RecordReader {
   private TableTopic topic;
   private ResultSet rows;
   private long pageLength;
+
+  /** The current result's columns by exact name. JDBC would take "Ä" and "ä" for one label. */
+  private final Map<String, Integer> columnNumbers = new HashMap<>();
 
   /**
    * Begins copying the existing rows.
@@ -84,15 +89,21 @@ final class InitialCopyReader implements RecordReader {
       String table = remainingTables.next();
       topic = new TableTopic(config, table, tables.columns(table));
       rows = statement.executeQuery("SELECT * FROM \"" + table.replace("\"", "\"\"") + "\"");
+      columnNumbers.clear();
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+        columnNumbers.put(rows.getMetaData().getColumnLabel(i), i);
+      }
     }
     return true;
   }
 
   private <T> T value(String column, Class<T> type) throws SQLException {
-    T value = rows.getObject(column, type);
+    int index =
+        columnNumbers.containsKey(column) ? columnNumbers.get(column) : rows.findColumn(column);
+    T value = rows.getObject(index, type);
     if (value instanceof String text) {
       pageLength += text.length();
-      if (standardMode && text.endsWith(" ") && isPadded(column)) {
+      if (standardMode && text.endsWith(" ") && isPadded(index)) {
         // The feed carries CHAR values without padding, and the copy must have the same keys.
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == ' ') {
@@ -106,9 +117,9 @@ final class InitialCopyReader implements RecordReader {
     return value;
   }
 
-  private boolean isPadded(String column) throws SQLException {
+  private boolean isPadded(int index) throws SQLException {
     ResultSetMetaData columns = rows.getMetaData();
-    int index = rows.findColumn(column);
+
     int type = columns.getColumnType(index);
     return (type == Types.CHAR || type == Types.NCHAR) && columns.getPrecision(index) > 1;
   }

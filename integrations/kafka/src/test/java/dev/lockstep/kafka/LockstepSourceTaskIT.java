@@ -197,6 +197,33 @@ final class LockstepSourceTaskIT {
   }
 
   @Test
+  void rebuiltTableShowsNoExcludedColumnUnderAnotherName() throws Exception {
+    settings.put("column.exclude.list", "t.secret");
+    createTable("id INTEGER PRIMARY KEY, n INT, secret TEXT");
+    execute(
+        "DROP FEED f",
+        "CREATE FEED f ON ALL TABLES KEEP 1 HOUR",
+        "GRANT SELECT ON f TO kafka",
+        "INSERT INTO T VALUES (1, 1, 'hidden')");
+    startAndRead(null, 2);
+
+    execute("ALTER TABLE T ALTER n TYPE TEXT");
+
+    assertThat(nextRecords().records())
+        .isNotEmpty()
+        .noneMatch(record -> record.toString().matches(".*(hidden|_new|_old).*"));
+  }
+
+  @Test
+  void largeSumsIntervalsAndSimilarNamesKeepTheirValues() throws Exception {
+    createTable("d DECIMAL(19, 4), i INTERVAL, \"Ä\" INT, \"ä\" INT");
+    execute("INSERT INTO T VALUES (123456789.1 + 0.1, '1 day', 2, 3)");
+
+    assertThat(summary(startAndRead(null, 2).get(0)))
+        .isEqualTo("null r null {d=123456789.2000,i=1 day,Ä=2,ä=3}");
+  }
+
+  @Test
   void pageInsideATransactionHasNoCommitPoint() throws Exception {
     settings.put("max.batch.size", "2");
     createTable("id INT");

@@ -63,7 +63,9 @@ public record Feed(String name, List<String> tables, Duration retention) {
    * that of a virtual or internal table.
    */
   public boolean covers(String table) {
-    return coversAllTables() || tables.stream().anyMatch(each -> SqlNames.same(each, table));
+    return coversAllTables()
+        ? !table.contains(SqlNames.SCRATCH)
+        : tables.stream().anyMatch(each -> SqlNames.same(each, table));
   }
 
   /** Returns the CREATE FEED statement. */

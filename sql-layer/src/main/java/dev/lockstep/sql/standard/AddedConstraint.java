@@ -127,7 +127,7 @@ final class AddedConstraint {
   private List<String> statements(
       TableDefinition present, String key, String constraint, int columns, int columnsEnd)
       throws InvalidStatementException, SQLException {
-    String scratch = schema.unusedName(present.name() + "_foreign_key");
+    String scratch = schema.scratchName(present.name() + "_foreign_key");
     String check = Words.name(scratch);
     // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
     // as a string literal.

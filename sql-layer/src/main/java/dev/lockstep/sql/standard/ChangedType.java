@@ -78,7 +78,7 @@ final class ChangedType {
       // Only the first generated statement goes through the statement analyzer. To get the USING
       // expression checked, start with a dummy CREATE TABLE that contains it. The expression goes
       // in WHERE, so that aggregate functions are rejected too.
-      String probe = Words.name(schema.unusedName(present.name() + "_using"));
+      String probe = Words.name(schema.scratchName(present.name() + "_using"));
       statements.add(
           "CREATE TABLE %s AS SELECT 1 FROM %s WHERE %s IS NULL LIMIT 0"
               .formatted(probe, Words.name(present.name()), value));

@@ -34,7 +34,7 @@ final class CompoundDefinition {
       return null;
     }
     String view = words.text(4, end);
-    String probe = Words.name(schema.unusedName(words.unquoted(end - 1) + "_check"));
+    String probe = Words.name(schema.scratchName(words.unquoted(end - 1) + "_check"));
     List<String> parts = new ArrayList<>();
     parts.add("DROP VIEW IF EXISTS " + view);
     parts.add("CREATE " + words.text(3, words.size()));

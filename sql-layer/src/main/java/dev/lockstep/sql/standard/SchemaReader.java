@@ -260,6 +260,11 @@ public final class SchemaReader {
     return null;
   }
 
+  /** Returns an unused name for a table that exists only during one translated statement. */
+  String scratchName(String name) throws SQLException {
+    return unusedName(name + SqlNames.SCRATCH);
+  }
+
   /** Returns {@code name}, with a numeric suffix if the name is already in use. */
   String unusedName(String name) throws SQLException {
     String unused = name;

@@ -80,7 +80,7 @@ public record TableDefinition(String name, String sql) {
                 schema.indexesAndTriggers(name).stream().map(SchemaReader.SchemaObject::sql))
             .map(Words::string)
             .collect(Collectors.joining(", "));
-    String check = Words.name(schema.unusedName(name + "_check"));
+    String check = Words.name(schema.scratchName(name + "_check"));
     return List.of(
         "CREATE TABLE " + check + " (found)",
         "INSERT INTO %s SELECT %s FROM sqlite_schema WHERE tbl_name = %s COLLATE NOCASE AND sql NOT IN (%s)"
@@ -105,7 +105,7 @@ public record TableDefinition(String name, String sql) {
    */
   public void checkSyntax(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {
-    schema.check(new TableDefinition(name, changed).renamed(schema.unusedName(name + "_new")));
+    schema.check(new TableDefinition(name, changed).renamed(schema.scratchName(name + "_new")));
     TableLayout.of(name, changed);
   }
 

@@ -101,7 +101,7 @@ final class TableRebuild {
     }
     // Fail only if the number of violations grows: rows written while foreign keys were off may
     // violate them already.
-    String before = Words.name(schema.unusedName(present.name() + "_violations"));
+    String before = Words.name(schema.scratchName(present.name() + "_violations"));
     String violations =
         children.stream()
             .map(
@@ -121,8 +121,8 @@ final class TableRebuild {
 
   private List<String> rebuild() throws InvalidStatementException, SQLException {
     String table = present.name();
-    String newTable = schema.unusedName(table + "_new");
-    String oldTable = schema.unusedName(table + "_old");
+    String newTable = schema.scratchName(table + "_new");
+    String oldTable = schema.scratchName(table + "_old");
     List<SchemaReader.SchemaObject> attached = schema.indexesAndTriggers(table);
     List<String> statements = new ArrayList<>();
     statements.add(withoutForeignKeys(changedSql, newTable));

@@ -7,6 +7,9 @@ import java.util.Comparator;
  * {@code Ä} and {@code ä} are different columns.
  */
 public final class SqlNames {
+  /** Marks the names of the scratch tables of ALTER TABLE, which feeds leave out. */
+  public static final String SCRATCH = "$scratch";
+
   /** Orders names alphabetically, ignoring ASCII case. */
   public static final Comparator<String> ORDER = Comparator.comparing(SqlNames::lower);
 

@@ -382,9 +382,9 @@ class OrdinaryMigrationsIT {
   @Test
   void definitionThatCannotBeLoadedIsRefused() throws Exception {
     sql.assertRefused(
-        "ALTER TABLE album ADD z INT DEFAULT (1 + 1) CHECK (album_new.id > 0)",
+        "ALTER TABLE album ADD z INT DEFAULT (1 + 1) CHECK (album_new$scratch.id > 0)",
         "42703",
-        "album_new.id");
+        "album_new$scratch.id");
     assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
   }
 
