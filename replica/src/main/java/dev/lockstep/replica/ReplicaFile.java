@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -143,15 +145,23 @@ final class ReplicaFile implements AutoCloseable {
     if (schema.standardMode()) {
       SqlMode.markStandard(writer.connection());
     }
+    List<CopiedTable> misdated = new ArrayList<>();
     for (StoredDefinition definition : schema.tables()) {
       writer.execute(definition.sql());
       CopiedTable table = new CopiedTable(writer, definition.name());
       tables.put(SqlNames.lower(definition.name()), table);
       copyRows(node.unwrap(RawConnection.class), table);
+      if (takeClockUse()) {
+        misdated.add(table);
+      }
     }
     for (StoredDefinition index : schema.indexes()) {
       writer.execute(index.sql());
     }
+    for (CopiedTable table : misdated) {
+      drop(table);
+    }
+    takeClockUse();
     for (CopiedTable table : tables.values()) {
       if (table.countRows(writer.connection()) >= ANALYZED_ROWS_MIN) {
         writer.execute("ANALYZE main." + table.quotedName());
@@ -180,6 +190,14 @@ final class ReplicaFile implements AutoCloseable {
   void apply(CopiedTable table, Change change, boolean hasTriggers)
       throws SQLException, DamagedCopyException {
     checksum += table.apply(change, hasTriggers);
+  }
+
+  /**
+   * Whether a write since the last call has computed a value from the clock, as a generated column
+   * does from a stored {@code 'now'}. The cluster has computed another value.
+   */
+  boolean takeClockUse() {
+    return !writer.takeClockReaders().isEmpty();
   }
 
   /**

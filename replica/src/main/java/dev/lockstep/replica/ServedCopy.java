@@ -91,12 +91,14 @@ final class ServedCopy {
         || change.operation() == Change.Operation.TRUNCATE) {
       return false;
     }
-    if (table.canApply(change)) {
+    boolean isComplete = table.canApply(change);
+    if (isComplete) {
       file.apply(table, change, schema.withTriggers().contains(SqlNames.lower(change.table())));
-    } else {
+    }
+    if (!isComplete || file.takeClockUse()) {
       LOG.warn(
           "nodes answer for table {} until the replica's next copy, because a change has a value"
-              + " above 1 MiB or NULL in its primary key",
+              + " above 1 MiB, NULL in its primary key, or 'now' under a date function",
           change.table());
       withdraw();
       file.drop(table);

@@ -258,6 +258,22 @@ final class RecoveryIT extends ShopFixture {
         "INSERT INTO price VALUES (NULL, 1), (NULL, 22); DELETE FROM price WHERE cents = 1");
   }
 
+  @Test
+  void valueComputedFromTheClockMakesOnlyItsTableRemote() throws SQLException {
+
+    execute(node, "DELETE FROM price", "ALTER TABLE price ADD day AS (date(code)) STORED");
+    String days = "SELECT day FROM price";
+    try (Connection replica = readyReplica()) {
+      execute(replica, "INSERT INTO price VALUES ('no' || 'w', 1)");
+
+      assertThat(localRows(replica, NAMES)).hasSize(2);
+      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, days)).isEqualTo(rows(node, days));
+    }
+    try (Connection restarted = readyReplica()) {
+      assertThat(remoteRows(restarted, RemoteReason.UNSUPPORTED, days)).isEqualTo(rows(node, days));
+    }
+  }
+
   private void assertPriceBecomesRemote(String write) throws SQLException {
     String lengths = "SELECT length(cents) FROM price ORDER BY 1";
     try (Connection replica = readyReplica()) {
