@@ -1,5 +1,7 @@
 package dev.lockstep.server.compare;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.lockstep.protocol.Limits;
@@ -15,9 +17,13 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import org.sqlite.core.Codes;
 import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
@@ -36,12 +42,12 @@ final class ContentReader implements AutoCloseable {
   private static final String SCHEMA_ROWS =
       "SELECT type, name, tbl_name, sql FROM sqlite_schema ORDER BY type, name, tbl_name";
 
-  private static final String NEXT_TABLE =
-      "SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND name > ? AND name <>"
+  private static final String TABLES =
+      "SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND name <>"
           + " 'sqlite_schema' AND (type = 'table' OR type = 'shadow' AND name NOT LIKE '%\\_data'"
           + " ESCAPE '\\' AND name NOT LIKE '%\\_idx' ESCAPE '\\' AND name NOT LIKE '%\\_segments'"
           + " ESCAPE '\\' AND name NOT LIKE '%\\_segdir' ESCAPE '\\' AND name NOT LIKE '%\\_stat'"
-          + " ESCAPE '\\') ORDER BY name LIMIT 1";
+          + " ESCAPE '\\')";
 
   private static final List<String> ROWID_NAMES = List.of("rowid", "oid", "_rowid_");
 
@@ -55,6 +61,9 @@ final class ContentReader implements AutoCloseable {
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
   private final SqliteReader reader;
+
+  /** Whether each table is WITHOUT ROWID, by name in UTF-8, as SQLite sorts. Null until needed. */
+  private NavigableMap<byte[], Boolean> tables;
 
   private ContentReader(SqliteReader reader) {
     this.reader = reader;
@@ -141,11 +150,11 @@ final class ContentReader implements AutoCloseable {
       boolean fromKey = table.name().equals(from.table()) && fits(table, from.key());
       byte[] next = readRows(table, fromKey ? from.key() : new Object[0]);
       if (next == null) {
-        Table following = following(table.name());
+        byte[] following = tables().higherKey(table.name().getBytes(UTF_8));
         next =
             following == null
                 ? new byte[0]
-                : ContentPosition.beginningOf(following.name()).encode();
+                : ContentPosition.beginningOf(new String(following, UTF_8)).encode();
       }
       String name = table.name().equals(SCHEMA) ? "sqlite_schema" : table.name();
       return new ContentPart(name, rows, digestOf(hasher), next, lastRow);
@@ -241,30 +250,25 @@ final class ContentReader implements AutoCloseable {
     if (place.table().isEmpty() || place.table().equals(SCHEMA)) {
       return new Table(SCHEMA, SCHEMA_ROWS, numbered(SCHEMA_ROWS), 0);
     }
-    // Find the first table whose name is greater than or equal to the position's table name.
-    try (PreparedStatement statement =
-        reader.connection().prepareStatement(NEXT_TABLE.replace("name > ?", "name >= ?"))) {
-      return table(statement, place.table());
-    }
+    Map.Entry<byte[], Boolean> first = tables().ceilingEntry(place.table().getBytes(UTF_8));
+    return first == null ? null : table(new String(first.getKey(), UTF_8), first.getValue());
   }
 
-  private Table following(String name) throws SQLException {
-    try (PreparedStatement statement = reader.connection().prepareStatement(NEXT_TABLE)) {
-      return table(statement, name);
-    }
-  }
-
-  private Table table(PreparedStatement statement, String name) throws SQLException {
-    statement.setString(1, name);
-    String found;
-    boolean withoutRowid;
-    try (ResultSet row = statement.executeQuery()) {
-      if (!row.next()) {
-        return null;
+  private NavigableMap<byte[], Boolean> tables() throws SQLException {
+    if (tables == null) {
+      NavigableMap<byte[], Boolean> all = new TreeMap<>(Arrays::compareUnsigned);
+      try (PreparedStatement statement = reader.connection().prepareStatement(TABLES);
+          ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          all.put(row.getString(1).getBytes(UTF_8), row.getBoolean(2));
+        }
       }
-      found = row.getString(1);
-      withoutRowid = row.getInt(2) != 0;
+      tables = all;
     }
+    return tables;
+  }
+
+  private Table table(String found, boolean withoutRowid) throws SQLException {
     List<String> key = new ArrayList<>();
     List<String> names = new ArrayList<>();
     columns(found, key, names);

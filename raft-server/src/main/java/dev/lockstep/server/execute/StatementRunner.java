@@ -208,7 +208,8 @@ public final class StatementRunner {
       schema.defining();
     }
     StatementResult result = runRows(command, null, run);
-    if (command.kind() == Kind.DEFINITION || command.kind() == Kind.SAVEPOINT) {
+    if (command.kind() == Kind.DEFINITION
+        || (command.kind() == Kind.SAVEPOINT && schema.isBeingDefined())) {
       schemaMayHaveChanged();
     }
     if (command.kind() == Kind.DEFINITION) {

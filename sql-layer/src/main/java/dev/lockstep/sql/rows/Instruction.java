@@ -163,6 +163,11 @@ record Instruction(
     };
   }
 
+  /** Whether {@link #reads} can be true for any register. */
+  boolean mayRead() {
+    return is("Copy") || is("Program") || has('r');
+  }
+
   private static boolean isAmong(int register, int first, int count) {
     return register >= first && register < first + count;
   }

@@ -302,6 +302,8 @@ final class RangeFinder {
   }
 
   private long setColumns(Instruction store, Tree tree, Instruction record) throws SQLException {
+    List<Instruction> readers =
+        code.stream().filter(op -> op.start() == record.start() && op.mayRead()).toList();
     long set = 0;
     for (int field = 0; field < record.p2(); field++) {
       int register = record.p1() + field;
@@ -312,10 +314,7 @@ final class RangeFinder {
       }
       for (Instruction load : path) {
         if (load.is("Column")
-            && code.stream()
-                .noneMatch(
-                    op ->
-                        op.start() == load.start() && op.reads(load.p3()) && !path.contains(op))) {
+            && readers.stream().noneMatch(op -> op.reads(load.p3()) && !path.contains(op))) {
           copies.add(load);
         }
       }
