@@ -681,6 +681,14 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
+   * Returns the client's error message if a statement has failed because of a stale index, which is
+   * no fault of this node. May block.
+   */
+  public Optional<String> staleIndexError(Throwable failure) {
+    return isTrusted() ? StaleIndexes.explain(failure, currentFile()) : Optional.empty();
+  }
+
+  /**
    * Handles a failed read. Corruption marks the replica's data for replacement, and an I/O error
    * stops the replica.
    */

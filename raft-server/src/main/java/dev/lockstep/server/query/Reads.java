@@ -17,6 +17,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -242,6 +243,10 @@ public final class Reads {
         }
         if (SqlErrors.isNoMemory(e)) {
           yield Failures.NO_MEMORY;
+        }
+        Optional<String> stale = database.replica().staleIndexError(e);
+        if (stale.isPresent()) {
+          yield Failures.statement(SqlState.DATA_CORRUPTED, stale.get());
         }
         LOG.error("a read failed", e);
         database.replica().readFailed(e);

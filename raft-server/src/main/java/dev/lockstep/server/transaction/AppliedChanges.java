@@ -160,21 +160,27 @@ final class AppliedChanges {
         // The ranges computed so far have used up the memory.
         return EVERYTHING;
       }
-      changes.addAll(entry.changes != null ? entry.changes : computeChanges(entry, source));
+      if (entry.changes == null && !computeChanges(entry, source)) {
+        return EVERYTHING;
+      }
+      changes.addAll(entry.changes);
     }
     return changes;
   }
 
-  private List<KeyRange> computeChanges(Entry entry, StepRanges.Source source) throws SQLException {
+  /**
+   * Computes and caches an entry's changes. Returns false for a change of everything, which is not
+   * cached: it may only mean that the SQL has not been analysed yet.
+   */
+  private boolean computeChanges(Entry entry, StepRanges.Source source) throws SQLException {
     boolean isExact = isExact(entry, source);
     List<KeyRange> changes = isExact ? entry.captured.changes() : coarseChanges(entry, source);
-    // A change of everything is not cached. It may only mean that the SQL has not been analyzed
-    // yet.
-    if (!changes.contains(KeyRange.EVERYTHING)) {
-      entry.changes = changes;
-      charge(entry, isExact ? 0 : bytesOf(changes));
+    if (changes.contains(KeyRange.EVERYTHING)) {
+      return false;
     }
-    return changes;
+    entry.changes = changes;
+    charge(entry, isExact ? 0 : bytesOf(changes));
+    return true;
   }
 
   /** Returns the entries in the index range, or null if some have been evicted. */

@@ -182,7 +182,9 @@ final class Committer {
     // interrupted.
     if (session.isLong()
         || session.hasOldSchema()
-        || !steps.conflictsAmong(context.changesAfter(steps.validAt())).isEmpty()) {
+        || !steps
+            .conflictsAmong(context.changesAfter(steps.validAt(), steps.processorNanos()))
+            .isEmpty()) {
       validate();
     }
   }

@@ -199,7 +199,8 @@ final class ReadView {
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
-    return RangeIndex.anyMayOverlap(reads, context.changesAfter(snapshot.index()));
+    return RangeIndex.anyMayOverlap(
+        reads, context.changesAfter(snapshot.index(), steps.processorNanos()));
   }
 
   /**
@@ -216,7 +217,10 @@ final class ReadView {
         steps.dataSteps() == 0
             ? List.of()
             : steps.conflictsAmong(
-                context.applied.between(steps.validAt(), candidate.index(), context::rangesOf));
+                context.applied.between(
+                    steps.validAt(),
+                    candidate.index(),
+                    new BudgetedRanges(context, steps.processorNanos())));
     for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
       if (!RangeIndex.anyMayOverlap(steps.dependenciesOf(step), changes)) {
@@ -356,8 +360,7 @@ final class ReadView {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
       }
-      context.replica.readFailed(e);
-      throw state.lose(e);
+      throw state.lose(context.readerFailed(e));
     } finally {
       setCandidate(null);
       synchronized (this) {

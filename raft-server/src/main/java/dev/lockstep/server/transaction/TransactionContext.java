@@ -8,10 +8,12 @@ import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** The services and state that all transactions of a database share on the leader. Thread-safe. */
@@ -96,9 +98,11 @@ final class TransactionContext {
   /**
    * Returns the key ranges changed by all log entries after the index, including entries that are
    * still being applied.
+   *
+   * @param rerunNanos what the caller would spend if everything had changed
    */
-  List<KeyRange> changesAfter(long index) throws SQLException {
-    return applied.between(index, Long.MAX_VALUE, this::rangesOf);
+  List<KeyRange> changesAfter(long index, long rerunNanos) throws SQLException {
+    return applied.between(index, Long.MAX_VALUE, new BudgetedRanges(this, rerunNanos));
   }
 
   /**
@@ -106,7 +110,21 @@ final class TransactionContext {
    * client.
    */
   TransactionLostException writerFailed(ReplicaFault fault) {
+    Optional<String> stale = replica.staleIndexError(fault.getCause());
+    if (stale.isPresent() && writer.rollbackAfter(fault)) {
+      return new TransactionLostException(SqlState.DATA_CORRUPTED, stale.get());
+    }
     writer.failed(fault);
     return TransactionLostException.of(fault);
+  }
+
+  /** Handles a failure of a read-only connection, and returns the error for its transaction. */
+  TransactionLostException readerFailed(SQLException failure) {
+    Optional<String> stale = replica.staleIndexError(failure);
+    if (stale.isPresent()) {
+      return new TransactionLostException(SqlState.DATA_CORRUPTED, stale.get());
+    }
+    replica.readFailed(failure);
+    return TransactionLostException.of(ReplicaFault.of(failure));
   }
 }

@@ -34,9 +34,9 @@ public final class TransactionLostException extends Exception {
   /**
    * Returns the SQLSTATE that says why the transaction was rolled back: 40001 for a conflict that a
    * retry may avoid, 40002 for a statement with OR ROLLBACK, 25P03 for the idle timeout, 25P04 for
-   * the total timeout, 55P03 for a lock timeout, 25L01 for blocking other writes too long, and
-   * 53200 for lack of memory. The transaction can resume on another node after 57P03 (not the
-   * leader), 57P01 (shutdown), 53100 (disk full) and 58030 (I/O error).
+   * the total timeout, 55P03 for a lock timeout, 25L01 for blocking other writes too long, XX001
+   * for a stale index, and 53200 for lack of memory. The transaction can resume on another node
+   * after 57P03 (not the leader), 57P01 (shutdown), 53100 (disk full) and 58030 (I/O error).
    */
   public String sqlState() {
     return sqlState.code();

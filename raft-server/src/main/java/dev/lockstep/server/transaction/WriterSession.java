@@ -266,7 +266,7 @@ final class WriterSession {
         // Called only to fill a cache. Validating the transaction will need to know which rows
         // recent writes changed. Finding that out can block, so do it before locking the write
         // connection.
-        context.changesAfter(steps.validAt());
+        context.changesAfter(steps.validAt(), steps.processorNanos());
       }
     } catch (SQLException e) {
       throw state.lose(e);

@@ -263,6 +263,7 @@ final class LongWrites {
       } catch (TransactionLostException e) {
         failure =
             e.sqlState().equals(SqlState.ROLLED_BACK_BY_CONSTRAINT.code())
+                    || e.sqlState().equals(SqlState.DATA_CORRUPTED.code())
                 ? Failures.statement(e.sqlState(), e.getMessage())
                 : Failures.of(e, database.topology());
       } catch (ProtocolException e) {

@@ -14,6 +14,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DryRun;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,6 +139,9 @@ final class WriteScreening {
           ? DryRun.BUSY
           : DryRun.of(database.transactions(), write, plan.schemaVersion(), limitOf(plan));
     } catch (TransactionLostException e) {
+      if (e.sqlState().equals(SqlState.DATA_CORRUPTED.code())) {
+        throw new RefusedException(Failures.statement(e.sqlState(), e.getMessage()));
+      }
       Failure failure = Failures.of(e, database.topology());
       throw new RefusedException(
           failure.kind() == FailureKind.TRANSACTION_LOST ? Failures.NO_MEMORY : failure);

@@ -103,14 +103,14 @@ final class CommitTest extends TransactionFixture {
     given("UPDATE account SET balance = 2 WHERE id = 2");
 
     cluster.registry().expire(context.nanoTime.getAsLong());
-    assertThat(context.changesAfter(start))
+    assertThat(context.changesAfter(start, Long.MAX_VALUE))
         .map(KeyRange::describe)
         .containsExactly("account [1]", "account [2]");
 
     assertThat(oldest.commit()).isFalse();
     cluster.registry().expire(context.nanoTime.getAsLong());
-    assertThat(context.changesAfter(start)).containsExactly(KeyRange.EVERYTHING);
-    assertThat(context.changesAfter(start + 1))
+    assertThat(context.changesAfter(start, Long.MAX_VALUE)).containsExactly(KeyRange.EVERYTHING);
+    assertThat(context.changesAfter(start + 1, Long.MAX_VALUE))
         .map(KeyRange::describe)
         .containsExactly("account [2]");
   }

@@ -12,8 +12,6 @@ import java.util.List;
  */
 final class LongestLiteral {
   private static final int BYTES_OF_A_CHAR = 3;
-  private static final String INTEGRITY = "integrity_check";
-  private static final String QUICK = "quick_check";
 
   private final ReusableStatement longestDefinition;
 
@@ -43,22 +41,12 @@ final class LongestLiteral {
     }
     long bytes = Math.max(wantedBytes, knownBytes);
     for (String query : queries) {
-      if (isIntegrityCheck(query)) {
+      if (IntegrityChecks.mayBeIn(query)) {
+        // FTS4 hides an oversized value from the check, which then reports a damaged index.
         return Connections.VALUE_BYTES_MAX;
       }
       bytes = Math.max(bytes, (long) BYTES_OF_A_CHAR * query.length());
     }
     return (int) Math.min(bytes, Connections.VALUE_BYTES_MAX);
-  }
-
-  /** FTS4 hides an oversized value from an integrity check, which then reports a damaged index. */
-  private static boolean isIntegrityCheck(String query) {
-    for (int at = query.indexOf('_'); at >= 0; at = query.indexOf('_', at + 1)) {
-      if (query.regionMatches(true, at - "integrity".length(), INTEGRITY, 0, INTEGRITY.length())
-          || query.regionMatches(true, at - "quick".length(), QUICK, 0, QUICK.length())) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -226,6 +226,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   @Override
   public PreparedStatement prepare(String sql) throws SQLException {
     context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);
+    if (IntegrityChecks.mayBeIn(sql)) {
+      IntegrityChecks.refreshFullTextTables(connection);
+    }
     return statements.prepare(sql);
   }
 

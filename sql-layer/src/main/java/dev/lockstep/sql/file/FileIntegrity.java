@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
  * Runs SQLite's integrity check on a database file that is not being written. Creates no side
  * files.
  *
- * <p>Two of SQLite's findings are no damage. The entries of {@link FunctionIndexes} are computed
+ * <p>Two of SQLite's findings are no damage. The entries of {@link ComputedIndexes} are computed
  * anew for a new cluster. And an FTS4 table may be stale if the application maintains its content.
  */
 public final class FileIntegrity {
-  /** Where a file comes from, which decides what may be wrong with its {@link FunctionIndexes}. */
+  /** Where a file comes from, which decides what may be wrong with its {@link ComputedIndexes}. */
   public enum Origin {
     /** A node has written it, and a checksum shows that it is unchanged. */
     BACKUP,
@@ -67,9 +67,9 @@ public final class FileIntegrity {
     List<StoredDefinition> tables = StoredDefinition.ofTypes(connection, "table");
     harmless.add("unable to validate the inverted index for FTS4 ");
     if (origin == Origin.BACKUP) {
-      FunctionIndexes.names(connection).forEach(name -> harmless.add("index " + name + " "));
+      ComputedIndexes.names(connection).forEach(name -> harmless.add("index " + name + " "));
     } else {
-      for (String name : FunctionIndexes.namesWithMath(connection)) {
+      for (String name : ComputedIndexes.namesWithMath(connection)) {
         harmless.add("missing from index " + name + " ");
         harmless.add("index " + name + " stores an imprecise ");
       }

@@ -55,7 +55,7 @@ public final class ForeignFile {
       context.begin(0, 0, 0);
       functions =
           ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
-      FunctionIndexes.rebuild(connection);
+      ComputedIndexes.rebuild(connection);
     } finally {
       if (functions != null) {
         functions.close();

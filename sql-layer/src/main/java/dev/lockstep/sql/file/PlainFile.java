@@ -58,7 +58,7 @@ public final class PlainFile {
       for (String table : internal) {
         statement.execute("DROP TABLE " + SqlNames.quoted(table));
       }
-      FunctionIndexes.rebuildWherePossible(connection);
+      ComputedIndexes.rebuildWherePossible(connection);
     }
   }
 

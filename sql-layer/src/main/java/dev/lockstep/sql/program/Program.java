@@ -55,6 +55,9 @@ public final class Program {
    */
   private static final int ROOT_IN_REGISTER = 0x10;
 
+  /** SQLite's OPFLAG_NOCHNG flag: an UPDATE only hands this column back to its virtual table. */
+  private static final int UNCHANGED = 0x01;
+
   private final Set<Integer> roots = new HashSet<>();
   private final Set<Integer> readRoots = new HashSet<>();
   private final Set<Integer> rootsOutsideTriggers = new HashSet<>();
@@ -149,7 +152,11 @@ public final class Program {
         virtualCursors.put(p1, row.getString(6));
         virtualTables.add(row.getString(6));
       }
-      case "VColumn" -> virtualColumns.add(new VirtualColumn(virtualCursors.get(p1), p2));
+      case "VColumn" -> {
+        if ((row.getInt(7) & UNCHANGED) == 0) {
+          virtualColumns.add(new VirtualColumn(virtualCursors.get(p1), p2));
+        }
+      }
       case "VFilter" -> {
         if ((integers.getOrDefault(row.getInt(5), 0) & ORDERED_BY_RANK) != 0) {
           orderedByRank.add(virtualCursors.get(p1));

@@ -122,7 +122,8 @@ public final class DateRules {
         i = ends[i];
       } else if (shape.isSymbol(i, ',')) {
         argument++;
-      } else if (isWholeArgument(shape, i, end)
+      } else if (isAlone(shape, i, end)
+          && mayBeText(shape, i)
           && function.dependsOnEnvironment(
               argument, SqlNames.lower(shape.text(i)), PRESENT, PLACE)) {
         return true;
@@ -152,9 +153,20 @@ public final class DateRules {
     return false;
   }
 
+  /** In an index, {@code "now"} counts too: SQLite takes an unknown quoted name for a text. */
+  private static boolean mayBeText(StatementShape shape, int index) {
+    SqlToken token = shape.tokens().get(index);
+    return token.type() == SqlToken.Type.STRING
+        || (!shape.word(1).equals("TABLE") && shape.sql().charAt(token.start()) == '"');
+  }
+
   private static boolean isWholeArgument(StatementShape shape, int index, int end) {
+    return isAlone(shape, index, end) && shape.tokens().get(index).type() == SqlToken.Type.STRING;
+  }
+
+  private static boolean isAlone(StatementShape shape, int index, int end) {
     boolean first = shape.isSymbol(index - 1, '(') || shape.isSymbol(index - 1, ',');
     boolean last = index + 1 == end || shape.isSymbol(index + 1, ',');
-    return first && last && shape.tokens().get(index).type() == SqlToken.Type.STRING;
+    return first && last;
   }
 }

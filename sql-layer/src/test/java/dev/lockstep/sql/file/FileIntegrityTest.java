@@ -79,6 +79,22 @@ final class FileIntegrityTest {
   }
 
   @Test
+  void staleIndexOnAVirtualColumnIsFoundAndRestored() throws Exception {
+    Path file = directory.resolve("json.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE t (a TEXT, g AS (json_array(a)))");
+      writer.execute("CREATE INDEX i ON t (g)");
+      writer.execute("INSERT INTO t VALUES (json('[1]'))");
+    }
+    assertThat(FileIntegrity.problems(file, Origin.BACKUP, 5)).isEmpty();
+    assertThat(ComputedIndexes.findStale(file)).contains("i");
+
+    ForeignFile.computeAsNodesDo(file);
+
+    assertThat(ComputedIndexes.findStale(file)).isEmpty();
+  }
+
+  @Test
   void wrongEntryOfADateIndexIsExcusedOnlyInABackup() throws Exception {
     Path file = directory.resolve("now.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {

@@ -1,0 +1,81 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Legal SQL after which SQLite could report a healthy file as corrupt. */
+final class StaleIndexIT {
+  private static final String INDEXED = " WHERE json_array(a) = '[[1]]'";
+
+  private LocalCluster cluster;
+  private SqlSession sql;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    cluster = LocalCluster.start(directory, 1);
+    cluster.awaitLeader(Duration.ofMinutes(5));
+    sql = SqlSession.open(cluster.jdbcUrl());
+    sql.run("CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT, b INT)");
+  }
+
+  @AfterEach
+  void stop() throws SQLException {
+    sql.close();
+    cluster.close();
+  }
+
+  @Test
+  void staleIndexFailsOnlyItsStatementsUntilItIsRebuilt() throws SQLException {
+    sql.run(
+        "CREATE INDEX i ON t (b)" + INDEXED,
+        "INSERT INTO t VALUES (1, json('[1]'), 7)",
+        "DELETE FROM t WHERE id = 1");
+    String query = "SELECT a FROM t" + INDEXED + " AND b = 7";
+
+    for (String failing : new String[] {query, "INSERT INTO t (a) " + query}) {
+      sql.assertRefused(failing, "XX001", "REINDEX \"i\"");
+      sql.connection().setAutoCommit(false);
+      sql.assertRefused(failing, "XX001", "REINDEX \"i\"");
+      sql.connection().rollback();
+      sql.connection().setAutoCommit(true);
+    }
+    sql.run("REINDEX i");
+
+    assertThat(sql.query(query)).isEmpty();
+  }
+
+  @Test
+  void indexOnAQuotedNameFollowsTheColumnThatGetsThisName() throws SQLException {
+    sql.run("INSERT INTO t (id) VALUES (1)", "CREATE INDEX i ON t (\"Mail\")");
+
+    sql.run("ALTER TABLE t ADD mail TEXT");
+
+    assertThat(sql.query("SELECT id FROM t WHERE mail IS NULL")).isEqualTo("1");
+    assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
+  }
+
+  @Test
+  void indexOnTheClockIsRefusedInDoubleQuotesToo() {
+    sql.assertRefused("CREATE INDEX i ON t (b) WHERE a > date(\"now\")", "42P17", "date()");
+  }
+
+  @Test
+  void fullTextTableIsUpdatedAndPassesItsCheck() throws SQLException {
+    sql.run("CREATE VIRTUAL TABLE f USING fts5 (a)", "INSERT INTO f VALUES ('old'), ('other')");
+
+    sql.run("UPDATE f SET a = 'new' WHERE f MATCH 'old'");
+
+    assertThat(sql.query("SELECT rowid FROM f ('new')")).isEqualTo("1");
+    sql.assertRefused("UPDATE f SET a = rank WHERE f MATCH 'new'", "0AL01", "rank");
+    sql.run("INSERT INTO f (f) VALUES ('optimize')");
+    assertThat(sql.query("PRAGMA integrity_check")).isEqualTo("ok");
+  }
+}
