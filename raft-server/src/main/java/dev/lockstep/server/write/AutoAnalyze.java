@@ -13,7 +13,9 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.file.TableStatistics;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -29,16 +31,25 @@ import org.slf4j.LoggerFactory;
  * same statistics without a scan. An ANALYZE with a limit would instead estimate them from each
  * replica's own b-trees.
  *
- * <p>Tables are measured one at a time, on a dedicated thread. Thread-safe.
+ * <p>Tables are measured on a dedicated thread. Small ones share an entry, because each entry makes
+ * the replicas reload the schema. Thread-safe.
  */
 public final class AutoAnalyze implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AutoAnalyze.class);
 
   /**
-   * The pause after measuring a table, as a multiple of the time that took. Limits the load to 2%
-   * of one core.
+   * The pause after measuring and storing, as a multiple of the time that they took. Limits the
+   * load to 2% of one core, and of the write connection.
    */
   private static final int REST_FACTOR = 50;
+
+  /** Any more of an entry's time is probably a wait for other writes, and earns no pause. */
+  private static final long ENTRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+  /** After this time, no further table is measured for the same entry. */
+  private static final long GROUP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private static final int GROUP_TABLES_MAX = 32;
 
   private static final long STOP_SECONDS = 5;
   private static final long INTERRUPT_MILLIS = 10;
@@ -48,8 +59,8 @@ public final class AutoAnalyze implements AutoCloseable {
       Executors.newSingleThreadExecutor(DaemonThreads.factory("lockstep-analyze"));
 
   /**
-   * Completes when the most recent table has been measured and any log entry with its statistics
-   * has been applied or has failed.
+   * Completes when the most recent tables have been measured and any log entry with their
+   * statistics has been applied or has failed.
    */
   private CompletableFuture<?> work = CompletableFuture.completedFuture(null);
 
@@ -74,7 +85,7 @@ public final class AutoAnalyze implements AutoCloseable {
     this.database = database;
   }
 
-  /** Starts measuring the next table if one is due. Call periodically; does not block. */
+  /** Starts measuring the next tables if they are due. Call periodically; does not block. */
   public synchronized void sweep(long nanoTime) {
     if (thread.isShutdown() || !work.isDone() || nanoTime - restsUntilNanos < 0 || !isWanted()) {
       return;
@@ -90,7 +101,7 @@ public final class AutoAnalyze implements AutoCloseable {
         CompletableFuture.supplyAsync(this::measureNext, thread)
             .thenCompose(
                 statistics ->
-                    statistics == null || !isWanted()
+                    statistics.isEmpty() || !isWanted()
                         ? CompletableFuture.completedFuture(null)
                         : propose(statistics));
   }
@@ -102,22 +113,14 @@ public final class AutoAnalyze implements AutoCloseable {
         && database.fullDisk().isEmpty();
   }
 
-  /**
-   * Measures the next table. Returns its statistics if they differ substantially from the stored
-   * ones, otherwise null.
-   */
-  private TableStatistics measureNext() {
+  /** Measures the next tables, and returns the statistics that differ much from the stored ones. */
+  private List<TableStatistics> measureNext() {
     long begun = System.nanoTime();
+    List<TableStatistics> changed = new ArrayList<>();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       setMeasuring(reader);
       try {
-        String table = TableStatistics.tableAfter(lastTable, reader.connection());
-        lastTable = table == null ? "" : table;
-        if (table == null) {
-          return null;
-        }
-        TableStatistics statistics = TableStatistics.measure(table, reader.connection());
-        return statistics.differMuchFromStored(reader.connection()) ? statistics : null;
+        measureGroup(reader.connection(), changed);
       } finally {
         setMeasuring(null);
       }
@@ -125,11 +128,33 @@ public final class AutoAnalyze implements AutoCloseable {
       // The usual causes are harmless: the table or an index was just dropped, or the node is
       // stopping.
       LOG.info("table {} was not analyzed: {}", lastTable, e.toString());
-      return null;
     } finally {
-      long now = System.nanoTime();
-      restsUntilNanos = now + REST_FACTOR * (now - begun);
+      rest(System.nanoTime() - begun);
     }
+    return changed;
+  }
+
+  private void measureGroup(Connection connection, List<TableStatistics> changed)
+      throws SQLException {
+    String table = TableStatistics.tableAfter(lastTable, connection);
+    long deadline = System.nanoTime() + GROUP_NANOS;
+    for (; table != null; table = TableStatistics.tableAfter(table, connection)) {
+      lastTable = table;
+      TableStatistics statistics = TableStatistics.measure(table, connection);
+      if (statistics.differMuchFromStored(connection)) {
+        changed.add(statistics);
+      }
+      if (changed.size() == GROUP_TABLES_MAX || System.nanoTime() - deadline > 0) {
+        return;
+      }
+    }
+    lastTable = "";
+  }
+
+  private void rest(long workedNanos) {
+    long now = System.nanoTime();
+    long left = Math.max(0, restsUntilNanos - now);
+    restsUntilNanos = now + left + REST_FACTOR * workedNanos;
   }
 
   private synchronized void setMeasuring(SqliteReader reader) {
@@ -140,9 +165,13 @@ public final class AutoAnalyze implements AutoCloseable {
    * Proposes a log entry that stores the statistics, using a temporary session. On failure, the
    * next pass over the tables retries.
    */
-  private CompletableFuture<Object> propose(TableStatistics statistics) {
+  private CompletableFuture<Object> propose(List<TableStatistics> statistics) {
+    long begun = System.nanoTime();
+    List<String> tables = statistics.stream().map(TableStatistics::table).toList();
     List<StatementCommand> definitions =
-        statistics.definitions().stream()
+        statistics.stream()
+            .flatMap(table -> table.definitions().stream())
+            .distinct()
             .map(sql -> new StatementCommand(new StatementCall(sql), Kind.DEFINITION, Rows.NONE, 0))
             .toList();
     SessionId session = SessionId.random();
@@ -159,11 +188,11 @@ public final class AutoAnalyze implements AutoCloseable {
         .outcome()
         .whenComplete(
             (outcome, never) -> {
+              rest(Math.min(System.nanoTime() - begun, ENTRY_NANOS_MAX));
               if (outcome instanceof CommandResult.Executed) {
-                LOG.info("table {} has new statistics", statistics.table());
+                LOG.info("the tables {} have new statistics", tables);
               } else {
-                LOG.info(
-                    "the statistics of table {} were not stored: {}", statistics.table(), outcome);
+                LOG.info("the statistics of {} were not stored: {}", tables, outcome);
                 roundIndex = -1;
               }
             });

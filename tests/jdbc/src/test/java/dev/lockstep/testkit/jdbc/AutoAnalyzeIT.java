@@ -103,6 +103,18 @@ final class AutoAnalyzeIT {
   }
 
   @Test
+  void everyTableOfSeveralGroupsGetsItsStatistics() throws Exception {
+    start(1);
+    for (int i = 0; i < 40; i++) {
+      execute("CREATE TABLE t" + i + " AS SELECT 1");
+    }
+
+    execute("ALTER DATABASE SET auto_analyze = on");
+
+    awaitOnAllNodes("1" + ",1".repeat(39));
+  }
+
+  @Test
   void settingIsTransactionalAndStaysInTheState() throws Exception {
     start(1);
     connection.setAutoCommit(false);
