@@ -4,7 +4,6 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.error.SqlState;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -91,25 +90,16 @@ final class ApplyLoop {
     if (!skipped.isEmpty()) {
       commands.stream().filter(c -> skipped.contains(c.index())).forEach(PendingCommand::skip);
     }
-    boolean singly = false;
     while (!commands.isEmpty() && health.distrust() == null) {
-      // After a failure, apply one command at a time. That needs less memory. And a stale index or
-      // an
-      // exhausted AUTOINCREMENT counter, which look like faults, are then found in the stored
-      // state.
-      int count = singly ? 1 : commands.size();
+      // After a shortage, apply one command at a time. That needs less memory, and an exhausted
+      // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
+      int count =
+          shortage.noMemory().isPresent() || shortage.diskFull().isPresent() ? 1 : commands.size();
 
       try {
         writer.apply(commands.subList(0, count));
       } catch (ReplicaFault | OutOfMemoryError e) {
-        singly = true;
-        if (e instanceof ReplicaFault fault && SqlErrors.isDamage(fault.getCause())) {
-          if (count == 1) {
-            failIfIndexIsStale(commands.get(0), fault);
-          }
-        } else {
-          awaitMissing(e, firstUnapplied(commands));
-        }
+        awaitMissing(e, firstUnapplied(commands));
         commands.forEach(command -> command.setInPlace(null));
       }
       // A failure can come just after a commit. Only the reopened file then tells what is applied.
@@ -121,16 +111,6 @@ final class ApplyLoop {
       }
     }
     shortage.end(writer.applied().index());
-  }
-
-  /** Gives a command its error if a stale index explains the fault. Otherwise rethrows that. */
-  private void failIfIndexIsStale(PendingCommand command, ReplicaFault fault) {
-    if (command.outcome() != null) {
-      throw fault;
-    }
-    command.fail(
-        SqlState.DATA_CORRUPTED,
-        StaleIndexes.explain(fault.getCause(), writer.currentFile()).orElseThrow(() -> fault));
   }
 
   /** Returns the index of the command that has probably failed. Allocates no memory. */

@@ -85,14 +85,16 @@ final class PendingCommand {
     outcome = known;
   }
 
-  /** Fails the command at an operator's request. */
+  /**
+   * Gives the command an error result, so that it is not executed. Used when an operator has asked
+   * to skip this log entry.
+   */
   void skip() {
-    fail(SqlState.SYSTEM_ERROR, "an operator has skipped the write: it was not applied");
-  }
-
-  /** Gives the command an error result, so that it is not executed. */
-  void fail(SqlState state, String message) {
-    outcome = new CommandResult.Failed(CommandResult.Cause.STATEMENT, state.code(), message);
+    outcome =
+        new CommandResult.Failed(
+            CommandResult.Cause.STATEMENT,
+            SqlState.SYSTEM_ERROR.code(),
+            "an operator has skipped the write: it was not applied");
   }
 
   /**

@@ -95,6 +95,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ReplicaHealth health;
   private final StateWriter writer;
   private final ApplyLoop loop;
+  private final DamageCheck damageCheck;
 
   /**
    * The index of the last entry delivered by the log, whether or not it was applied. Written only
@@ -136,6 +137,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
     applying.takeOver(writer.applied().index());
     this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, skipped);
+    this.damageCheck = new DamageCheck(writer::currentFile, health);
   }
 
   /**
@@ -681,11 +683,13 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Returns the client's error message if a statement has failed because of a stale index, which is
-   * no fault of this node. May block.
+   * Returns the client's error message if a statement outside the log may have failed because of a
+   * stale index, which is no fault of this node. May block.
    */
   public Optional<String> staleIndexError(Throwable failure) {
-    return isTrusted() ? StaleIndexes.explain(failure, currentFile()) : Optional.empty();
+    return damageCheck.mayBeStaleIndex(failure)
+        ? Optional.of("an index does not seem to match its table: run REINDEX")
+        : Optional.empty();
   }
 
   /**
@@ -703,6 +707,7 @@ public final class Replica implements StateMachine, AutoCloseable {
       return;
     }
     health.close();
+    damageCheck.close();
     try {
       writer.close();
     } finally {

@@ -25,9 +25,12 @@ import dev.lockstep.sql.file.IndexedDates;
 import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.text.RandomNames;
 import dev.lockstep.sql.value.InvalidValueException;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -428,9 +431,28 @@ public final class StatementRunner {
     List<Column> columns = knownColumns.get(sql);
     if (columns == null) {
       columns = ResultColumns.of(statement).stream().map(StatementRunner::columnOf).toList();
+      if (columns.stream().anyMatch(column -> RandomNames.mayBeIn(column.label()))) {
+        // Not cached, because the labels depend on the format.
+        return schema.hasAgreedOn(RandomNames.FORMAT)
+            ? withFixedLabels(columns, sql, statement.getConnection())
+            : columns;
+      }
       knownColumns.put(sql, columns);
     }
     return columns;
+  }
+
+  private static List<Column> withFixedLabels(List<Column> columns, String sql, Connection on)
+      throws SQLException {
+    List<Column> fixed = new ArrayList<>();
+    for (Column column : columns) {
+      String label = column.label();
+      if (RandomNames.areIn(label, sql, on)) {
+        label = label.substring(0, label.lastIndexOf(':') + 1) + fixed.size();
+      }
+      fixed.add(new Column(label, column.table(), column.declaredType()));
+    }
+    return fixed;
   }
 
   private static Column columnOf(ColumnInfo info) {

@@ -25,4 +25,7 @@ public interface SchemaAccess {
 
   /** Whether the schema may have changed since the last commit. */
   boolean isBeingDefined();
+
+  /** Whether the cluster has agreed on at least this log format. */
+  boolean hasAgreedOn(int format) throws SQLException;
 }

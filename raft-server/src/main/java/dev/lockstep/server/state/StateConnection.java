@@ -16,6 +16,7 @@ import dev.lockstep.sql.rows.KeyDigests;
 import dev.lockstep.sql.standard.TableDigests;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -413,13 +414,19 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
    * Code whose result differs between formats must check this method, which gives the same answer
    * on all replicas at the same entry.
    */
+  @Override
   public boolean hasAgreedOn(int wanted) {
     return format >= wanted;
   }
 
   /** Reads from the database the log format version that the cluster has agreed on. */
   public int readFormat() throws SQLException {
-    try (Statement statement = writer.connection().createStatement();
+    return readFormat(writer.connection());
+  }
+
+  /** Reads the agreed log format as this connection sees it. */
+  public static int readFormat(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT format FROM sqlite_lockstep_state")) {
       return row.next() ? row.getInt(1) : FIRST_FORMAT;
     }

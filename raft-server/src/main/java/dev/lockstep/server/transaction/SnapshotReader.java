@@ -13,6 +13,7 @@ import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.state.SchemaAccess;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.Stepping;
@@ -52,7 +53,12 @@ final class SnapshotReader implements AutoCloseable {
    * DDL. To be safe, always reports that the schema may call functions that depend on the client's
    * session.
    */
-  private static final class Unchanging implements SchemaAccess {
+  private final class Unchanging implements SchemaAccess {
+    @Override
+    public boolean hasAgreedOn(int format) throws SQLException {
+      return StateConnection.readFormat(reader.connection()) >= format;
+    }
+
     @Override
     public boolean schemaUsesSession() {
       return true;

@@ -19,6 +19,7 @@ import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCosts;
 import dev.lockstep.sql.program.VirtualTables;
 import dev.lockstep.sql.rules.CompoundRules;
+import dev.lockstep.sql.rules.DateRules;
 import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
@@ -33,6 +34,7 @@ import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.ResultColumns;
 import dev.lockstep.sql.syntax.WindowAggregates;
 import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.text.RandomNames;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
@@ -500,7 +502,9 @@ public final class StatementCompiler {
     if (program.writes(shadowRoots)) {
       throw TextRules.shadow();
     }
+    DateRules.checkQuotedTexts(shape, program.environmentTexts());
     checkConflictResolution(program);
+    checkColumnNames(shape, program);
     if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
       String update = StandardSql.nextValue(shape.sql(), connection);
       if (update == null) {
@@ -558,11 +562,24 @@ public final class StatementCompiler {
     }
     ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
     checkConflictResolution(program);
+    checkColumnNames(shape, program);
     NodeValues read =
         FunctionRules.check(program, virtualTables, stores(shape, program), !feedRoots.isEmpty());
     if (read != NodeValues.NONE && read != NodeValues.RANK) {
       throw Refusal.unsupported(
           "the schema has changed, and the query now reads values that differ between nodes");
+    }
+  }
+
+  private void checkColumnNames(StatementShape shape, Program program)
+      throws StatementException, SQLException {
+    for (String definition : program.definitions()) {
+      if (createsTable(shape) && RandomNames.areIn(definition, shape.sql(), connection)) {
+        throw Refusal.of(
+            SqlState.DUPLICATE_COLUMN.code(),
+            "too many columns have the same name, so SQLite would name them at random; use"
+                + " aliases");
+      }
     }
   }
 

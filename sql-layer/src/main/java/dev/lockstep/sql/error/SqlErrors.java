@@ -252,6 +252,8 @@ public final class SqlErrors {
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
       // SQLite reports these if a write to an R*Tree also reads it, or is a part of DROP TABLE.
       case SQLITE_LOCKED_VTAB, SQLITE_LOCKED -> SqlFailure.Kind.STATEMENT;
+      // FTS5 reports this if a statement changes the table whose vocabulary it is reading.
+      case SQLITE_ABORT -> SqlFailure.Kind.STATEMENT;
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
       // SQLite reports this code when the disk has no room to grow the WAL index.
       case SQLITE_IOERR_SHMSIZE -> SqlFailure.Kind.DISK_FULL;
@@ -290,7 +292,7 @@ public final class SqlErrors {
       case SQLITE_CONSTRAINT_FOREIGNKEY -> SqlState.FOREIGN_KEY_VIOLATION.code();
       case SQLITE_CONSTRAINT_CHECK -> SqlState.CHECK_VIOLATION.code();
       case SQLITE_CONSTRAINT_DATATYPE -> SqlState.INVALID_CAST.code();
-      case SQLITE_LOCKED_VTAB, SQLITE_LOCKED -> SqlState.OBJECT_IN_USE.code();
+      case SQLITE_LOCKED_VTAB, SQLITE_LOCKED, SQLITE_ABORT -> SqlState.OBJECT_IN_USE.code();
       case UNKNOWN_ERROR -> SqlState.INTERNAL_ERROR.code();
       default -> primarySqlState(code, message);
     };

@@ -9,10 +9,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -58,6 +60,10 @@ public final class Program {
   /** SQLite's OPFLAG_NOCHNG flag: an UPDATE only hands this column back to its virtual table. */
   private static final int UNCHANGED = 0x01;
 
+  /** FTS5's functions whose first argument only identifies the search. */
+  private static final Set<String> AUXILIARY_FUNCTIONS =
+      Set.of("bm25", "highlight", "snippet", "fts5_get_locale");
+
   private final Set<Integer> roots = new HashSet<>();
   private final Set<Integer> readRoots = new HashSet<>();
   private final Set<Integer> rootsOutsideTriggers = new HashSet<>();
@@ -65,7 +71,10 @@ public final class Program {
   private final Set<String> functions = new HashSet<>();
   private final Map<Integer, String> virtualCursors = new HashMap<>();
   private final Set<String> virtualTables = new HashSet<>();
-  private final Set<VirtualColumn> virtualColumns = new HashSet<>();
+  private final List<VirtualColumn> virtualColumns = new ArrayList<>();
+  private final Map<Integer, VirtualColumn> columnsByRegister = new HashMap<>();
+  private final Set<String> environmentTexts = new HashSet<>();
+  private final List<String> definitions = new ArrayList<>();
   private final Set<String> orderedByRank = new HashSet<>();
   private final Set<Integer> schemaCursors = new HashSet<>();
   private final Map<Integer, Integer> integers = new HashMap<>();
@@ -81,7 +90,7 @@ public final class Program {
   private boolean rollsBack;
   private boolean readsRootPages;
   private boolean writesVirtualTable;
-  private boolean namesPlace;
+
   private boolean sorts;
 
   /**
@@ -154,7 +163,9 @@ public final class Program {
       }
       case "VColumn" -> {
         if ((row.getInt(7) & UNCHANGED) == 0) {
-          virtualColumns.add(new VirtualColumn(virtualCursors.get(p1), p2));
+          VirtualColumn column = new VirtualColumn(virtualCursors.get(p1), p2);
+          virtualColumns.add(column);
+          columnsByRegister.put(row.getInt(5), column);
         }
       }
       case "VFilter" -> {
@@ -162,9 +173,9 @@ public final class Program {
           orderedByRank.add(virtualCursors.get(p1));
         }
       }
-      case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6));
+      case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6), p2);
       case "SorterOpen" -> sorts = true;
-      case "String8" -> namesPlace |= DateRules.isPlace(row.getString(6));
+      case "String8" -> addText(Objects.requireNonNullElse(row.getString(6), ""));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
         writesVirtualTable = true;
@@ -209,12 +220,23 @@ public final class Program {
     }
   }
 
+  private void addText(String literal) {
+    if (DateRules.isEnvironment(literal)) {
+      environmentTexts.add(literal);
+    } else if (literal.startsWith("CREATE TABLE ")) {
+      definitions.add(literal);
+    }
+  }
+
   /** Records a called function, which EXPLAIN describes as {@code name(n)}. */
-  private void addFunction(String description) {
+  private void addFunction(String description, int firstArgument) {
     if (description != null) {
       int parenthesis = description.indexOf('(');
       String name = parenthesis < 0 ? description : description.substring(0, parenthesis);
       functions.add(SqlNames.lower(name));
+      if (AUXILIARY_FUNCTIONS.contains(SqlNames.lower(name))) {
+        virtualColumns.remove(columnsByRegister.remove(firstArgument));
+      }
     }
   }
 
@@ -288,8 +310,19 @@ public final class Program {
     return virtualTables;
   }
 
-  public Set<VirtualColumn> virtualColumns() {
+  /** Returns the columns of virtual tables whose values the statement uses. */
+  public List<VirtualColumn> virtualColumns() {
     return virtualColumns;
+  }
+
+  /** Returns the literals that {@link DateRules#isEnvironment} accepts. */
+  public Set<String> environmentTexts() {
+    return environmentTexts;
+  }
+
+  /** Returns the literals that define a table. A CREATE TABLE stores one of them. */
+  public List<String> definitions() {
+    return definitions;
   }
 
   /**
@@ -325,7 +358,9 @@ public final class Program {
   public DateUse dates() {
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {
-        return namesPlace ? DateUse.NAMED : DateUse.POSSIBLE;
+        return environmentTexts.stream().anyMatch(DateRules::isPlace)
+            ? DateUse.NAMED
+            : DateUse.POSSIBLE;
       }
     }
     return DateUse.NONE;

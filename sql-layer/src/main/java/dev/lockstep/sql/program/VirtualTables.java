@@ -80,9 +80,24 @@ public final class VirtualTables {
       namesOfTheNode = findTablesOfTheNode();
     }
     String name = nameAmong(namesOfTheNode, program);
+    if (name == null && readsCursorNumber(program)) {
+      return "the column that is named like its full-text table";
+    }
     return name == null && readsColumnCounts(program) && hasBrokenTable()
         ? "with a broken view, pragma_table_list.ncol"
         : name;
+  }
+
+  /** Whether the statement uses FTS5's hidden column before the rank, a connection's counter. */
+  private boolean readsCursorNumber(Program program) throws SQLException {
+    return ranks().stream()
+        .map(rank -> new Program.VirtualColumn(rank.table(), rank.column() - 1))
+        .anyMatch(program.virtualColumns()::contains);
+  }
+
+  private List<Program.VirtualColumn> ranks() throws SQLException {
+    ranks = ranks == null ? findRanks() : ranks;
+    return ranks;
   }
 
   private boolean readsColumnCounts(Program program) throws SQLException {
@@ -165,10 +180,8 @@ public final class VirtualTables {
     if (program.virtualTables().isEmpty()) {
       return false;
     }
-    if (ranks == null) {
-      ranks = findRanks();
-    }
-    for (Program.VirtualColumn rank : ranks) {
+
+    for (Program.VirtualColumn rank : ranks()) {
       if (program.virtualColumns().contains(rank)
           || program.orderedByRank().contains(rank.table())) {
         return true;

@@ -43,12 +43,33 @@ public final class DateRules {
   }
 
   /**
+   * Checks a compiled CREATE INDEX again: SQLite takes {@code "now"} for a text if it is no column.
+   *
+   * @param texts the literals of its program that {@link #isEnvironment} accepts
+   */
+  public static void checkQuotedTexts(StatementShape shape, Set<String> texts)
+      throws StatementException {
+    if (shape.word(0).equals("CREATE") && Set.of("INDEX", "UNIQUE").contains(shape.word(1))) {
+      String sql = shape.sql();
+      for (String text : texts) {
+        sql = sql.replace('"' + text + '"', "'" + text + "'");
+      }
+      check(StatementShape.of(sql));
+    }
+  }
+
+  /**
    * Whether the definition of a table or index may depend on the time zone. It may if it calls a
    * date function with the modifier {@code 'localtime'} or {@code 'utc'}, or with a modifier that
    * is not a literal, such as a column.
    */
   static boolean mayStorePlace(StatementShape definition) {
     return firstStored(definition, DateRules::mayTakePlace) != null;
+  }
+
+  /** Whether a text makes a date function depend on the clock or time zone. */
+  public static boolean isEnvironment(String text) {
+    return isPlace(text) || PRESENT.contains(SqlNames.lower(text));
   }
 
   /** Whether a text is a modifier that depends on the time zone. */
@@ -122,8 +143,7 @@ public final class DateRules {
         i = ends[i];
       } else if (shape.isSymbol(i, ',')) {
         argument++;
-      } else if (isAlone(shape, i, end)
-          && mayBeText(shape, i)
+      } else if (isWholeArgument(shape, i, end)
           && function.dependsOnEnvironment(
               argument, SqlNames.lower(shape.text(i)), PRESENT, PLACE)) {
         return true;
@@ -153,20 +173,9 @@ public final class DateRules {
     return false;
   }
 
-  /** In an index, {@code "now"} counts too: SQLite takes an unknown quoted name for a text. */
-  private static boolean mayBeText(StatementShape shape, int index) {
-    SqlToken token = shape.tokens().get(index);
-    return token.type() == SqlToken.Type.STRING
-        || (!shape.word(1).equals("TABLE") && shape.sql().charAt(token.start()) == '"');
-  }
-
   private static boolean isWholeArgument(StatementShape shape, int index, int end) {
-    return isAlone(shape, index, end) && shape.tokens().get(index).type() == SqlToken.Type.STRING;
-  }
-
-  private static boolean isAlone(StatementShape shape, int index, int end) {
     boolean first = shape.isSymbol(index - 1, '(') || shape.isSymbol(index - 1, ',');
     boolean last = index + 1 == end || shape.isSymbol(index + 1, ',');
-    return first && last;
+    return first && last && shape.tokens().get(index).type() == SqlToken.Type.STRING;
   }
 }

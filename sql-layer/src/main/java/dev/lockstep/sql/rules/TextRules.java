@@ -8,6 +8,7 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Refuses statements based on their SQL text, for problems that the compiled bytecode does not
@@ -17,6 +18,7 @@ public final class TextRules {
   public static final String INTERNAL_PREFIX = "sqlite_lockstep_";
 
   private static final String PRAGMA_PREFIX = "pragma_";
+  private static final Pattern STATISTICS = Pattern.compile("sqlite_stat\\d");
 
   private TextRules() {}
 
@@ -90,7 +92,7 @@ public final class TextRules {
         if (definition && name.equals("pragma_optimize")) {
           throw optimize();
         }
-        if (definition && name.startsWith("sqlite_stat") && isName(shape, i)) {
+        if (definition && STATISTICS.matcher(name).matches() && isName(shape, i)) {
           throw statistics();
         }
       }
@@ -181,10 +183,21 @@ public final class TextRules {
       return;
     }
     for (int i = 0; i < shape.tokens().size(); i++) {
-      if (isName(shape, i) && names.contains(SqlNames.lower(shape.text(i)))) {
+      if (isName(shape, i)
+          && names.contains(SqlNames.lower(shape.text(i)))
+          && !isColumn(shape, i)) {
         throw shadow();
       }
     }
+  }
+
+  /** Whether a name in DDL stands where it cannot be the table that the statement changes. */
+  private static boolean isColumn(StatementShape definition, int at) {
+    return definition.isSymbol(at - 1, '(')
+        || (definition.isSymbol(at - 1, ',') && definition.word(0).equals("CREATE"))
+        || Set.of("ADD", "COLUMN", "SET").contains(definition.word(at - 1))
+        || (definition.isSymbol(at - 1, '.')
+            && Set.of("NEW", "OLD").contains(definition.word(at - 2)));
   }
 
   /** Whether a token of DDL is a name. SQLite also takes a string for the name of a table. */

@@ -208,6 +208,7 @@ final class SqlErrorsTest {
               || code == SQLiteErrorCode.SQLITE_ERROR_SNAPSHOT
               || code == SQLiteErrorCode.SQLITE_CORRUPT_VTAB
               || code == SQLiteErrorCode.SQLITE_LOCKED_VTAB
+              || code == SQLiteErrorCode.SQLITE_ABORT
               || code == SQLiteErrorCode.SQLITE_LOCKED
               || code == SQLiteErrorCode.SQLITE_CORRUPT_INDEX;
 

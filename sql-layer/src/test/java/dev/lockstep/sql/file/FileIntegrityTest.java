@@ -79,7 +79,7 @@ final class FileIntegrityTest {
   }
 
   @Test
-  void staleIndexOnAVirtualColumnIsFoundAndRestored() throws Exception {
+  void staleIndexOnAVirtualColumnIsRestored() throws Exception {
     Path file = directory.resolve("json.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       writer.execute("CREATE TABLE t (a TEXT, g AS (json_array(a)))");
@@ -87,11 +87,11 @@ final class FileIntegrityTest {
       writer.execute("INSERT INTO t VALUES (json('[1]'))");
     }
     assertThat(FileIntegrity.problems(file, Origin.BACKUP, 5)).isEmpty();
-    assertThat(ComputedIndexes.findStale(file)).contains("i");
+    assertThat(findingsOfANode(file)).isNotEmpty();
 
     ForeignFile.computeAsNodesDo(file);
 
-    assertThat(ComputedIndexes.findStale(file)).isEmpty();
+    assertThat(findingsOfANode(file)).isEmpty();
   }
 
   @Test

@@ -13,9 +13,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose file of the state was damaged: nobody is told anything from it. */
 @Timeout(600)
@@ -61,8 +62,10 @@ final class DamagedFileIT {
     }
   }
 
-  @Test
-  void aDamagedPageIsNoReadersErrorAndTheNodeGetsTheStateOfAnother() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDamagedPageIsNoReadersErrorAndTheNodeGetsTheStateOfAnother(boolean hasPartialIndex)
+      throws Exception {
     cluster = LocalCluster.start(directory, 3);
     String damaged = cluster.awaitLeader(PATIENCE);
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
@@ -73,6 +76,9 @@ final class DamagedFileIT {
               + " WHERE i < "
               + ROWS
               + ") SELECT i, zeroblob(900) FROM n");
+      if (hasPartialIndex) {
+        execute(connection, "CREATE INDEX negative ON t(v) WHERE v < 0");
+      }
       Path file = cluster.stateFile(damaged);
       cluster.stop(damaged);
       damage(file);

@@ -41,15 +41,27 @@ final class StaleIndexIT {
     String query = "SELECT a FROM t" + INDEXED + " AND b = 7";
 
     for (String failing : new String[] {query, "INSERT INTO t (a) " + query}) {
-      sql.assertRefused(failing, "XX001", "REINDEX \"i\"");
+      sql.assertRefused(failing, "XX001", "REINDEX");
       sql.connection().setAutoCommit(false);
-      sql.assertRefused(failing, "XX001", "REINDEX \"i\"");
+      sql.assertRefused(failing, "XX001", "REINDEX");
       sql.connection().rollback();
       sql.connection().setAutoCommit(true);
     }
     sql.run("REINDEX i");
 
     assertThat(sql.query(query)).isEmpty();
+  }
+
+  @Test
+  void indexThatGoesStaleInATransactionFailsOnlyThat() throws SQLException {
+    sql.run("CREATE INDEX i ON t (b)" + INDEXED);
+    sql.connection().setAutoCommit(false);
+    sql.run("INSERT INTO t VALUES (1, json('[1]'), 7)", "DELETE FROM t WHERE id = 1");
+
+    sql.assertRefused("SELECT a FROM t" + INDEXED + " AND b = 7", "XX001", "REINDEX");
+
+    sql.connection().rollback();
+    assertThat(sql.query("SELECT count(*) FROM t")).isEqualTo("0");
   }
 
   @Test
@@ -63,8 +75,11 @@ final class StaleIndexIT {
   }
 
   @Test
-  void indexOnTheClockIsRefusedInDoubleQuotesToo() {
-    sql.assertRefused("CREATE INDEX i ON t (b) WHERE a > date(\"now\")", "42P17", "date()");
+  void indexOnTheClockIsRefusedInDoubleQuotesToo() throws SQLException {
+    String index = "CREATE INDEX i ON t (b) WHERE a > date(\"now\")";
+    sql.assertRefused(index, "42P17", "date()");
+
+    sql.run("ALTER TABLE t ADD now", index);
   }
 
   @Test

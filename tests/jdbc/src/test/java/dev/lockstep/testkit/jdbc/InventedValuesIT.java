@@ -1,0 +1,91 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Names and values that SQLite makes up, and that no replica may store. */
+final class InventedValuesIT {
+  private static final String SIX_IDS = "SELECT * FROM t a, t b, t c, t d, t e, t f";
+
+  private LocalCluster cluster;
+  private SqlSession sql;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    cluster = LocalCluster.start(directory, 1);
+    cluster.awaitLeader(Duration.ofMinutes(5));
+    sql = SqlSession.open(cluster.jdbcUrl());
+    sql.run(
+        "CREATE TABLE t (id)",
+        "INSERT INTO t VALUES (1)",
+        "CREATE VIRTUAL TABLE post USING fts5 (a)",
+        "INSERT INTO post VALUES ('one two'), ('two'), ('three')");
+  }
+
+  @AfterEach
+  void stop() throws SQLException {
+    sql.close();
+    cluster.close();
+  }
+
+  @Test
+  void tableGetsNoRandomColumnName() throws SQLException {
+    sql.run("CREATE VIEW six AS " + SIX_IDS);
+
+    sql.assertRefused("CREATE TABLE copy AS " + SIX_IDS, "42701", "aliases");
+    sql.assertRefused("CREATE TABLE copy AS SELECT * FROM six", "42701", "aliases");
+    sql.run("CREATE TABLE five AS SELECT id, id, id, id, id, 1 AS \"port:8080\" FROM t");
+    sql.run("CREATE TABLE copy AS SELECT * FROM five");
+  }
+
+  @Test
+  void randomLabelIsNoConflict() throws SQLException {
+    sql.connection().setAutoCommit(false);
+    sql.query("SELECT * FROM (" + SIX_IDS + ")");
+    sql.run("UPDATE t SET id = 2");
+
+    sql.connection().commit();
+
+    assertThat(sql.query("SELECT id FROM t")).isEqualTo("2");
+  }
+
+  @Test
+  void cursorNumberOfASearchIsNotStored() throws SQLException {
+    String marked = "highlight(post, 0, '<', '>')";
+    sql.assertRefused("UPDATE post SET a = post", "0AL01", "differs between nodes");
+    sql.assertRefused(
+        "INSERT INTO t SELECT post || " + marked + " FROM post ('one')", "0AL01", "differs");
+
+    sql.run("UPDATE t SET id = (SELECT " + marked + " FROM post ('one'))");
+
+    assertThat(sql.query("SELECT id FROM t")).isEqualTo("<one> two");
+  }
+
+  @Test
+  void writeThatReadsItsOwnVocabularyOnlyFails() throws SQLException {
+    sql.run("CREATE VIRTUAL TABLE terms USING fts5vocab (post, instance)");
+
+    sql.assertRefused(
+        "INSERT INTO post (rowid, a) SELECT -rowid, term FROM terms", "55006", "abort");
+
+    assertThat(sql.query("SELECT count(*) FROM post")).isEqualTo("3");
+  }
+
+  @Test
+  void columnMayBeNamedLikeAnInternalTable() throws SQLException {
+    sql.run(
+        "ALTER TABLE t ADD post_data",
+        "ALTER TABLE t ADD sqlite_status",
+        "CREATE INDEX i ON t (id, post_data)");
+
+    sql.assertRefused("CREATE INDEX j ON post_data (id)", "42501", "internal tables");
+  }
+}
