@@ -9,14 +9,17 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tells a damaged file from stale {@link ComputedIndexes}. SQLite reports both as corruption, but
  * all replicas share a stale index: condemning their states would leave none to serve. So a thread
- * checks the file's pages, and only damage found there condemns the state.
+ * checks the file, and only other damage condemns the state.
  *
  * <p>Only for statements that are not in the log: the result of an entry must not depend on this
  * node's verdict. Thread-safe.
@@ -30,8 +33,10 @@ final class DamageCheck implements AutoCloseable {
   /** The least time between the starts of two checks. */
   private static final Duration INTERVAL = Duration.ofSeconds(20);
 
-  /** Begins SQLite's findings about pages. */
-  private static final String DAMAGED_PAGES = "*** in database";
+  private static final Pattern DAMAGED_PAGES =
+      Pattern.compile("\\*\\*\\* in database|database disk image is malformed");
+  private static final Pattern WRONG_INDEX =
+      Pattern.compile(" (?:from|in|of) index (.*)", Pattern.DOTALL);
 
   private final Supplier<Path> currentFile;
   private final ReplicaHealth health;
@@ -89,18 +94,36 @@ final class DamageCheck implements AutoCloseable {
   }
 
   private void check(SqliteReader opened, Path file) {
-    try (opened;
-        ResultSet finding = opened.prepare("PRAGMA quick_check(1)").executeQuery()) {
-      if (!finding.next() || !finding.getString(1).startsWith(DAMAGED_PAGES)) {
-        LOG.warn("SQLite has reported corruption, but the file's pages are intact: run REINDEX");
+    try (opened) {
+      String damage = findDamage(opened);
+      if (damage == null) {
+        LOG.warn("SQLite has reported corruption, but the file is not damaged: run REINDEX");
       } else if (file.equals(currentFile.get())) {
-        health.condemn("the database file is damaged: " + finding.getString(1).replace('\n', ' '));
+        health.condemn("the database file is damaged: " + damage.replace('\n', ' '));
       }
     } catch (SQLException e) {
       if (!health.isClosed() && file.equals(currentFile.get())) {
         LOG.warn("the check of the database file failed", e);
         health.readFailed(e);
       }
+    }
+  }
+
+  /** Returns the first finding about pages, rows or an ordinary index, or null. */
+  private static String findDamage(SqliteReader opened) throws SQLException {
+    opened.begin();
+    List<String> computed = ComputedIndexes.names(opened.connection());
+    try (ResultSet row =
+        opened.prepare("PRAGMA integrity_check(" + Integer.MAX_VALUE + ")").executeQuery()) {
+      while (row.next()) {
+        String finding = row.getString(1);
+        Matcher index = WRONG_INDEX.matcher(finding);
+        if (DAMAGED_PAGES.matcher(finding).lookingAt()
+            || (index.find() && !computed.contains(index.group(1)))) {
+          return finding;
+        }
+      }
+      return null;
     }
   }
 

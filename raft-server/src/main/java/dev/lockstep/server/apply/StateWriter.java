@@ -292,6 +292,10 @@ final class StateWriter {
   private ReplicaFault unfinished(ReplicaFault fault) {
     if (fault.isNoMemory()) {
       restart();
+    } else if (SqlErrors.isDamage(fault.getCause()) && applying.index() > 0) {
+      // If all nodes fail here, the operator must know which entry to skip.
+      return new ReplicaFault(
+          fault.getMessage() + " in the entry at index " + applying.index(), fault.getCause());
     }
     return fault;
   }

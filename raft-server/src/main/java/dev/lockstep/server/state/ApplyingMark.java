@@ -154,6 +154,11 @@ public final class ApplyingMark implements AutoCloseable {
     values.putLong(INDEX, newIndex);
   }
 
+  /** Returns the index that was last {@linkplain #set set}. */
+  public long index() {
+    return values.getLong(INDEX);
+  }
+
   /** Records whether a stop was requested, so that a subsequent kill does not count as a crash. */
   public void stopping(boolean wanted) {
     values.putLong(STOPPING, wanted ? 1 : 0);

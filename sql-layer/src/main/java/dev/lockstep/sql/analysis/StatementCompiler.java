@@ -20,6 +20,7 @@ import dev.lockstep.sql.program.StatementCosts;
 import dev.lockstep.sql.program.VirtualTables;
 import dev.lockstep.sql.rules.CompoundRules;
 import dev.lockstep.sql.rules.DateRules;
+import dev.lockstep.sql.rules.FullTextRules;
 import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.rules.PragmaRules;
@@ -206,6 +207,7 @@ public final class StatementCompiler {
       return List.of(AnalyzedStatement.ofDefinition(shape.sql()));
     }
     TextRules.checkShadow(shape, shadowNames);
+    FullTextRules.check(shape, connection);
     try {
       List<AnalyzedStatement> compiled = mode.finish(shape, compile(shape));
       return compiled.size() == 1 ? withAlteration(compiled.get(0)) : compiled;

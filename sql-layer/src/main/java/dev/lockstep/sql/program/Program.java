@@ -75,6 +75,13 @@ public final class Program {
   private final Map<Integer, VirtualColumn> columnsByRegister = new HashMap<>();
   private final Set<String> environmentTexts = new HashSet<>();
   private final List<String> definitions = new ArrayList<>();
+
+  /** The {@link #programs} that call {@code fts5_locale()}, by number. */
+  private final Set<Integer> localeCallers = new HashSet<>();
+
+  /** The {@link #programs} that search or write a virtual table, by number. */
+  private final Set<Integer> virtualUsers = new HashSet<>();
+
   private final Set<String> orderedByRank = new HashSet<>();
   private final Set<Integer> schemaCursors = new HashSet<>();
   private final Map<Integer, Integer> integers = new HashMap<>();
@@ -169,6 +176,7 @@ public final class Program {
         }
       }
       case "VFilter" -> {
+        virtualUsers.add(programs);
         if ((integers.getOrDefault(row.getInt(5), 0) & ORDERED_BY_RANK) != 0) {
           orderedByRank.add(virtualCursors.get(p1));
         }
@@ -178,6 +186,7 @@ public final class Program {
       case "String8" -> addText(Objects.requireNonNullElse(row.getString(6), ""));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
+        virtualUsers.add(programs);
         writesVirtualTable = true;
         writtenVirtualTables.add(row.getString(6));
         rollsBack |= row.getInt(7) == ROLLBACK;
@@ -234,6 +243,9 @@ public final class Program {
       int parenthesis = description.indexOf('(');
       String name = parenthesis < 0 ? description : description.substring(0, parenthesis);
       functions.add(SqlNames.lower(name));
+      if (name.equals("fts5_locale")) {
+        localeCallers.add(programs);
+      }
       if (AUXILIARY_FUNCTIONS.contains(SqlNames.lower(name))) {
         virtualColumns.remove(columnsByRegister.remove(firstArgument));
       }
@@ -344,6 +356,14 @@ public final class Program {
    */
   PairwiseCalls pairwiseCalls() {
     return values.pairwiseCalls();
+  }
+
+  /**
+   * Whether a statement or trigger calls {@code fts5_locale()} without a virtual table to take the
+   * result, which begins with random bytes of the connection.
+   */
+  public boolean exposesLocale() {
+    return !virtualUsers.containsAll(localeCallers);
   }
 
   public boolean calls(String function) {

@@ -50,6 +50,9 @@ public final class FunctionRules {
     if (table == null && program.readsRootPages()) {
       table = "sqlite_schema.rootpage";
     }
+    if (table == null && program.exposesLocale()) {
+      table = "outside a full-text table, fts5_locale()";
+    }
     if (table == null && hasFeeds && program.readsTempSchema()) {
       table = "sqlite_temp_schema";
     }

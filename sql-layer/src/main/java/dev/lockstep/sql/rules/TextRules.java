@@ -28,6 +28,7 @@ public final class TextRules {
     checkConflictClause(shape);
     if (shape.kind() == StatementKind.DDL) {
       checkDefinedName(shape);
+      checkNameIsNotIf(shape);
       DateRules.check(shape);
     }
   }
@@ -107,6 +108,16 @@ public final class TextRules {
     if (SqlNames.lower(definedName(shape)).startsWith(PRAGMA_PREFIX)) {
       throw Refusal.notAllowed(
           "names that begin with " + PRAGMA_PREFIX + " are reserved for SQLite's own tables");
+    }
+  }
+
+  /** SQLite stores {@code CREATE TABLE main.if} without its schema, and then cannot parse it. */
+  private static void checkNameIsNotIf(StatementShape shape) throws StatementException {
+    int first = Set.of("UNIQUE", "VIRTUAL").contains(shape.word(1)) ? 3 : 2;
+    int name = shape.word(first + 2).equals("EXISTS") ? first + 3 : first;
+    name += shape.isSymbol(name + 1, '.') ? 2 : 0;
+    if (shape.word(0).equals("CREATE") && name > first && shape.word(name).equals("IF")) {
+      throw Refusal.of(Refusal.SYNTAX, "the name " + shape.text(name) + " needs quotes");
     }
   }
 
@@ -195,7 +206,7 @@ public final class TextRules {
   private static boolean isColumn(StatementShape definition, int at) {
     return definition.isSymbol(at - 1, '(')
         || (definition.isSymbol(at - 1, ',') && definition.word(0).equals("CREATE"))
-        || Set.of("ADD", "COLUMN", "SET").contains(definition.word(at - 1))
+        || Set.of("ADD", "DROP", "COLUMN", "SET", "OF", "WHERE").contains(definition.word(at - 1))
         || (definition.isSymbol(at - 1, '.')
             && Set.of("NEW", "OLD").contains(definition.word(at - 2)));
   }

@@ -111,7 +111,7 @@ final class AutoAnalyzeIT {
 
     execute("ALTER DATABASE SET auto_analyze = on");
 
-    awaitOnAllNodes("1" + ",1".repeat(39));
+    awaitOnAllNodes("1000" + ",1000".repeat(39));
   }
 
   @Test

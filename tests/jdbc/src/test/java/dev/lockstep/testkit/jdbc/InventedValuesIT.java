@@ -80,6 +80,19 @@ final class InventedValuesIT {
   }
 
   @Test
+  void localeGoesOnlyIntoAFullTextTable() throws SQLException {
+    sql.run(
+        "CREATE VIRTUAL TABLE f USING fts5 (a, locale = 1)",
+        "CREATE TRIGGER sync AFTER INSERT ON t BEGIN INSERT INTO f VALUES (fts5_locale('en',"
+            + " new.id)); END",
+        "INSERT INTO t VALUES ('word')");
+
+    sql.assertRefused("INSERT INTO t VALUES (fts5_locale('en', 'x'))", "0AL01", "fts5_locale");
+
+    assertThat(sql.query("SELECT a FROM f (fts5_locale('en', 'word'))")).isEqualTo("word");
+  }
+
+  @Test
   void columnMayBeNamedLikeAnInternalTable() throws SQLException {
     sql.run(
         "ALTER TABLE t ADD post_data",

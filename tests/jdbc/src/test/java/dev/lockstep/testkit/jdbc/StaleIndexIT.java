@@ -83,6 +83,29 @@ final class StaleIndexIT {
   }
 
   @Test
+  void nameThatSqliteCouldNotReadAgainNeedsQuotes() throws SQLException {
+    sql.assertRefused("CREATE TABLE IF NOT EXISTS if (a)", "42601", "quotes");
+    sql.assertRefused("CREATE UNIQUE INDEX main.if ON t (a)", "42601", "quotes");
+    sql.assertRefused("CREATE VIEW IF NOT EXISTS main.IF AS SELECT 1", "42601", "quotes");
+
+    sql.run("CREATE TABLE IF NOT EXISTS \"if\" (if)");
+  }
+
+  @Test
+  void fullTextOptionsThatBreakLaterWritesAreRefused() throws SQLException {
+    String create =
+        "CREATE VIRTUAL TABLE f USING fts5 (a UNINDEXED, b, content = '', contentless_unindexed ="
+            + " 1";
+    String rename = "ALTER TABLE main.F RENAME TO g";
+    sql.assertRefused(create + ", locale = 1)", "0AL01", "locale");
+    sql.assertRefused(create + "); " + rename, "0AL01", "rename");
+    sql.run(create + ")", "INSERT INTO f (f, rank) VALUES ('crisismerge', 500)");
+
+    sql.assertRefused(rename, "0AL01", "rename");
+    sql.assertRefused("INSERT INTO f (f, rank) VALUES ('crisismerge', 2000);", "0AL01", "500");
+  }
+
+  @Test
   void fullTextTableIsUpdatedAndPassesItsCheck() throws SQLException {
     sql.run("CREATE VIRTUAL TABLE f USING fts5 (a)", "INSERT INTO f VALUES ('old'), ('other')");
 
