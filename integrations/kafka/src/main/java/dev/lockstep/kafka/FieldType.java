@@ -121,7 +121,8 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
 
   /**
    * Rounds away the floating-point error that decimals can have in SQLite mode. For example, 0.30 -
-   * 0.10 yields 0.19999999999999998, which becomes 0.20 at scale 2.
+   * 0.10 yields 0.19999999999999998, which becomes 0.20 at scale 2. A value whose scale reaches
+   * beyond {@link #EXACT_DIGITS} is always rounded.
    *
    * @throws ArithmeticException if significant digits would be lost, as for 0.205
    */

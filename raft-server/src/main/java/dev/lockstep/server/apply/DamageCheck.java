@@ -5,10 +5,13 @@ import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.file.ComputedIndexes;
+import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.standard.Words;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -34,7 +37,8 @@ final class DamageCheck implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(20);
 
   private static final Pattern DAMAGED_PAGES =
-      Pattern.compile("\\*\\*\\* in database|database disk image is malformed");
+      Pattern.compile(
+          "\\*\\*\\* in database|database disk image is malformed|row not in PRIMARY KEY");
   private static final Pattern WRONG_INDEX =
       Pattern.compile(" (?:from|in|of) index (.*)", Pattern.DOTALL);
 
@@ -109,12 +113,36 @@ final class DamageCheck implements AutoCloseable {
     }
   }
 
-  /** Returns the first finding about pages, rows or an ordinary index, or null. */
+  /** Returns the first finding about pages, records or an ordinary index, or null. */
   private static String findDamage(SqliteReader opened) throws SQLException {
     opened.begin();
     List<String> computed = ComputedIndexes.names(opened.connection());
+    List<String> scopes = new ArrayList<>(List.of(String.valueOf(Integer.MAX_VALUE)));
+    for (int i = 0; i < scopes.size(); i++) {
+      try {
+        String damage = findDamage(opened, scopes.get(i), computed);
+        if (damage != null) {
+          return damage;
+        }
+      } catch (SQLException e) {
+        if (!SqlErrors.classify(e).isStatementError()) {
+          throw e;
+        }
+        if (i == 0) {
+          // One table that cannot be checked, such as an unloadable FTS4 table, must not hide the
+          // others.
+          StoredDefinition.ofTypes(opened.connection(), "table")
+              .forEach(table -> scopes.add(Words.string(table.name())));
+        }
+      }
+    }
+    return null;
+  }
+
+  private static String findDamage(SqliteReader opened, String limitOrTable, List<String> computed)
+      throws SQLException {
     try (ResultSet row =
-        opened.prepare("PRAGMA integrity_check(" + Integer.MAX_VALUE + ")").executeQuery()) {
+        opened.prepare("PRAGMA integrity_check(" + limitOrTable + ")").executeQuery()) {
       while (row.next()) {
         String finding = row.getString(1);
         Matcher index = WRONG_INDEX.matcher(finding);

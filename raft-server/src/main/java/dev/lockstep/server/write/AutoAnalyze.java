@@ -39,7 +39,7 @@ public final class AutoAnalyze implements AutoCloseable {
 
   /**
    * The pause after measuring and storing, as a multiple of the time that they took. Limits the
-   * load to 2% of one core, and of the write connection.
+   * load to 2% of one core, and normally of the write connection.
    */
   private static final int REST_FACTOR = 50;
 

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -40,8 +42,15 @@ final class DamageCheckTest {
     test.close();
   }
 
-  @Test
-  void staleIndexHidesNoDamageOfAnOrdinaryIndex() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"DELETE FROM doc", "DROP TABLE doc"})
+  void staleIndexHidesNoDamageOfAnOrdinaryIndex(String changeOfContent) throws Exception {
+    test.apply(
+        execute(
+            3,
+            "CREATE TABLE doc (x)",
+            "CREATE VIRTUAL TABLE words USING fts4(content=doc)",
+            changeOfContent));
     Path file = test.replica.currentFile();
     test.close();
     Files.writeString(

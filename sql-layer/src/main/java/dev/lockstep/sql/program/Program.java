@@ -79,8 +79,8 @@ public final class Program {
   /** The {@link #programs} that call {@code fts5_locale()}, by number. */
   private final Set<Integer> localeCallers = new HashSet<>();
 
-  /** The {@link #programs} that search or write a virtual table, by number. */
-  private final Set<Integer> virtualUsers = new HashSet<>();
+  /** By the address of a virtual table, the {@link #programs} that search or write it. */
+  private final Map<String, Set<Integer>> virtualUsers = new HashMap<>();
 
   private final Set<String> orderedByRank = new HashSet<>();
   private final Set<Integer> schemaCursors = new HashSet<>();
@@ -176,7 +176,7 @@ public final class Program {
         }
       }
       case "VFilter" -> {
-        virtualUsers.add(programs);
+        use(virtualCursors.get(p1));
         if ((integers.getOrDefault(row.getInt(5), 0) & ORDERED_BY_RANK) != 0) {
           orderedByRank.add(virtualCursors.get(p1));
         }
@@ -186,7 +186,7 @@ public final class Program {
       case "String8" -> addText(Objects.requireNonNullElse(row.getString(6), ""));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
-        virtualUsers.add(programs);
+        use(row.getString(6));
         writesVirtualTable = true;
         writtenVirtualTables.add(row.getString(6));
         rollsBack |= row.getInt(7) == ROLLBACK;
@@ -227,6 +227,10 @@ public final class Program {
     } else {
       readsTempSchema = true;
     }
+  }
+
+  private void use(String virtualTable) {
+    virtualUsers.computeIfAbsent(virtualTable, table -> new HashSet<>()).add(programs);
   }
 
   private void addText(String literal) {
@@ -359,11 +363,12 @@ public final class Program {
   }
 
   /**
-   * Whether a statement or trigger calls {@code fts5_locale()} without a virtual table to take the
-   * result, which begins with random bytes of the connection.
+   * Whether the statement or a trigger calls {@code fts5_locale()}, but uses none of the tables.
    */
-  public boolean exposesLocale() {
-    return !virtualUsers.containsAll(localeCallers);
+  boolean callsLocaleWithout(List<String> tables) {
+    Set<Integer> callers = new HashSet<>(localeCallers);
+    tables.forEach(table -> callers.removeAll(virtualUsers.getOrDefault(table, Set.of())));
+    return !callers.isEmpty();
   }
 
   public boolean calls(String function) {

@@ -95,6 +95,15 @@ public final class VirtualTables {
         .anyMatch(program.virtualColumns()::contains);
   }
 
+  /**
+   * Whether no FTS5 table takes the result of {@code fts5_locale()}, which begins with random bytes
+   * of the connection. Beside such a table, other uses of the result are missed.
+   */
+  public boolean exposesLocale(Program program) throws SQLException {
+    return program.calls("fts5_locale")
+        && program.callsLocaleWithout(ranks().stream().map(Program.VirtualColumn::table).toList());
+  }
+
   private List<Program.VirtualColumn> ranks() throws SQLException {
     ranks = ranks == null ? findRanks() : ranks;
     return ranks;

@@ -62,11 +62,11 @@ public final class FullTextRules {
         .anyMatch(i -> create.isSymbol(i + 1, '=') && create.text(i + 2).equals("1"));
   }
 
-  /** Recognizes only literals: {@code … rank) VALUES ('crisismerge', 2000)}. */
+  /** Recognizes only the usual form: {@code … rank) VALUES ('crisismerge', 2000)}. */
   private static boolean raisesCrisisMerge(StatementShape insert) {
     int value = insert.tokens().size() - 2;
     return value > 6
-        && insert.word(value - 6).equals("RANK")
+        && SqlNames.same(insert.text(value - 6), "rank")
         && SqlNames.same(insert.text(value - 2), "crisismerge")
         && insert.text(value).matches("\\d+")
         && Double.parseDouble(insert.text(value)) > CRISIS_MERGE_MAX;

@@ -50,7 +50,7 @@ public final class FunctionRules {
     if (table == null && program.readsRootPages()) {
       table = "sqlite_schema.rootpage";
     }
-    if (table == null && program.exposesLocale()) {
+    if (table == null && tables.exposesLocale(program)) {
       table = "outside a full-text table, fts5_locale()";
     }
     if (table == null && hasFeeds && program.readsTempSchema()) {

@@ -88,6 +88,10 @@ final class InventedValuesIT {
         "INSERT INTO t VALUES ('word')");
 
     sql.assertRefused("INSERT INTO t VALUES (fts5_locale('en', 'x'))", "0AL01", "fts5_locale");
+    sql.assertRefused(
+        "INSERT INTO t SELECT fts5_locale('en', value) FROM json_each('[1]')",
+        "0AL01",
+        "fts5_locale");
 
     assertThat(sql.query("SELECT a FROM f (fts5_locale('en', 'word'))")).isEqualTo("word");
   }
