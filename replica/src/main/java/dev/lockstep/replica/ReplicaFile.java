@@ -161,6 +161,7 @@ final class ReplicaFile implements AutoCloseable {
     for (CopiedTable table : misdated) {
       drop(table);
     }
+    // Building the indexes must not count against the first change.
     takeClockUse();
     for (CopiedTable table : tables.values()) {
       if (table.countRows(writer.connection()) >= ANALYZED_ROWS_MIN) {

@@ -119,7 +119,6 @@ final class InitialCopyReader implements RecordReader {
 
   private boolean isPadded(int index) throws SQLException {
     ResultSetMetaData columns = rows.getMetaData();
-
     int type = columns.getColumnType(index);
     return (type == Types.CHAR || type == Types.NCHAR) && columns.getPrecision(index) > 1;
   }

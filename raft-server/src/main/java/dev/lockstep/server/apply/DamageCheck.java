@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -117,23 +116,20 @@ final class DamageCheck implements AutoCloseable {
   private static String findDamage(SqliteReader opened) throws SQLException {
     opened.begin();
     List<String> computed = ComputedIndexes.names(opened.connection());
-    List<String> scopes = new ArrayList<>(List.of(String.valueOf(Integer.MAX_VALUE)));
-    for (int i = 0; i < scopes.size(); i++) {
+    try {
+      return findDamage(opened, String.valueOf(Integer.MAX_VALUE), computed);
+    } catch (SQLException e) {
+      rethrowIfFault(e);
+    }
+    // A table that cannot be checked, such as an unloadable FTS4 table, must not hide the others.
+    for (StoredDefinition table : StoredDefinition.ofTypes(opened.connection(), "table")) {
       try {
-        String damage = findDamage(opened, scopes.get(i), computed);
+        String damage = findDamage(opened, Words.string(table.name()), computed);
         if (damage != null) {
           return damage;
         }
       } catch (SQLException e) {
-        if (!SqlErrors.classify(e).isStatementError()) {
-          throw e;
-        }
-        if (i == 0) {
-          // One table that cannot be checked, such as an unloadable FTS4 table, must not hide the
-          // others.
-          StoredDefinition.ofTypes(opened.connection(), "table")
-              .forEach(table -> scopes.add(Words.string(table.name())));
-        }
+        rethrowIfFault(e);
       }
     }
     return null;
@@ -152,6 +148,12 @@ final class DamageCheck implements AutoCloseable {
         }
       }
       return null;
+    }
+  }
+
+  private static void rethrowIfFault(SQLException e) throws SQLException {
+    if (!SqlErrors.classify(e).isStatementError()) {
+      throw e;
     }
   }
 

@@ -52,7 +52,6 @@ public final class ComputedIndexes {
   }
 
   static List<String> namesWithMath(Connection connection) throws SQLException {
-
     return IndexedExpression.readAll(connection).stream()
         .filter(expression -> callsMath(expression.words()))
         .map(IndexedExpression::index)

@@ -2,38 +2,21 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.testkit.LocalCluster;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Names and values that SQLite makes up, and that no replica may store. */
-final class InventedValuesIT {
+final class InventedValuesIT extends FreshNodeFixture {
   private static final String SIX_IDS = "SELECT * FROM t a, t b, t c, t d, t e, t f";
 
-  private LocalCluster cluster;
-  private SqlSession sql;
-
   @BeforeEach
-  void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
-    cluster.awaitLeader(Duration.ofMinutes(5));
-    sql = SqlSession.open(cluster.jdbcUrl());
+  void createTables() throws SQLException {
     sql.run(
         "CREATE TABLE t (id)",
         "INSERT INTO t VALUES (1)",
         "CREATE VIRTUAL TABLE post USING fts5 (a)",
         "INSERT INTO post VALUES ('one two'), ('two'), ('three')");
-  }
-
-  @AfterEach
-  void stop() throws SQLException {
-    sql.close();
-    cluster.close();
   }
 
   @Test

@@ -2,34 +2,17 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.testkit.LocalCluster;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Legal SQL after which SQLite could report a healthy file as corrupt. */
-final class StaleIndexIT {
+final class StaleIndexIT extends FreshNodeFixture {
   private static final String INDEXED = " WHERE json_array(a) = '[[1]]'";
 
-  private LocalCluster cluster;
-  private SqlSession sql;
-
   @BeforeEach
-  void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
-    cluster.awaitLeader(Duration.ofMinutes(5));
-    sql = SqlSession.open(cluster.jdbcUrl());
+  void createTables() throws SQLException {
     sql.run("CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT, b INT)");
-  }
-
-  @AfterEach
-  void stop() throws SQLException {
-    sql.close();
-    cluster.close();
   }
 
   @Test
