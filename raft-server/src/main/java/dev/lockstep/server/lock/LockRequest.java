@@ -60,9 +60,6 @@ public final class LockRequest {
   private final RangeIndex<Lock> byRange;
   private final Map<Lock.Row, Lock> byRow = new HashMap<>();
 
-  /** A Bloom filter of the tables of the locks. Requests without a common bit cannot conflict. */
-  private long tables;
-
   /**
    * This request does not have to queue behind the requests of these lock owners. An owner is added
    * when waiting behind it would cause a deadlock.
@@ -86,8 +83,6 @@ public final class LockRequest {
     this.byRange = new RangeIndex<>(locks, Lock::range);
     this.sinceNanos = sinceNanos;
     for (Lock lock : locks) {
-      String table = lock.range().table();
-      tables |= table == null ? -1L : 1L << table.hashCode();
       if (lock.mode() == LockMode.ROW) {
         byRow.put(lock.row(), lock);
       }
@@ -149,7 +144,7 @@ public final class LockRequest {
    * none.
    */
   Conflict conflictWith(LockRequest earlier) {
-    if ((tables & earlier.tables) == 0) {
+    if (!byRange.mayShareTable(earlier.byRange)) {
       return null;
     }
     for (Lock wanted : locks) {

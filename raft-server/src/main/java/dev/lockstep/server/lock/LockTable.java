@@ -1,9 +1,7 @@
 package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockRequest.Conflict;
-import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -28,8 +26,8 @@ final class LockTable {
           owner -> owner.idleness,
           Comparator.nullsLast((a, b) -> Long.signum(a.sinceNanos() - b.sinceNanos())));
 
-  /** A granted lock. It repeats the lock's range, which is all that most searches look at. */
-  private record Held(LockOwner owner, Lock lock, KeyRange range) {}
+  /** A granted lock. */
+  private record Held(LockOwner owner, Lock lock) {}
 
   private final Map<LockMode, Map<String, RangeIndex<Held>>> ranges = new EnumMap<>(LockMode.class);
 
@@ -45,7 +43,7 @@ final class LockTable {
   }
 
   private static RangeIndex<Held> newIndex() {
-    return new RangeIndex<>(new ArrayList<>(), Held::range);
+    return new RangeIndex<>(List.of(), held -> held.lock.range());
   }
 
   private static String tableOf(Lock lock) {
@@ -56,7 +54,7 @@ final class LockTable {
     if (lock.mode() == LockMode.WRITER_USE || !owner.locks.add(lock)) {
       return;
     }
-    Held held = new Held(owner, lock, lock.range());
+    Held held = new Held(owner, lock);
     if (lock.mode() == LockMode.ROW) {
       rows.put(lock.row(), held);
     } else {

@@ -259,6 +259,11 @@ public final class KeyRange {
     return false;
   }
 
+  /** Returns this range's bit in a Bloom filter of tables; all bits for {@link #EVERYTHING}. */
+  long tableBit() {
+    return table == null ? -1L : 1L << tableHash;
+  }
+
   /** Identifies the table's indexed columns (axes); null if the range covers all rows. */
   String axes() {
     return axes;

@@ -38,18 +38,26 @@ public final class RangeIndex<T> {
    */
   private record Shape(String axes, long fixed) {}
 
-  private final List<T> items;
+  /** An item with its range, so that a scan calls {@link #rangeOf} for none of them. */
+  private record Entry<T>(KeyRange range, T item) {}
+
+  private final ArrayList<Entry<T>> entries;
   private final Function<T, KeyRange> rangeOf;
+
+  /** A Bloom filter of the tables that have ever had an item. Most searches end at this filter. */
+  private long tableBits;
+
   private int scans;
   private long comparisons;
 
   /** The items by table and by shape; null until they are hashed. */
   private Map<String, Map<Shape, Group>> tables;
 
-  /** Wraps a list, which must afterwards be changed only through this index. */
+  /** Creates an index of the items that the list has now. */
   public RangeIndex(List<T> items, Function<T, KeyRange> rangeOf) {
-    this.items = items;
+    this.entries = new ArrayList<>(items.size());
     this.rangeOf = rangeOf;
+    items.forEach(this::add);
   }
 
   public static RangeIndex<KeyRange> of(List<KeyRange> ranges) {
@@ -61,16 +69,18 @@ public final class RangeIndex<T> {
     if (some.size() > others.size()) {
       return anyMayOverlap(others, some);
     }
-    return of(some).mayOverlapAny(others);
+    return !some.isEmpty() && of(some).mayOverlapAny(others);
   }
 
   public void add(T item) {
-    items.add(item);
+    KeyRange range = rangeOf.apply(item);
+    tableBits |= range.tableBit();
+    entries.add(new Entry<>(range, item));
     dropHashes();
   }
 
   public void removeIf(Predicate<T> filter) {
-    items.removeIf(filter);
+    entries.removeIf(entry -> filter.test(entry.item));
     dropHashes();
   }
 
@@ -80,11 +90,21 @@ public final class RangeIndex<T> {
   }
 
   public boolean isEmpty() {
-    return items.isEmpty();
+    return entries.isEmpty();
   }
 
   public Stream<T> stream() {
-    return items.stream();
+    return entries.stream().map(Entry::item);
+  }
+
+  /** Whether the two indexes may have items of the same table. Takes constant time. */
+  public boolean mayShareTable(RangeIndex<?> other) {
+    return (tableBits & other.tableBits) != 0;
+  }
+
+  /** Returns how many items all searches so far have compared with their range. */
+  long comparisons() {
+    return comparisons;
   }
 
   /**
@@ -96,8 +116,8 @@ public final class RangeIndex<T> {
   }
 
   public boolean mayOverlapAny(List<KeyRange> ranges) {
-    for (int i = 0; !items.isEmpty() && i < ranges.size(); i++) {
-      if (mayOverlap(ranges.get(i))) {
+    for (KeyRange range : ranges) {
+      if (mayOverlap(range)) {
         return true;
       }
     }
@@ -106,11 +126,14 @@ public final class RangeIndex<T> {
 
   /** Returns any item that overlaps the range and passes the filter, or null. */
   public T find(KeyRange range, Predicate<T> filter) {
-    if (tables == null && items.size() >= HASHED_ITEMS_MIN && ++scans > SCANS_MAX) {
+    if ((tableBits & range.tableBit()) == 0) {
+      return null;
+    }
+    if (tables == null && entries.size() >= HASHED_ITEMS_MIN && ++scans > SCANS_MAX) {
       tables = groupItems();
     }
     if (tables == null || range.table() == null) {
-      return scan(items, range, filter);
+      return scan(entries, range, filter);
     }
     T found = findInTable(range.table(), range, filter);
     return found != null ? found : findInTable(KeyRange.EVERYTHING.table(), range, filter);
@@ -118,14 +141,14 @@ public final class RangeIndex<T> {
 
   private Map<String, Map<Shape, Group>> groupItems() {
     Map<String, Map<Shape, Group>> grouped = new HashMap<>();
-    for (T item : items) {
-      KeyRange range = rangeOf.apply(item);
+    for (Entry<T> entry : entries) {
+      KeyRange range = entry.range;
       Map<Shape, Group> groups =
           grouped.computeIfAbsent(range.table(), table -> new LinkedHashMap<>());
       groups
           .computeIfAbsent(new Shape(range.axes(), range.fixedAxes()), Group::new)
           .members
-          .add(item);
+          .add(entry);
     }
     return grouped;
   }
@@ -144,12 +167,12 @@ public final class RangeIndex<T> {
     return null;
   }
 
-  private T scan(List<T> candidates, KeyRange range, Predicate<T> filter) {
+  private T scan(List<Entry<T>> candidates, KeyRange range, Predicate<T> filter) {
     for (int i = 0; i < candidates.size(); i++) {
-      T item = candidates.get(i);
+      Entry<T> entry = candidates.get(i);
       comparisons++;
-      if (range.overlaps(rangeOf.apply(item)) && filter.test(item)) {
-        return item;
+      if (range.overlaps(entry.range) && filter.test(entry.item)) {
+        return entry.item;
       }
     }
     return null;
@@ -158,31 +181,32 @@ public final class RangeIndex<T> {
   /** The items of one table whose ranges have the same shape. */
   private final class Group {
     private final Shape shape;
-    private final List<T> members = new ArrayList<>();
-    private final Map<Integer, Map<Object, List<T>>> byAxis = new HashMap<>();
+    private final List<Entry<T>> members = new ArrayList<>();
+    private final Map<Integer, Map<Object, List<Entry<T>>>> byAxis = new HashMap<>();
 
-    private final Map<Integer, SortedIntervals<T>> sorted = new HashMap<>();
+    private final Map<Integer, SortedIntervals<Entry<T>>> sorted = new HashMap<>();
 
     Group(Shape shape) {
       this.shape = shape;
     }
 
     /** Returns the members that agree with the range on the most selective axis. */
-    List<T> candidatesFor(KeyRange range) {
+    List<Entry<T>> candidatesFor(KeyRange range) {
       if (!Objects.equals(shape.axes(), range.axes())) {
         return members;
       }
-      List<T> fewest = members;
+      List<Entry<T>> fewest = members;
       long shared = range.fixedAxes() & shape.fixed();
       for (; shared != 0 && !fewest.isEmpty(); shared -= Long.lowestOneBit(shared)) {
         int axis = Long.numberOfTrailingZeros(shared);
         Object value = range.interval(axis).low();
-        List<T> equal = byAxis.computeIfAbsent(axis, this::hashBy).getOrDefault(value, List.of());
+        List<Entry<T>> equal =
+            byAxis.computeIfAbsent(axis, this::hashBy).getOrDefault(value, List.of());
         fewest = equal.size() < fewest.size() ? equal : fewest;
       }
       for (int axis = 0; axis < range.axisCount() && fewest.size() >= SORTED_ITEMS_MIN; axis++) {
         Interval interval = range.interval(axis);
-        List<T> near =
+        List<Entry<T>> near =
             interval == null
                 ? fewest
                 : sorted.computeIfAbsent(axis, this::sortBy).candidatesFor(interval);
@@ -191,15 +215,15 @@ public final class RangeIndex<T> {
       return fewest;
     }
 
-    private SortedIntervals<T> sortBy(int axis) {
-      return new SortedIntervals<>(members, item -> rangeOf.apply(item).interval(axis));
+    private SortedIntervals<Entry<T>> sortBy(int axis) {
+      return new SortedIntervals<>(members, entry -> entry.range.interval(axis));
     }
 
-    private Map<Object, List<T>> hashBy(int axis) {
-      Map<Object, List<T>> byValue = new HashMap<>();
-      for (T item : members) {
-        Object value = rangeOf.apply(item).interval(axis).low();
-        byValue.computeIfAbsent(value, absent -> new ArrayList<>(1)).add(item);
+    private Map<Object, List<Entry<T>>> hashBy(int axis) {
+      Map<Object, List<Entry<T>>> byValue = new HashMap<>();
+      for (Entry<T> entry : members) {
+        Object value = entry.range.interval(axis).low();
+        byValue.computeIfAbsent(value, absent -> new ArrayList<>(1)).add(entry);
       }
       return byValue;
     }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -165,18 +164,36 @@ final class KeyRangeTest {
   @Test
   void indexComparesTwoSetsOfRowsInLinearTime() {
     int rows = 5_000;
-    AtomicInteger visits = new AtomicInteger();
-    RangeIndex<KeyRange> index =
-        new RangeIndex<>(
-            points(table, 3, 0, rows),
-            range -> {
-              visits.incrementAndGet();
-              return range;
-            });
+    RangeIndex<KeyRange> index = RangeIndex.of(points(table, 3, 0, rows));
 
     assertThat(index.mayOverlapAny(points(table, 3, rows, 2L * rows))).isFalse();
     assertThat(index.mayOverlapAny(points(table("u", AXES), 0, 0, rows))).isFalse();
-    assertThat(visits).hasValueLessThan(50 * rows);
+    assertThat(index.comparisons()).isLessThan(50 * rows);
+  }
+
+  @Test
+  void indexComparesNothingWithARangeOfAnotherTable() {
+    RangeIndex<KeyRange> index = RangeIndex.of(points(table, 0, 0, 10));
+
+    assertThat(index.mayOverlap(KeyRange.wholeTable("u"))).isFalse();
+    assertThat(index.comparisons()).isZero();
+  }
+
+  @Test
+  void filterOfTablesLetsEverythingAndAddedTablesThrough() {
+    RangeIndex<KeyRange> index = RangeIndex.of(points(table, 0, 0, 10));
+    RangeIndex<KeyRange> everything = RangeIndex.of(List.of(KeyRange.EVERYTHING));
+    RangeIndex<KeyRange> other = RangeIndex.of(List.of(KeyRange.wholeTable("u")));
+
+    assertThat(index.mayOverlap(KeyRange.EVERYTHING)).isTrue();
+    assertThat(everything.mayOverlap(KeyRange.wholeTable("u"))).isTrue();
+    assertThat(index.mayShareTable(everything)).isTrue();
+    assertThat(index.mayShareTable(other)).isFalse();
+
+    index.add(KeyRange.wholeTable("u"));
+
+    assertThat(index.mayOverlap(KeyRange.wholeTable("u"))).isTrue();
+    assertThat(index.mayShareTable(other)).isTrue();
   }
 
   @Test
