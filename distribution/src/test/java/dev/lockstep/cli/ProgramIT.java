@@ -139,12 +139,32 @@ final class ProgramIT {
         .contains("MALLOC_MMAP_THRESHOLD_=16777216", "MALLOC_TRIM_THRESHOLD_=1");
   }
 
-  @Test
-  void firstStartBeginsAClassDataArchiveWhereItCan() throws Exception {
+  /** Returns the home of a Java that only prints its arguments. */
+  private static String echoingJava() throws Exception {
     Path java = Files.createDirectories(directory.resolve("echoing/bin")).resolve("java");
     Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.1\"' \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
-    String home = directory.resolve("echoing").toString();
+    return directory.resolve("echoing").toString();
+  }
+
+  @Test
+  void nodeAsksForHugePagesWhereTheKernelOffersThemAndBeforeTheUsersOptions() throws Exception {
+    Path setting = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+    boolean offered = Files.isReadable(setting) && !Files.readString(setting).contains("[never]");
+    String on = "-XX:+UseTransparentHugePages";
+    String off = "-XX:-UseTransparentHugePages";
+    Map<String, String> environment =
+        Map.of("JAVA_HOME", echoingJava(), "JAVA_OPTS", off, "CACHE_DIRECTORY", "/dev/null");
+
+    assertThat(installation.lockstep(environment, "start").out().split(" "))
+        .filteredOn(option -> option.contains("HugePages"))
+        .containsExactlyElementsOf(offered ? List.of(on, off) : List.of(off));
+    assertThat(installation.lockstep(environment, "status").out()).doesNotContain(on);
+  }
+
+  @Test
+  void firstStartBeginsAClassDataArchiveWhereItCan() throws Exception {
+    String home = echoingJava();
     Path cache = installation.home().resolve("cache");
 
     Installation.Run without =
