@@ -147,19 +147,29 @@ final class ProgramIT {
     return directory.resolve("echoing").toString();
   }
 
+  private static boolean asksForHugePages(String command, String javaOptions) throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "JAVA_HOME", echoingJava(), "JAVA_OPTS", javaOptions, "CACHE_DIRECTORY", "/dev/null");
+    String arguments = installation.lockstep(environment, command).out();
+    assertThat(arguments).contains("Main " + command);
+    return arguments.contains("-XX:+UseTransparentHugePages");
+  }
+
   @Test
-  void nodeAsksForHugePagesWhereTheKernelOffersThemAndBeforeTheUsersOptions() throws Exception {
+  void onlyANodeAsksForHugePagesAndOnlyWhereTheKernelOffersThem() throws Exception {
     Path setting = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
     boolean offered = Files.isReadable(setting) && !Files.readString(setting).contains("[never]");
-    String on = "-XX:+UseTransparentHugePages";
-    String off = "-XX:-UseTransparentHugePages";
-    Map<String, String> environment =
-        Map.of("JAVA_HOME", echoingJava(), "JAVA_OPTS", off, "CACHE_DIRECTORY", "/dev/null");
 
-    assertThat(installation.lockstep(environment, "start").out().split(" "))
-        .filteredOn(option -> option.contains("HugePages"))
-        .containsExactlyElementsOf(offered ? List.of(on, off) : List.of(off));
-    assertThat(installation.lockstep(environment, "status").out()).doesNotContain(on);
+    assertThat(asksForHugePages("start", "-Xmx1g")).isEqualTo(offered);
+    assertThat(asksForHugePages("status", "-Xmx1g")).isFalse();
+  }
+
+  @Test
+  void nodeLeavesThePagesToAUserWhoChoosesThemOrZgc() throws Exception {
+    assertThat(asksForHugePages("start", "-XX:-UseTransparentHugePages")).isFalse();
+    assertThat(asksForHugePages("start", "-XX:+UseLargePages")).isFalse();
+    assertThat(asksForHugePages("start", "-XX:+UseZGC")).isFalse();
   }
 
   @Test
