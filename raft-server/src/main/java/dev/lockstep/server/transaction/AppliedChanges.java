@@ -230,6 +230,9 @@ final class AppliedChanges {
     if (before == null) {
       return false;
     }
+    if (before.isEmpty()) {
+      return true;
+    }
     RangeIndex<KeyRange> reads = RangeIndex.of(entry.captured.reads());
     for (Entry other : before) {
       List<KeyRange> known = other.changes;

@@ -69,7 +69,7 @@ public final class RangeIndex<T> {
     if (some.size() > others.size()) {
       return anyMayOverlap(others, some);
     }
-    return !some.isEmpty() && of(some).mayOverlapAny(others);
+    return of(some).mayOverlapAny(others);
   }
 
   public void add(T item) {
@@ -116,8 +116,8 @@ public final class RangeIndex<T> {
   }
 
   public boolean mayOverlapAny(List<KeyRange> ranges) {
-    for (KeyRange range : ranges) {
-      if (mayOverlap(range)) {
+    for (int i = 0; !entries.isEmpty() && i < ranges.size(); i++) {
+      if (mayOverlap(ranges.get(i))) {
         return true;
       }
     }
