@@ -44,7 +44,7 @@ public final class RangeIndex<T> {
   private final ArrayList<Entry<T>> entries;
   private final Function<T, KeyRange> rangeOf;
 
-  /** A Bloom filter of the tables that have ever had an item. Most searches end at this filter. */
+  /** A Bloom filter of the tables that have ever had an item. */
   private long tableBits;
 
   private int scans;
