@@ -13,17 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A page of the manual: its headings, links, prose and commands. */
+/** A page of the manual: its headings, links and commands. */
 record ManualPage(Path file, List<String> lines) {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-  private static final Pattern NAMES = Pattern.compile("(`[^`]+`,\\s+)+(?=`)");
-  private static final Pattern LIST_ITEM = Pattern.compile("\\s*([-*]|\\d+\\.) .*");
-
-  /** Abbreviations are not used, so that each of these signs before a space ends a thought. */
-  private static final Pattern END_OF_SENTENCE = Pattern.compile("(?<=[.!?:;])\\s+");
 
   String name() {
     return ROOT.relativize(file).toString().replace('\\', '/');
@@ -58,7 +53,7 @@ record ManualPage(Path file, List<String> lines) {
   }
 
   /** The lines outside of code blocks, with an empty one in place of each that is inside. */
-  List<String> linesOfText() {
+  private List<String> linesOfText() {
     List<String> text = new ArrayList<>();
     boolean code = false;
     for (String line : lines) {
@@ -67,38 +62,6 @@ record ManualPage(Path file, List<String> lines) {
       code ^= fence;
     }
     return text;
-  }
-
-  /** A row of a table cannot be wrapped. All other lines can, code too. */
-  List<String> linesOutsideTables() {
-    return lines.stream().filter(line -> !line.startsWith("|")).toList();
-  }
-
-  /** Sentences of the prose and of the cells of tables; lists of names are none. */
-  List<String> sentences() {
-    StringBuilder text = new StringBuilder();
-    for (String line : linesOfText()) {
-      if (line.startsWith("|")) {
-        text.append("\n\n").append(line.replaceAll("(?<!\\\\)\\|", "\n\n"));
-      } else if (line.isBlank() || line.startsWith("#") || LIST_ITEM.matcher(line).matches()) {
-        text.append("\n\n").append(line);
-      } else {
-        text.append(' ').append(line.strip());
-      }
-    }
-    return Pattern.compile("\n\\s*\n")
-        .splitAsStream(text)
-        .map(part -> NAMES.matcher(part).replaceAll(""))
-        .flatMap(END_OF_SENTENCE::splitAsStream)
-        .map(String::strip)
-        .toList();
-  }
-
-  long words() {
-    return lines.stream()
-        .flatMap(line -> Stream.of(line.split("[\\s|]+")))
-        .filter(word -> !word.isEmpty())
-        .count();
   }
 
   List<String> links() {

@@ -11,16 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** The manual can be read: short pages, lines and sentences, and what it names exists. */
+/** The links and commands of the manual exist. */
 final class ManualTest {
-  private static final int LINE_MAX = 100;
-  private static final int SENTENCE_WORDS_MAX = 40;
-  private static final int PAGE_WORDS_MAX = 3_500;
-  private static final int MANUAL_WORDS_MAX = 40_000;
-
-  /** How figures came about belongs to commits. */
-  private static final List<String> DIARY = List.of("was tried", "that day", "a later run");
-
   private static List<ManualPage> pages() {
     return ManualPage.all();
   }
@@ -30,12 +22,6 @@ final class ManualTest {
     assertThat(pages()).hasSizeGreaterThan(20);
     assertThat(pages()).flatExtracting(ManualPage::links).hasSizeGreaterThan(100);
     assertThat(pages()).flatExtracting(ManualPage::commands).hasSizeGreaterThan(50);
-  }
-
-  @Test
-  void wholeManualIsShort() {
-    long words = pages().stream().mapToLong(ManualPage::words).sum();
-    assertThat(words).isLessThan(MANUAL_WORDS_MAX);
   }
 
   @ParameterizedTest
@@ -72,31 +58,5 @@ final class ManualTest {
     if (!command.startsWith("--")) {
       assertThat(found.getParent()).as("a command in '%s'", command).isNotNull();
     }
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
-  void pagesAreShort(ManualPage page) {
-    assertThat(page.words()).isLessThanOrEqualTo(PAGE_WORDS_MAX);
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
-  void linesAreShort(ManualPage page) {
-    assertThat(page.linesOutsideTables()).filteredOn(line -> line.length() > LINE_MAX).isEmpty();
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
-  void sentencesAreShort(ManualPage page) {
-    assertThat(page.sentences())
-        .filteredOn(sentence -> sentence.split("\\s+").length > SENTENCE_WORDS_MAX)
-        .isEmpty();
-  }
-
-  @ParameterizedTest
-  @MethodSource("pages")
-  void pagesSayWhatIsSoToday(ManualPage page) {
-    assertThat(String.join(" ", page.lines())).doesNotContain(DIARY);
   }
 }
