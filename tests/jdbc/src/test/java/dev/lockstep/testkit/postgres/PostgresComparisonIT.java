@@ -3,6 +3,7 @@ package dev.lockstep.testkit.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.PostgresServer;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.lockstep.testkit.postgres;
+package dev.lockstep.testkit.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A PostgreSQL server with an empty database, on a free port of the loopback interface. */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
   private final Path programs;
   private final Path directory;
   private final int port;
@@ -29,7 +29,7 @@ final class PostgresServer implements AutoCloseable {
   }
 
   /** Skips the test if PostgreSQL is not installed. */
-  static PostgresServer start(Path directory) throws IOException {
+  public static PostgresServer start(Path directory) throws IOException {
     Process find =
         new ProcessBuilder("../../.ci/program", "postgres").redirectErrorStream(true).start();
     String found = output(find);
@@ -60,9 +60,13 @@ final class PostgresServer implements AutoCloseable {
     return server;
   }
 
-  Connection connect() throws SQLException {
-    return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test&sslmode=disable");
+  /** Returns the URL, which names the user. The caller's module supplies PostgreSQL's driver. */
+  public String jdbcUrl() {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test&sslmode=disable";
+  }
+
+  public Connection connect() throws SQLException {
+    return DriverManager.getConnection(jdbcUrl());
   }
 
   @Override
