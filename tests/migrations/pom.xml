@@ -18,6 +18,8 @@
     <flyway10.version>10.22.0</flyway10.version>
     <flyway11.version>11.20.3</flyway11.version>
     <flyway12.version>12.11.0</flyway12.version>
+    <!-- For tests only: Liquibase 5 is not under an open-source licence. -->
+    <liquibase5.version>5.0.4</liquibase5.version>
   </properties>
 
   <dependencies>
@@ -57,7 +59,27 @@
       <artifactId>liquibase-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- Liquibase would send usage data to its maker. -->
+            <LIQUIBASE_ANALYTICS_ENABLED>false</LIQUIBASE_ANALYTICS_ENABLED>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- The tests of Flyway once more: the plug-in is one jar for four lines of it. Flyway 12 runs in the standard mode. -->
@@ -141,6 +163,32 @@
                       <groupId>org.flywaydb</groupId>
                       <artifactId>flyway-core</artifactId>
                       <version>${flyway12.version}</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+              <!-- Likewise, the extension is one jar for Liquibase 4 and 5. -->
+              <execution>
+                <id>liquibase-5</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>liquibase &amp; !slow</groups>
+                  <reportsDirectory>${project.build.directory}/failsafe-reports-liquibase-5</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-reports-liquibase-5/failsafe-summary.xml</summaryFile>
+                  <systemPropertyVariables>
+                    <liquibase.expected>${liquibase5.version}</liquibase.expected>
+                  </systemPropertyVariables>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>org.liquibase:liquibase-core</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>org.liquibase</groupId>
+                      <artifactId>liquibase-core</artifactId>
+                      <version>${liquibase5.version}</version>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>
                 </configuration>

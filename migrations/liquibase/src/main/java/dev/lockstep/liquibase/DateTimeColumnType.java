@@ -24,6 +24,6 @@ public final class DateTimeColumnType extends DateTimeType {
 
   @Override
   public DatabaseDataType toDatabaseDataType(Database database) {
-    return new DatabaseDataType("DATETIME");
+    return Timestamps.withPrecision("DATETIME", getParameters());
   }
 }

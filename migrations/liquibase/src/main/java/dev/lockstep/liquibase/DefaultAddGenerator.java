@@ -1,10 +1,12 @@
 package dev.lockstep.liquibase;
 
 import liquibase.database.Database;
+import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.sql.Sql;
 import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.AddDefaultValueGenerator;
 import liquibase.sqlgenerator.core.AddDefaultValueGeneratorSQLite;
+import liquibase.statement.SequenceNextValueFunction;
 import liquibase.statement.core.AddDefaultValueStatement;
 
 /**
@@ -26,8 +28,29 @@ public final class DefaultAddGenerator extends AddDefaultValueGenerator {
   @Override
   public Sql[] generateSql(
       AddDefaultValueStatement statement, Database database, SqlGeneratorChain chain) {
-    return LockstepDatabase.isConnected(database)
-        ? super.generateSql(statement, database, chain)
-        : new AddDefaultValueGeneratorSQLite().generateSql(statement, database, chain);
+    if (!LockstepDatabase.isConnected(database)) {
+      return new AddDefaultValueGeneratorSQLite().generateSql(statement, database, chain);
+    }
+    String table = statement.getTableName();
+    String column = statement.getColumnName();
+    if (statement.getDefaultValue() instanceof SequenceNextValueFunction
+        && new StoredSchema(database).isRowid(table, column)) {
+      throw new UnexpectedLiquibaseException(
+          table
+              + "."
+              + column
+              + " is an INTEGER PRIMARY KEY, which would ignore the sequence; create it as BIGINT");
+    }
+    Object value = new Timestamps(database, table).forLiteral(column, statement.getDefaultValue());
+    return super.generateSql(
+        new AddDefaultValueStatement(
+            statement.getCatalogName(),
+            statement.getSchemaName(),
+            table,
+            column,
+            statement.getColumnDataType(),
+            value),
+        database,
+        chain);
   }
 }

@@ -1,6 +1,10 @@
 package dev.lockstep.liquibase;
 
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import liquibase.CatalogAndSchema;
 import liquibase.Scope;
 import liquibase.changelog.RanChangeSet;
@@ -15,6 +19,7 @@ import liquibase.executor.jvm.JdbcExecutor;
 import liquibase.snapshot.SnapshotControl;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
+import liquibase.structure.core.Sequence;
 
 /**
  * Liquibase's database type for Lockstep. Liquibase's own {@link SQLiteDatabase} does not support
@@ -31,9 +36,26 @@ public final class LockstepDatabase extends SQLiteDatabase {
   private static final String URL_PREFIX = "jdbc:lockstep:";
 
   /**
+   * Keywords of standard SQL that SQLite takes as names only in quotes. The driver reports SQLite's
+   * own.
+   */
+  private static final Set<String> RESERVED_WORDS =
+      Set.of(
+          """
+          ADD ALL ALTER AND AS BETWEEN CASE CAST CHECK COLLATE COMMIT CONSTRAINT CREATE DEFAULT
+          DELETE DISTINCT DROP ELSE ESCAPE EXCEPT EXISTS FOREIGN FROM GROUP HAVING IN INSERT
+          INTERSECT INTO IS JOIN NOT NOTHING ON OR ORDER PRIMARY REFERENCES SELECT SET TABLE
+          THEN TO TRANSACTION UNION UNIQUE UPDATE USING VALUES WHEN WHERE
+          """
+              .split("\\s+"));
+
+  /**
    * The change log lock. Kept here because Liquibase discards its lock services after each command.
    */
   private final NamedLock lock = new NamedLock(this);
+
+  /** Whether foreign keys were on when the running command acquired the lock. */
+  private boolean restoresForeignKeys;
 
   /** Called by Liquibase's service loader. */
   public LockstepDatabase() {
@@ -43,6 +65,32 @@ public final class LockstepDatabase extends SQLiteDatabase {
   /** Returns this connection's change log lock. */
   NamedLock lock() {
     return lock;
+  }
+
+  /** Acquires the change log lock unless it is held, and returns whether it is held now. */
+  boolean beginCommand(long waitSeconds) throws DatabaseException {
+    if (!lock.isHeld() && lock.hold(waitSeconds)) {
+      restoresForeignKeys = new StoredSchema(this).enforcesForeignKeys();
+      rollback();
+    }
+    return lock.isHeld();
+  }
+
+  /**
+   * Releases the lock, and switches foreign keys on again, because the connection may return to a
+   * pool. The end of a change set would be too early: a table rebuild can span several.
+   */
+  void endCommand() throws DatabaseException {
+    lock.releaseAll();
+    if (restoresForeignKeys) {
+      try (Statement statement = ((JdbcConnection) getConnection()).createStatement()) {
+        statement.execute("PRAGMA foreign_keys = ON");
+      } catch (SQLException e) {
+        throw new DatabaseException("switching foreign keys on again: " + e.getMessage(), e);
+      }
+      commit();
+      restoresForeignKeys = false;
+    }
   }
 
   @Override
@@ -68,7 +116,15 @@ public final class LockstepDatabase extends SQLiteDatabase {
 
   @Override
   public boolean supports(Class<? extends DatabaseObject> type) {
+    if (type == Sequence.class) {
+      return isConnected(this);
+    }
     return !(isConnected(this) && type == Catalog.class) && super.supports(type);
+  }
+
+  @Override
+  public boolean isReservedWord(String word) {
+    return RESERVED_WORDS.contains(word.toUpperCase(Locale.ROOT)) || super.isReservedWord(word);
   }
 
   /**
@@ -96,7 +152,7 @@ public final class LockstepDatabase extends SQLiteDatabase {
   public List<RanChangeSet> getRanChangeSetList() throws DatabaseException {
     if (isConnected(this)
         && Scope.getCurrentScope().has(JdbcExecutor.ROWS_AFFECTED_SCOPE_KEY)
-        && !lock.hold(NamedLock.waitSeconds())) {
+        && !beginCommand(NamedLock.waitSeconds())) {
       throw new DatabaseException(lock.timeoutMessage());
     }
     return super.getRanChangeSetList();
@@ -110,7 +166,7 @@ public final class LockstepDatabase extends SQLiteDatabase {
   public void close() throws DatabaseException {
     try {
       if (lock.isHeld() && !getConnection().isClosed()) {
-        lock.releaseAll();
+        endCommand();
       }
     } finally {
       super.close();

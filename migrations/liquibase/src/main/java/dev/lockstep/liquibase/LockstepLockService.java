@@ -12,6 +12,7 @@ import liquibase.lockservice.LockService;
  * replaces the DATABASECHANGELOGLOCK table, whose row stays locked if a migrator dies.
  */
 public final class LockstepLockService implements LockService {
+  private LockstepDatabase database;
   private NamedLock lock;
   private Long waitMinutes;
 
@@ -27,7 +28,8 @@ public final class LockstepLockService implements LockService {
 
   @Override
   public void setDatabase(Database database) {
-    this.lock = ((LockstepDatabase) database).lock();
+    this.database = (LockstepDatabase) database;
+    this.lock = this.database.lock();
   }
 
   @Override
@@ -58,7 +60,7 @@ public final class LockstepLockService implements LockService {
 
   private boolean take(long waitSeconds) throws LockException {
     try {
-      return lock.hold(waitSeconds);
+      return database.beginCommand(waitSeconds);
     } catch (DatabaseException e) {
       throw new LockException(e);
     }
@@ -71,7 +73,7 @@ public final class LockstepLockService implements LockService {
   @Override
   public void releaseLock() throws LockException {
     try {
-      lock.releaseAll();
+      database.endCommand();
     } catch (DatabaseException e) {
       throw new LockException(e);
     }

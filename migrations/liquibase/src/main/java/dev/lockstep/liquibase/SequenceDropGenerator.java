@@ -24,6 +24,8 @@ public final class SequenceDropGenerator extends DropSequenceGenerator {
   public Sql[] generateSql(
       DropSequenceStatement statement, Database database, SqlGeneratorChain chain) {
     String table = database.escapeTableName(null, null, statement.getSequenceName());
-    return new Sql[] {new UnparsedSql("DROP TABLE " + table, getAffectedSequence(statement))};
+    // DROP SEQUENCE refuses a table that is no sequence.
+    String drop = LockstepDatabase.isConnected(database) ? "DROP SEQUENCE " : "DROP TABLE ";
+    return new Sql[] {new UnparsedSql(drop + table, getAffectedSequence(statement))};
   }
 }

@@ -7,8 +7,8 @@ import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.TimestampType;
 
 /**
- * Declares timestamp columns as TIMESTAMP. For SQLite, Liquibase uses TEXT, so the driver would
- * return strings.
+ * Declares timestamp columns as TIMESTAMP or TIMESTAMPTZ. For SQLite, Liquibase uses TEXT, so the
+ * driver would return strings.
  */
 @DataTypeInfo(
     name = "timestamp",
@@ -29,6 +29,17 @@ public final class TimestampColumnType extends TimestampType {
 
   @Override
   public DatabaseDataType toDatabaseDataType(Database database) {
-    return new DatabaseDataType("TIMESTAMP");
+    return Timestamps.withPrecision(isZoned() ? "TIMESTAMPTZ" : "TIMESTAMP", getParameters());
+  }
+
+  @Override
+  public String objectToSql(Object value, Database database) {
+    return isZoned() && Timestamps.isMoment(value)
+        ? Timestamps.instantLiteral(value, database)
+        : super.objectToSql(value, database);
+  }
+
+  private boolean isZoned() {
+    return Timestamps.isZoned(getRawDefinition());
   }
 }

@@ -63,6 +63,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Liquibase with Lockstep's extension on three real nodes. */
+@Tag("liquibase")
 final class LiquibaseIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final List<String> CHANGE_SETS = List.of("tables", "city", "rows");
