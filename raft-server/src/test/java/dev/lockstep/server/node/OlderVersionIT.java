@@ -3,6 +3,7 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig.Origin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,13 @@ final class OlderVersionIT {
     try (LockstepNode leader = LockstepNode.start(first)) {
       await()
           .atMost(PATIENCE)
-          .until(() -> leader.status().values().get("format.agreed").equals("3"));
+          .until(
+              () ->
+                  leader
+                      .status()
+                      .values()
+                      .get("format.agreed")
+                      .equals(String.valueOf(Command.FORMAT_VERSION)));
       Origin joining = new Origin(founder.clusterId(), true, false, false, List.of());
       try (LockstepNode refused = LockstepNode.start(older.withOrigin(joining))) {
         await()
@@ -42,7 +49,7 @@ final class OlderVersionIT {
                     assertThat(refused.status().values().get("members.trouble"))
                         .contains("n2 runs Lockstep ")
                         .contains(
-                            ", which reads up to format 1, and the cluster has agreed on format 3:"
+                            ", which reads up to format 1, and the cluster has agreed on format 4:"
                                 + " start it with the version of the other nodes"));
       }
       assertThat(leader.status().values().get("format.waitsFor")).isEmpty();

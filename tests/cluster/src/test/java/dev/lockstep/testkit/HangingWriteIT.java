@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -40,7 +41,9 @@ final class HangingWriteIT {
               () ->
                   cluster.running().stream()
                       .allMatch(
-                          id -> "3".equals(cluster.status(id).values().get("format.agreed"))));
+                          id ->
+                              String.valueOf(Command.FORMAT_VERSION)
+                                  .equals(cluster.status(id).values().get("format.agreed"))));
       statement.execute("CREATE TABLE pair(a BLOB, b BLOB, place INTEGER)");
       statement.execute(
           "INSERT INTO pair VALUES (zeroblob(1500000), CAST(zeroblob(750000) || 'x' AS BLOB), -1)");

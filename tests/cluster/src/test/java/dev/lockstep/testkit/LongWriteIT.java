@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -207,7 +208,10 @@ final class LongWriteIT {
         .until(
             () ->
                 cluster.running().stream()
-                    .allMatch(id -> "3".equals(cluster.status(id).values().get("format.agreed"))));
+                    .allMatch(
+                        id ->
+                            String.valueOf(Command.FORMAT_VERSION)
+                                .equals(cluster.status(id).values().get("format.agreed"))));
     return cluster;
   }
 

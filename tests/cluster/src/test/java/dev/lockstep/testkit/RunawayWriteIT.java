@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -43,7 +44,9 @@ final class RunawayWriteIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = LocalCluster.start(directory, 3);
-    await().atMost(PATIENCE).until(() -> "3".equals(ofLeader("format.agreed")));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> String.valueOf(Command.FORMAT_VERSION).equals(ofLeader("format.agreed")));
     writers = SteadyWriters.start(cluster.jdbcUrl(), 1);
     execute("CREATE TABLE doc(id INTEGER PRIMARY KEY, n INT, body TEXT)");
     execute(

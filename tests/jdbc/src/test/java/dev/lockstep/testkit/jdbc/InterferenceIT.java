@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
@@ -38,7 +39,9 @@ final class InterferenceIT {
   @BeforeAll
   static void startNode() throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    await().atMost(PATIENCE).until(() -> "3".equals(status("format.agreed")));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> String.valueOf(Command.FORMAT_VERSION).equals(status("format.agreed")));
     execute("CREATE TABLE counter (n); INSERT INTO counter VALUES (0)");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.File;
 import java.io.IOException;
@@ -50,7 +51,10 @@ final class LargeResultsIT {
     cluster = LocalCluster.start(directory, 3);
     await()
         .atMost(PATIENCE)
-        .until(() -> "3".equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
+        .until(
+            () ->
+                String.valueOf(Command.FORMAT_VERSION)
+                    .equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
   }
 
   @AfterAll

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeLimits;
 import dev.lockstep.testkit.LocalCluster;
 import java.lang.management.ManagementFactory;
@@ -212,7 +213,7 @@ final class StreamingIT {
   @Test
   @Tag("slow")
   void aResultWithoutEndIsStreamedAndItsTransactionWritesWhenItIsClosed() throws SQLException {
-    await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == 3);
+    await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == Command.FORMAT_VERSION);
     connection.setAutoCommit(false);
     for (int id = 1; id <= 2; id++) {
       try (Statement statement = connection.createStatement()) {

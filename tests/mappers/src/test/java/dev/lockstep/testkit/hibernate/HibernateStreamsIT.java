@@ -3,6 +3,7 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import java.lang.management.ManagementFactory;
 import java.util.Iterator;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
         .untilAsserted(
             () ->
                 assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
-                    .containsEntry("format.agreed", "3"));
+                    .containsEntry("format.agreed", String.valueOf(Command.FORMAT_VERSION)));
     sessions.inTransaction(
         session -> {
           int read = 0;
