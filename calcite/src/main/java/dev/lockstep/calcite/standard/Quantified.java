@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
@@ -90,8 +91,7 @@ final class Quantified {
 
   private static boolean mayBeArray(SqlNode value) {
     String text = Casts.textOf(value);
-    return value.getKind() == SqlKind.DYNAMIC_PARAM
-        || (text != null && text.strip().startsWith("{"));
+    return text == null ? !(value instanceof SqlLiteral) : text.strip().startsWith("{");
   }
 
   private static SqlNode values(SqlNodeList list) throws UntranslatableException {

@@ -170,6 +170,17 @@ final class Catalog {
     }
   }
 
+  /** Returns the keyword for a default that the standard mode has made from the clock. */
+  private static String asDeclared(String storedDefault) {
+    return switch (text(storedDefault)) {
+      case "replace(datetime('now', 'subsec'), '.000', '')", "datetime('now', '+0.5 seconds')" ->
+          "CURRENT_TIMESTAMP";
+      case "replace(time('now', 'subsec'), '.000', '')", "time('now', '+0.5 seconds')" ->
+          "CURRENT_TIME";
+      default -> storedDefault;
+    };
+  }
+
   private List<TableColumn> columnsOfAll(String tablePattern, String columnPattern)
       throws SQLException {
     return query(
@@ -188,7 +199,7 @@ final class Catalog {
               row.getInt(3),
               rowid ? type.asRowid() : type,
               row.getInt(5) != 0,
-              row.getString(6),
+              asDeclared(row.getString(6)),
               row.getInt(7),
               row.getInt(8) >= 2,
               rowid);

@@ -40,7 +40,7 @@ public final class ModeSwitch {
 
   private ModeSwitch(Connection connection) {
     this.connection = connection;
-    this.rewriter = new StatementRewriter(new SqlCatalog(connection));
+    this.rewriter = StatementRewriter.forStored(new SqlCatalog(connection));
   }
 
   /**

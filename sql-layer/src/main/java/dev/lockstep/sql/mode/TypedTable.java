@@ -87,10 +87,11 @@ final class TypedTable {
       Words.Range type = column.type();
       String declaration = type.size() == 1 ? words.unquoted(type.begin()) : words.text(type);
       boolean isRowid = column.name().equals(rowid);
+      ColumnType known = ColumnType.ofColumn(declaration, isRowid || strict);
       columns.add(
           new CatalogTable.Column(
               column.name(),
-              ColumnType.ofColumn(declaration, isRowid || strict).sql(),
+              known.equals(ColumnType.ANY) ? declaration : known.sql(),
               table.clause(Kind.PRIMARY_KEY, column.name()) != null,
               isRowid,
               false,
@@ -152,7 +153,7 @@ final class TypedTable {
 
   /** Rewrites the condition of one of this table's CHECK constraints for the standard mode. */
   String condition(String original) throws StatementException, SQLException {
-    RewrittenExpression rewritten = rewriter.rewriteExpression(original, catalogTable, null);
+    RewrittenExpression rewritten = rewriter.rewriteCheck(original, catalogTable);
     if (rewritten.callsNodeFunctions()) {
       throw notPortable("CHECK (" + original + ") of table " + name, "use a trigger");
     }

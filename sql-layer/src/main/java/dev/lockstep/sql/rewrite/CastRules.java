@@ -91,7 +91,8 @@ final class CastRules {
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
-    Operand value = approach(operand, type);
+    Operand value =
+        approach(type.is(Kind.TEXT) ? ClockRules.forTextColumn(operand) : operand, type);
     // Expressions in a table definition, such as generated columns, cannot call Lockstep's
     // conversion functions. Where possible, skip the conversion and let the column's CHECK
     // constraint reject invalid values.
@@ -168,7 +169,9 @@ final class CastRules {
         }
         yield new Operand(node, "CAST(" + operand.sql() + " AS BLOB)", OperandType.ANY);
       }
-      case "JSON", "JSONB" -> new Operand(node, "json(" + operand.sql() + ")", OperandType.TEXT);
+      case "JSON", "JSONB" ->
+          new Operand(
+              node, "json(" + operand.sql() + ")", OperandType.TEXT.declaredAs(node.name()));
       default -> throw Refusal.unsupported("cannot cast to the type " + node.name());
     };
   }
@@ -185,7 +188,8 @@ final class CastRules {
    * example, rounds a decimal to the target's scale, or cuts the time off a timestamp. The caller
    * must still check that the value fits the target type.
    */
-  private Operand approach(Operand operand, OperandType target) throws StatementException {
+  private Operand approach(Operand original, OperandType target) throws StatementException {
+    Operand operand = ClockRules.convert(original, target);
     OperandType type = operand.type();
     restrictParameters(operand, target.toColumnType(), Use.CAST);
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
@@ -264,7 +268,8 @@ final class CastRules {
   }
 
   /** Rewrites an operand so that SQLite converts it to the same string as PostgreSQL would. */
-  Operand toText(Operand operand) throws StatementException {
+  Operand toText(Operand original) throws StatementException {
+    Operand operand = ClockRules.convert(original, OperandType.TEXT);
     if (!operand.is(Form.PARAMETER)) {
       restrictParameters(operand, ColumnType.TEXT, Use.CAST);
     }

@@ -154,7 +154,8 @@ final class ComparisonRules {
     if (common.isUntyped()) {
       restrictUntyped(alternatives);
       return ParameterRules.dependingOn(
-          alternatives, PaddingRules.unify(context, alternatives, common));
+          alternatives,
+          CollectionRules.inherit(PaddingRules.unify(context, alternatives, common), alternatives));
     }
     OperandType result = common;
     for (Operand operand : alternatives) {

@@ -4,7 +4,6 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
-import dev.lockstep.sql.rewrite.OperandType.Trait;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -62,7 +61,10 @@ final class ExpressionRewriter {
     refuseOtherPrecedence(node);
     scope.noteUse(node);
     OperandType marked = node.form() == Form.CAST ? TypeMarker.read(node.name()) : null;
-    if (marked != null) {
+    Operand clock = ClockRules.read(node, context);
+    if (clock != null) {
+      return context.put(clock);
+    } else if (marked != null) {
       checkRewritten(node, scope);
       return context.keep(node, marked);
     } else if (node.form() == Form.COMPARISON) {
@@ -102,13 +104,8 @@ final class ExpressionRewriter {
         context.noteParameter(node);
         yield context.keep(node, OperandType.ANY);
       }
-      case NOW -> {
-        String function = SqlNames.lower(node.name().substring("CURRENT_".length()));
-        yield context.keep(
-            node,
-            DateTimeRules.typeOfSqliteFunction(function, List.of())
-                .with(Trait.ZONED, function.equals("timestamp")));
-      }
+      // ClockRules has taken all keywords but CURRENT_DATE.
+      case NOW -> context.keep(node, OperandType.DATE);
       case COLUMN -> column(node, scope);
       case GROUP -> operands.get(0).at(node, context.text.current(node.span()));
       case CONDITION -> casts.toCondition(operands.get(0));
@@ -266,7 +263,7 @@ final class ExpressionRewriter {
   private Operand jsonElement(Expression node, Operand document, Operand path) {
     Operand element = context.keep(node, OperandType.ANY);
     if (node.name().equals("->")) {
-      return element;
+      return context.keep(node, CollectionRules.inherit(OperandType.ANY, List.of(document)));
     }
     String json = document.sql() + " -> " + path.sql();
     return element.marked(
@@ -278,6 +275,9 @@ final class ExpressionRewriter {
   }
 
   private Operand concatenation(Expression node, List<Operand> operands) throws StatementException {
+    if (!context.isStored) {
+      CollectionRules.checkConcatenation(operands);
+    }
     List<Operand> texts = toTexts(operands.stream().map(PaddingRules::withoutPadding).toList());
     return LikeRules.isIlikeMarker(node)
         ? new Operand(node, texts.get(1).sql(), OperandType.TEXT)
@@ -347,6 +347,9 @@ final class ExpressionRewriter {
         column.add(row.get(i));
       }
       List<Operand> converted = comparisons.compare(node.name(), column);
+      if (context.isCheck) {
+        converted = ClockRules.comparedInCheck(node, converted);
+      }
       for (int side = 0; side < rows.size(); side++) {
         rows.get(side).set(i, converted.get(side));
       }

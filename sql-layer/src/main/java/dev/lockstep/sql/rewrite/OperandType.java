@@ -71,7 +71,9 @@ record OperandType(
      */
     ZONED,
     /** PostgreSQL's number of decimal places varies by row, as in {@code coalesce(price, 0)}. */
-    MIXED_SCALE
+    MIXED_SCALE,
+    JSONB,
+    ARRAY
   }
 
   static final int UNLIMITED = ColumnType.UNLIMITED;
@@ -172,12 +174,12 @@ record OperandType(
     return new OperandType(kind, size, scale, magnitude, changed, variant, parameters);
   }
 
-  /**
-   * Returns a copy of this type, marked as VARCHAR if it is a string type and the declared type
-   * name contains "VAR".
-   */
+  /** Returns a copy of this type with the traits that a declared type name implies. */
   OperandType declaredAs(String declaration) {
-    return with(Trait.VARYING, is(Kind.TEXT) && SqlNames.upper(declaration).contains("VAR"));
+    String name = SqlNames.upper(declaration);
+    return with(Trait.VARYING, is(Kind.TEXT) && name.contains("VAR"))
+        .with(Trait.JSONB, name.equals("JSONB"))
+        .with(Trait.ARRAY, name.contains("[") || name.endsWith(" ARRAY"));
   }
 
   boolean ignoresCase() {

@@ -41,6 +41,14 @@ final class RewriteContext {
   final Set<String> tables = new HashSet<>();
   Destination destination;
 
+  /** Whether the SQL is the condition of a CHECK constraint. */
+  boolean isCheck;
+
+  /** Whether the SQL is in the schema already, and so is not refused for its operators. */
+  boolean isStored;
+
+  boolean clockHasFraction = true;
+
   private final Set<Integer> unconvertedParameters;
 
   /**

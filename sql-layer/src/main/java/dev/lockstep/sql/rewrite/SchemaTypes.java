@@ -118,6 +118,7 @@ final class SchemaTypes {
     SqliteParser parser = new SqliteParser(view.view());
     QueryTree query = ((StatementTree.CreateView) parser.parseStatement()).query();
     RewriteContext context = new RewriteContext(view.view(), Destination.VIEW, Set.of());
+    context.isStored = true;
     return new SelectRewriter(context, this)
         .query(query, new NameScope(null))
         .renamed(view.columns().stream().map(CatalogTable.Column::name).toList());

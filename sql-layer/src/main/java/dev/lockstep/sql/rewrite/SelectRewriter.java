@@ -287,6 +287,9 @@ final class SelectRewriter {
         }
       } else {
         Operand value = expressions.rewriteChecked(node, scope);
+        if (!context.isStored) {
+          CollectionRules.checkSubscript(value, output);
+        }
         values.add(value);
         String name = isValues ? "column" + values.size() : label(output);
         columns.add(new Column(name, value.type()).withNotNull(scope.isNotNull(node)));

@@ -4,8 +4,10 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.syntax.SqliteParser;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.types.CatalogTable;
@@ -25,9 +27,22 @@ import java.util.Set;
 public final class StatementRewriter {
 
   private final SchemaTypes schema;
+  private final boolean isForStored;
 
   public StatementRewriter(SqlCatalog catalog) {
+    this(catalog, false);
+  }
+
+  private StatementRewriter(SqlCatalog catalog, boolean isForStored) {
     this.schema = new SchemaTypes(catalog);
+    this.isForStored = isForStored;
+  }
+
+  /**
+   * Returns a rewriter for existing definitions, which keep their operators on JSONB and arrays.
+   */
+  public static StatementRewriter forStored(SqlCatalog catalog) {
+    return new StatementRewriter(catalog, true);
   }
 
   public TypeAssumptions assumptions() {
@@ -60,6 +75,7 @@ public final class StatementRewriter {
   private RewrittenStatement rewrite(String sql, StatementTree tree, Set<Integer> unconverted)
       throws StatementException, SQLException {
     RewriteContext context = new RewriteContext(sql, Destination.STATEMENT, unconverted);
+    context.isStored = isForStored;
     Relation result = statement(tree, context, new NameScope(null));
     if (!context.conflictingParameters().isEmpty()) {
       return rewrite(sql, tree, context.conflictingParameters());
@@ -85,15 +101,58 @@ public final class StatementRewriter {
             : List.of());
   }
 
+  /** Rewrites the condition of a CHECK constraint. */
+  public RewrittenExpression rewriteCheck(String condition, CatalogTable table)
+      throws StatementException, SQLException {
+    RewriteContext context = new RewriteContext(condition, Destination.TABLE, Set.of());
+    context.isCheck = true;
+    context.clockHasFraction = false;
+    return rewriteExpression(condition, context, table, null);
+  }
+
   /**
-   * Rewrites the expression of a CHECK constraint, a column default or a generated column.
+   * Whether a CHECK that version 0.2.0 has stored compares fractions with the clock's whole
+   * seconds. Such a table would refuse a {@code now()} that has a fraction.
+   */
+  private boolean needsWholeSeconds(StatementTree.Target target)
+      throws StatementException, SQLException {
+    CatalogTable table = schema.table(target.table());
+    if (table.createTable() == null || !mayReadClock(table.createTable())) {
+      return false;
+    }
+    Words words = Words.of(table.createTable());
+    for (int i = 0; i < words.size(); i++) {
+      if (words.are(i, "CHECK") && words.isSymbol(i + 1, '(')) {
+        String check = words.text(i + 2, words.close(i + 1));
+        if (mayReadClock(check) && !rewriteCheck(check, table).sql().equals(check)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean mayReadClock(String sql) {
+    return SqlNames.upper(sql).contains("CURRENT_TIME");
+  }
+
+  /**
+   * Rewrites an expression over a table's columns, such as a default or a generated column.
    *
-   * @param targetColumn the column that receives the expression's value; null for a CHECK
+   * @param targetColumn the column that receives the expression's value, or null
    */
   public RewrittenExpression rewriteExpression(
       String expression, CatalogTable table, String targetColumn)
       throws StatementException, SQLException {
-    RewriteContext context = new RewriteContext(expression, Destination.TABLE, Set.of());
+    String sql = ClockRules.unconverted(expression);
+    return rewriteExpression(
+        sql, new RewriteContext(sql, Destination.TABLE, Set.of()), table, targetColumn);
+  }
+
+  private RewrittenExpression rewriteExpression(
+      String expression, RewriteContext context, CatalogTable table, String targetColumn)
+      throws StatementException, SQLException {
+    context.isStored = isForStored;
     ExpressionRewriter expressions = new SelectRewriter(context, schema).expressions;
     NameScope scope = new NameScope(null);
     scope.add(table.name(), SchemaTypes.relationOf(table), List.of());
@@ -114,10 +173,13 @@ public final class StatementRewriter {
       throws StatementException, SQLException {
     SelectRewriter queries = new SelectRewriter(context, schema);
     if (tree instanceof StatementTree.Read read) {
+      context.clockHasFraction = true;
       return queries.query(read.query(), scope);
     } else if (tree instanceof StatementTree.Insert insert) {
+      context.clockHasFraction = !needsWholeSeconds(insert.target());
       return new ChangeRewriter(context, schema, insert.target(), scope).insert(insert);
     } else if (tree instanceof StatementTree.Update update) {
+      context.clockHasFraction = !needsWholeSeconds(update.target());
       return new ChangeRewriter(context, schema, update.target(), scope).update(update);
     } else if (tree instanceof StatementTree.CreateTableAs table) {
       return queries.query(table.query(), scope);

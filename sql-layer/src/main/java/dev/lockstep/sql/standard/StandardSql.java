@@ -2,6 +2,7 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.SqlToken;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -107,9 +108,26 @@ public final class StandardSql {
     if (definition != null) {
       return definition;
     }
+    if (schema.convertsValues() && hasSubscript(words)) {
+      throw new UntranslatableException("a subscript; for JSON, use -> or ->>");
+    }
     boolean hasParts = Suffix.begin(words) < words.size() || UpdateFrom.begin(words) >= 0;
     String query = hasQueries() ? query(hasParts ? Suffix.numbered(words) : words, schema) : null;
     return query == null ? null : List.of(query);
+  }
+
+  /** Whether brackets directly follow a value. The translation would take them for an alias. */
+  private static boolean hasSubscript(Words words) {
+    for (int i = 0; i < words.size(); i++) {
+      SqlToken token = words.tokens().get(i);
+      if ((token.isName() || words.isSymbol(i, ')'))
+          && !words.isOneOf(i, "AS", "ARRAY", "SELECT", "FROM", "JOIN", "INTO")
+          && words.sql().startsWith("[", token.end())
+          && !words.sql().startsWith("[]", token.end())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String query(Words words, SchemaReader schema)

@@ -72,7 +72,7 @@ final class QueryParser {
       if (tokens.accept("VALUES")) {
         do {
           List<Output> row =
-              expressions.arguments().stream().map(value -> new Output(value, null)).toList();
+              expressions.arguments().stream().map(value -> new Output(value)).toList();
           selects.add(new Select(true, false, row, List.of(), null, List.of(), List.of()));
         } while (tokens.accept(","));
       } else {
@@ -104,7 +104,7 @@ final class QueryParser {
     int start = tokens.start();
     Join table = new Join(source(), null, Set.of(), List.of(), null);
     Span span = tokens.since(start);
-    Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
+    Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"));
     Select select =
         new Select(false, false, List.of(star), List.of(table), null, List.of(), List.of());
     return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
@@ -159,8 +159,8 @@ final class QueryParser {
       }
       outputs.add(
           tokens.accept("*")
-              ? new Output(Expression.ofName(Form.STAR, tokens.since(start), table, "*"), null)
-              : new Output(expressions.expression(), alias()));
+              ? new Output(Expression.ofName(Form.STAR, tokens.since(start), table, "*"))
+              : new Output(expressions.expression(), tokens.atCharacters("["), alias()));
     } while (tokens.accept(","));
     return outputs;
   }

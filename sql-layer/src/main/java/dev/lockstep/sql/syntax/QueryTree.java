@@ -37,8 +37,16 @@ public record QueryTree(
       List<Expression> groupBy,
       List<Expression> clauses) {}
 
-  /** An entry in the list of SELECT or RETURNING. The alias may be null. */
-  public record Output(Expression expression, String alias) {}
+  /**
+   * An entry in the list of SELECT or RETURNING. The alias may be null.
+   *
+   * @param hasBareBrackets whether the alias stands in square brackets, without AS
+   */
+  public record Output(Expression expression, boolean hasBareBrackets, String alias) {
+    Output(Expression expression) {
+      this(expression, false, null);
+    }
+  }
 
   /**
    * A table or subquery in a FROM clause, together with how it is joined to the preceding ones.

@@ -154,13 +154,22 @@ public final class StandardSyntax {
       case "BY" -> is(i - 1, "GROUP") ? groupingKeys(i) : i;
       case "INTERVAL" -> interval(i);
       case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
-      case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
+      case "NOW" ->
+          is(i + 1, "(") && is(i + 2, ")")
+              ? replace(i, i + 2, "CURRENT_TIMESTAMP")
+              : roundedClock(i, "TIMESTAMPTZ");
+      case "CURRENT_TIMESTAMP" -> roundedClock(i, "TIMESTAMPTZ");
       // Translate LOCALTIMESTAMP here, because it must have no time zone. Calcite would turn it
       // into CURRENT_TIMESTAMP, which has one.
       case "LOCALTIMESTAMP" ->
-          is(i + 1, "(") || is(i - 1, "DEFAULT")
-              ? i
-              : replace(i, i, "CAST(CURRENT_TIMESTAMP AS TIMESTAMP(0))");
+          is(i + 1, "(")
+              ? roundedClock(i, "TIMESTAMP")
+              : replace(
+                  i,
+                  i,
+                  is(i - 1, "DEFAULT")
+                      ? "CURRENT_TIMESTAMP"
+                      : "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)");
       case "EXTRACT" ->
           is(i + 1, "(") && is(i + 3, "FROM")
               ? replace(i, i + 3, "lockstep_extract(" + Coercion.literal(unquoted(i + 2)) + ",")
@@ -170,6 +179,16 @@ public final class StandardSyntax {
       case "TRUNC", "TRUNCATE" -> is(i + 1, "(") ? replace(i, i, "lockstep_trunc") : i;
       default -> i;
     };
+  }
+
+  /** Replaces a clock with a precision, such as {@code CURRENT_TIMESTAMP(3)}, by a cast. */
+  private int roundedClock(int name, String type) {
+    return is(name + 1, "(") && type(name + 2) == SqlToken.Type.NUMBER && is(name + 3, ")")
+        ? replaceValue(
+            name,
+            name + 3,
+            "CAST(CURRENT_TIMESTAMP AS " + type + text.original(span(name + 1, name + 3)) + ")")
+        : name;
   }
 
   /**

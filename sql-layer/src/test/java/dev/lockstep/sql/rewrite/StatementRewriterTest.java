@@ -190,7 +190,7 @@ final class StatementRewriterTest {
   @ValueSource(
       strings = {
         "SELECT * FROM t WHERE id = ? AND due BETWEEN ? AND ? AND tag IN (?, ?) AND price > 0.10",
-        "UPDATE t SET qty = qty + 1, price = ?, seen = CURRENT_TIMESTAMP WHERE (id, name) = (?, ?)",
+        "UPDATE t SET qty = qty + 1, price = ?, due = CURRENT_DATE WHERE (id, name) = (?, ?)",
         "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
         "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
         "UPDATE t SET big = big + 1 WHERE id = ?",

@@ -1,0 +1,122 @@
+package dev.lockstep.testkit.mode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** SQL that SQLite would misread has PostgreSQL's meaning in the standard mode, or is refused. */
+final class PostgresIdiomsIT {
+  private static LocalCluster cluster;
+  private static TypedSession sql;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    cluster = LocalCluster.start(directory, 1);
+    cluster.awaitLeader(Duration.ofMinutes(5));
+    sql = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    sql.run("CREATE TABLE device (name TEXT, settings JSONB, tags TEXT[], sizes INTEGER ARRAY)");
+    sql.run("INSERT INTO device VALUES ('n', '{\"a\":1}', '{red}', '{1}')");
+    sql.run("CREATE VIEW shown AS SELECT * FROM device");
+  }
+
+  @AfterAll
+  static void stop() throws SQLException {
+    try {
+      sql.close();
+    } finally {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void jobThatWasDueAMomentAgoIsDue() throws SQLException {
+    sql.run("CREATE TABLE job (id INT PRIMARY KEY, due TIMESTAMPTZ CHECK (due <= now()))");
+    sql.run("CREATE VIEW ready AS SELECT id FROM job WHERE due <= CURRENT_TIMESTAMP");
+    for (int id = 0; id < 5; id++) {
+      OffsetDateTime due = OffsetDateTime.now().truncatedTo(ChronoUnit.MILLIS);
+      sql.run("INSERT INTO job VALUES (?, ?)", id, due);
+
+      assertThat(sql.run("SELECT * FROM ready")).hasSize(1);
+      assertThat(sql.run("DELETE FROM job WHERE due <= now() RETURNING id")).hasSize(1);
+    }
+    sql.assertRefused("23514", "INSERT INTO job VALUES (9, now() + INTERVAL '1 second')");
+  }
+
+  @Test
+  void defaultsEqualTheClockInTheirPrecision() throws SQLException {
+    sql.run(
+        """
+        CREATE TABLE event (a TIMESTAMPTZ DEFAULT now(), b TIMESTAMP(6) DEFAULT LOCALTIMESTAMP,
+          c TIMESTAMP DEFAULT CURRENT_TIMESTAMP(3), d TIMESTAMP(0) DEFAULT now(), e TIMESTAMP,
+          rounded TIMESTAMP(0) DEFAULT now(), whole TIMESTAMP DEFAULT CURRENT_TIMESTAMP(0),
+          written TEXT DEFAULT CURRENT_TIMESTAMP, day DATE DEFAULT now())
+        """);
+    sql.run("ALTER TABLE event ALTER d TYPE TIMESTAMP(6), ALTER e SET DEFAULT now()");
+    sql.run("ALTER TABLE event ADD f TIMESTAMP DEFAULT now()");
+    sql.run("ALTER TABLE event ADD CHECK (a <= now())");
+
+    assertThat(
+            sql.run(
+                """
+                INSERT INTO event DEFAULT VALUES RETURNING
+                  a = datetime('now', 'subsec')::timestamp, b = a, c = a, d = a, e = a, f = a,
+                  rounded = a::timestamp(0), whole = rounded, length(written) = 19, day = a::date
+                """))
+        .containsExactly("true ".repeat(10).strip());
+    try (ResultSet column = sql.connection().getMetaData().getColumns(null, null, "event", "a")) {
+      column.next();
+      assertThat(column.getString("COLUMN_DEF")).isEqualTo("CURRENT_TIMESTAMP");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE device SET settings = settings || '{}'::jsonb",
+        "UPDATE device SET settings = settings || '{}'",
+        "UPDATE device SET settings = coalesce(settings, '{}') || '{}'",
+        "UPDATE device SET settings = settings || json_object('b', 2)",
+        "SELECT '{}'::jsonb || '{}'",
+        "SELECT (settings -> 'a') || '{}' FROM shown",
+        "SELECT s || s FROM (SELECT settings AS s FROM device) x",
+        "CREATE TABLE merged (a JSONB, b JSONB GENERATED ALWAYS AS (a || '{}') STORED)",
+        "UPDATE device SET tags = tags || '{green}'",
+        "SELECT tags[1] FROM device",
+        "SELECT d.sizes [1:2] FROM shown d",
+        "SELECT settings['a'] FROM device",
+        "SELECT tags[1] AS first FROM device",
+        "SELECT tags[1] FROM device FETCH FIRST 1 ROWS ONLY",
+        "SELECT 1 FROM device WHERE tags[1] = 'red'",
+        "DELETE FROM device WHERE NOT 'red' = ANY(tags)",
+        "DELETE FROM device d WHERE 1 <> ALL(coalesce(d.sizes, '{}'))",
+        "CREATE TABLE copy (LIKE device)",
+        "CREATE TABLE copy (id INT, LIKE device INCLUDING ALL)"
+      })
+  void constructWithoutItsMeaningIsRefused(String text) {
+    assertThatThrownBy(() -> sql.run(text)).hasMessageContaining("not supported");
+  }
+
+  @Test
+  void similarSqlStillWorks() throws SQLException {
+    sql.run("CREATE TABLE vote (like INTEGER)");
+
+    assertThat(
+            sql.run(
+                "SELECT (settings ->> 'a') || '!', settings::text || '!', name || settings,"
+                    + " tags AS [t], name [n] FROM device"))
+        .containsExactly("1! {\"a\":1}! n{\"a\":1} {red} n");
+  }
+}
