@@ -159,6 +159,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   final Execution executeNow(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
     cancelled = false;
+    warnings = null;
     return send(calls, expectation, keys);
   }
 
@@ -173,7 +174,6 @@ class LockstepStatement implements Statement, SelfWrapper {
             maxRows,
             (int) TimeUnit.SECONDS.toMillis(queryTimeoutSeconds),
             calls);
-    warnings = null;
     try {
       Execution execution = connection.execute(this, request);
       if (!execution.warning().isEmpty()) {
@@ -254,6 +254,7 @@ class LockstepStatement implements Statement, SelfWrapper {
     closeResults();
     executed = null;
     cancelled = false;
+    warnings = null;
     BatchRun run =
         new BatchRun(connection, part -> send(part, Expectation.COUNT, keys), () -> cancelled);
     try {

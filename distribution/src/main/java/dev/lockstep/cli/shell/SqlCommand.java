@@ -106,6 +106,7 @@ public final class SqlCommand implements Callable<Integer> {
       try (Shell shell =
           new Shell(
               resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
+        shell.printWarningsTo(spec.commandLine().getErr());
         return runAll(shell);
       }
     } catch (SQLException e) {

@@ -61,21 +61,10 @@ final class SqlCommandIT {
   }
 
   @Test
-  void warningsArePrintedButNotForScripts() throws Exception {
-    StringWriter warnings = new StringWriter();
-    try (Shell shell =
-        new Shell(
-            cluster.jdbcUrl(),
-            new Properties(),
-            new PrintWriter(Writer.nullWriter()),
-            OutputFormat.TABLE,
-            null)) {
-      shell.printWarningsTo(new PrintWriter(warnings));
-      shell.run(new ScriptReader.Item("CREATE TABLE warned (id SERIAL PRIMARY KEY)", 1));
-    }
-
-    assertThat(warnings.toString()).startsWith("warning: ").contains("standard");
-    assertThat(sql("-c", "CREATE TABLE unwarned (id SERIAL PRIMARY KEY)").err()).isEmpty();
+  void warningsGoToStandardError() {
+    assertThat(sql("-c", "CREATE TABLE warned (id SERIAL PRIMARY KEY)").err())
+        .startsWith("warning: ")
+        .contains("standard");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The results and open cursors of an executed request. */
 public final class Execution {
@@ -72,7 +73,10 @@ public final class Execution {
     Execution all =
         new Execution(
             parts.stream().flatMap(part -> part.results.stream()).toList(),
-            parts.get(0).warning,
+            parts.stream()
+                .map(Execution::warning)
+                .filter(warning -> !warning.isEmpty())
+                .collect(Collectors.joining("; ")),
             Map.of());
     parts.forEach(part -> all.cursors.putAll(part.cursors));
     return all;

@@ -423,6 +423,7 @@ final class CommandApplier {
     }
     int different = runner.firstDifference(command.steps(), script);
     if (different < 0) {
+      runner.checkCommit(script);
       if (savepoint) {
         connection.releaseSavepoint();
       }

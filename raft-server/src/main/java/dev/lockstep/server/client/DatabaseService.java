@@ -266,6 +266,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     shared.waiting().describe(values);
     writes.describe(values);
     feeds.describe(values);
+    values.put(
+        "setting.cascadingDrop", database.replica().settings().cascadingDrop() ? "on" : "off");
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(
         "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");

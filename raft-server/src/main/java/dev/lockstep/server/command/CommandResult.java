@@ -25,16 +25,33 @@ public sealed interface CommandResult {
     }
   }
 
-  /** A successful execution, with one result per statement. */
-  record Executed(List<StatementResult> results) implements CommandResult {
+  /**
+   * A successful execution, with one result per statement.
+   *
+   * @param warning an effect that the client may not expect, or the empty text; always empty before
+   *     format 4
+   */
+  record Executed(List<StatementResult> results, String warning) implements CommandResult {
+    private static final int WARNING_CHARS_MAX = 1_000;
+
     public Executed {
       results = List.copyOf(results);
+      if (warning.length() > WARNING_CHARS_MAX) {
+        warning = warning.substring(0, WARNING_CHARS_MAX - 1) + "…";
+      }
+    }
+
+    public Executed(List<StatementResult> results) {
+      this(results, "");
     }
 
     @Override
     public void encode(WireWriter out) {
-      out.writeByte(1);
+      out.writeByte(warning.isEmpty() ? 1 : 5);
       ServerMessage.Executed.encodeResults(out, results);
+      if (!warning.isEmpty()) {
+        out.writeString(warning);
+      }
     }
   }
 
@@ -185,6 +202,10 @@ public sealed interface CommandResult {
       case 2 -> Failed.decodeBody(in);
       case 3 -> LockBusy.decodeBody(in);
       case 4 -> new OverBudget(in.readVarLong());
+      case 5 ->
+          new Executed(
+              ServerMessage.Executed.decodeResults(in),
+              in.readString(Limits.ERROR_MESSAGE_BYTES_MAX, "bytes of a warning"));
       default -> throw new ProtocolException("unknown result type " + type);
     };
   }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * class rejects the rename. The DROP alone is allowed, because tools empty a schema that way.
  *
  * <p>Each command or transaction has its own instance, which decides identically on all replicas.
+ * Only entries of formats 2 and 3 use this class; later ones use {@link DropGuard}.
  */
 final class RebuildGuard {
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.util.List;
 
 /**
@@ -17,11 +18,11 @@ public final class ScriptContext {
   private int statementsRun;
   private SessionValues values;
 
-  /**
-   * Detects when the statements recreate a table in a way that loses rows of the tables that
-   * reference it. Null until the first DDL statement runs.
-   */
+  /** Null until the first DDL statement runs, and from format 4 on. */
   private RebuildGuard rebuilds;
+
+  /** Null until the first DDL statement runs with foreign keys on, and before format 4. */
+  private DropGuard drops;
 
   /** Null on replicas, and while the statements run under the schema of their analysis. */
   private SchemaRecheck recheck;
@@ -86,6 +87,17 @@ public final class ScriptContext {
    */
   public boolean takeRefusal() {
     return recheck != null && recheck.takeRefusal();
+  }
+
+  DropGuard drops() {
+    return drops;
+  }
+
+  DropGuard guardDrops(SqliteWriter writer) {
+    if (drops == null) {
+      drops = new DropGuard(writer);
+    }
+    return drops;
   }
 
   RebuildGuard rebuilds() {

@@ -103,7 +103,7 @@ public final class ScriptRunner {
             || list.get(0).rows() != Rows.NONE
             // DDL needs a savepoint, because later checks may reject it after SQLite has run it.
             || list.get(0).kind() == Kind.DEFINITION;
-    return run(list, script, savepoint, resultBytesMax, null);
+    return run(list, script, savepoint, resultBytesMax, null, /* commits= */ true);
   }
 
   /**
@@ -145,7 +145,7 @@ public final class ScriptRunner {
     boolean savepoint = !alone || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
     long before = connection.writer().operations();
     try {
-      return run(list, script, savepoint, resultBytesMax, mayTake);
+      return run(list, script, savepoint, resultBytesMax, mayTake, /* commits= */ false);
     } finally {
       stepOperations = connection.writer().operations() - before;
     }
@@ -218,6 +218,30 @@ public final class ScriptRunner {
   }
 
   /**
+   * Checks a transaction as a whole, after its last request.
+   *
+   * @throws TransactionAbortedException if the transaction must be rolled back
+   */
+  public void checkCommit(ScriptContext script) throws SQLException, TransactionAbortedException {
+    if (script.drops() == null) {
+      return;
+    }
+    try {
+      script.drops().checkRebuilds();
+    } catch (StatementRefused e) {
+      throw new TransactionAbortedException(
+          new Failed(Cause.STATEMENT, e.sqlState(), e.getMessage()));
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (!failure.isStatementError()) {
+        throw e;
+      }
+      throw new TransactionAbortedException(
+          new Failed(Cause.STATEMENT, failure.error().sqlState(), failure.error().message()));
+    }
+  }
+
+  /**
    * Returns the serialization failure for a transaction whose request at the given index produced a
    * different result when re-executed.
    */
@@ -270,7 +294,8 @@ public final class ScriptRunner {
       ScriptContext script,
       boolean savepoint,
       int resultBytesMax,
-      Predicate<String> mayTake)
+      Predicate<String> mayTake,
+      boolean commits)
       throws TransactionAbortedException, Interrupted {
     SessionValues before = script.values();
     int statementsRun = script.statementsRun();
@@ -281,6 +306,7 @@ public final class ScriptRunner {
             script,
             savepoint,
             mayTake,
+            commits,
             statements.begin(script, resultBytesMax, connection.writer().totalChanges()));
       } catch (RowidCheckNeeded doubt) {
         script.setValues(before);
@@ -291,6 +317,7 @@ public final class ScriptRunner {
           script,
           savepoint,
           mayTake,
+          commits,
           statements.beginCarefully(script, resultBytesMax, connection.writer().totalChanges()));
     } catch (RowidCheckNeeded impossible) {
       throw new ReplicaFault("a statement was run carefully, and is still in doubt", impossible);
@@ -310,6 +337,7 @@ public final class ScriptRunner {
       ScriptContext script,
       boolean savepoint,
       Predicate<String> mayTake,
+      boolean commits,
       StatementRunner.Run run)
       throws SQLException, TransactionAbortedException, Interrupted, RowidCheckNeeded {
     SessionValues before = script.values();
@@ -321,6 +349,9 @@ public final class ScriptRunner {
     try {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
+      if (commits && script.drops() != null) {
+        script.drops().checkRebuilds();
+      }
       checkNotInterrupted();
       connection.writer().checkTransaction();
       checkAdministrator(list);
@@ -330,7 +361,7 @@ public final class ScriptRunner {
       if (savepoint) {
         connection.releaseSavepoint();
       }
-      return new CommandResult.Executed(results);
+      return new CommandResult.Executed(results, run.warning());
     } catch (SQLException e) {
       script.setValues(before);
       Failed failed = failed(e, list, run);
@@ -390,6 +421,9 @@ public final class ScriptRunner {
     if (statement.kind() == Kind.SAVEPOINT) {
       connection.undoing();
     }
+    if (run.script().drops() != null) {
+      run.script().drops().forgetUndone();
+    }
     try {
       if (run.script().recheck() != null) {
         run.script().recheck().check(statement, connection.writer().connection());
@@ -418,6 +452,9 @@ public final class ScriptRunner {
       StatementResult result = statements.run(statement, run);
       if (connection.hasAgreedOn(IndexedDates.FORMAT)) {
         statements.checkIndexedDates(statement, connection.writer());
+      }
+      if (run.script().drops() != null) {
+        run.script().drops().afterWrite(statement.call().sql());
       }
       return result;
     } finally {
@@ -476,11 +513,31 @@ public final class ScriptRunner {
       connection.defining();
       DatabaseSettings.createTable(connection.writer());
     }
+    if (connection.hasAgreedOn(DatabaseSettings.CASCADING_DROP_FORMAT)) {
+      if (DatabaseSettings.isSwitch(sql)) {
+        DatabaseSettings.storeDefaultsIfNew(connection.writer());
+      }
+      return defineGuarded(statement, run);
+    }
     RebuildGuard guard = run.script().rebuilds();
     RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());
     StatementResult result = runCaptured(statement, run);
     if (before != null) {
       guard.check(connection, before, run.totalChangesBefore());
+    }
+    return result;
+  }
+
+  private StatementResult defineGuarded(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    if (!connection.writer().enforcesForeignKeys()) {
+      return runCaptured(statement, run);
+    }
+    DropGuard guard = run.script().guardDrops(connection.writer());
+    DropGuard.Change change = guard.beforeDefinition(statement.call().sql());
+    StatementResult result = runCaptured(statement, run);
+    if (change != null) {
+      run.warn(guard.afterDefinition(change));
     }
     return result;
   }

@@ -140,6 +140,7 @@ public final class StatementRunner {
     private int bytes;
     private int statement = -1;
     private int row;
+    private String warning = "";
 
     private Run(ScriptContext script, int resultBytesMax, long totalChanges, boolean careful) {
       this.script = script;
@@ -155,6 +156,17 @@ public final class StatementRunner {
     void advance() {
       statement++;
       row = 0;
+    }
+
+    /** Adds a warning to the result, unless it is empty. */
+    void warn(String message) {
+      if (!message.isEmpty()) {
+        warning = warning.isEmpty() ? message : warning + "; " + message;
+      }
+    }
+
+    String warning() {
+      return warning;
     }
 
     ScriptContext script() {

@@ -91,6 +91,9 @@ public final class ModeAnswers {
     if (!pending.isEmpty()) {
       warning += (warning.isEmpty() ? "" : "; ") + ModeWarnings.deliver(pending);
     }
+    if (!answer.warning().isEmpty()) {
+      warning = answer.warning() + (warning.isEmpty() ? "" : "; ") + warning;
+    }
     return new Executed(
         answer.appliedIndex(),
         answer.wrote(),

@@ -198,7 +198,7 @@ public final class Permissions {
         check(statement, i);
         mode.check(statement);
         if (DatabaseSettings.isChange(statement.sql())) {
-          checkFormat("ALTER DATABASE", DatabaseSettings.FORMAT);
+          checkFormat("ALTER DATABASE", DatabaseSettings.formatOf(statement.sql()));
         } else if (statement.kind() == StatementKind.DDL
             && FeedStatement.isMeantBy(statement.sql())) {
           checkFormat("a feed", Feed.FORMAT);

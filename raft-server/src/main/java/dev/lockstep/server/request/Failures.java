@@ -219,7 +219,7 @@ public final class Failures {
   /** Converts the result of an applied write to the answer for the client. */
   public static ServerMessage answer(long index, CommandResult result) {
     if (result instanceof CommandResult.Executed executed) {
-      return new ServerMessage.Executed(index, true, executed.results());
+      return new ServerMessage.Executed(index, true, executed.results(), executed.warning());
     }
     if (result instanceof CommandResult.Failed failed) {
       return failure(failed);

@@ -7,6 +7,7 @@ import dev.lockstep.sql.connection.SqliteVersion;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.feed.FeedCapture;
+import dev.lockstep.sql.function.FeedFunctions;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.function.ValueFunctions;
@@ -116,6 +117,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
     if (hasAgreedOn(SqliteWriter.PLAN_REUSE_FORMAT)) {
       writer.reusePlans();
+    }
+    if (hasAgreedOn(FeedFunctions.SHORT_ID_FORMAT)) {
+      writer.shortenTransactionIds();
     }
   }
 

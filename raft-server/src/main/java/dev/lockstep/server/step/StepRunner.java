@@ -138,7 +138,9 @@ final class StepRunner {
             .withLockedRows(choice.rows());
     return result.result() instanceof CommandResult.Executed executed
         ? new ServerMessage.Stepped(
-            receipt, new ServerMessage.Executed(index, false, executed.results()), null)
+            receipt,
+            new ServerMessage.Executed(index, false, executed.results(), executed.warning()),
+            null)
         : new ServerMessage.Stepped(
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
@@ -290,7 +292,7 @@ final class StepRunner {
    */
   private static ServerMessage answer(long index, CommandResult result) {
     return result instanceof CommandResult.Executed executed
-        ? new ServerMessage.Executed(index, false, executed.results())
+        ? new ServerMessage.Executed(index, false, executed.results(), executed.warning())
         : Failures.answer(index, result);
   }
 }

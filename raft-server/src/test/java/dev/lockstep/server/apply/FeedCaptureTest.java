@@ -305,6 +305,18 @@ final class FeedCaptureTest {
   }
 
   @Test
+  void transactionIdsFitFiftyThreeBitsFromFormatFourOn() throws SQLException {
+    run("INSERT INTO t(id) VALUES (1)");
+    cluster.apply(new RaiseFormat(DATABASE, 4));
+    run("INSERT INTO t(id) VALUES (2)");
+    cluster.follower.reopen();
+    run("INSERT INTO t(id) VALUES (3)");
+
+    assertThat(cluster.leader.query("SELECT tx >> 53 = 0 FROM f WHERE op = 'insert'"))
+        .containsExactly("0", "1", "1");
+  }
+
+  @Test
   void feedStatementIsASyntaxErrorBeforeItsFormat() {
     try (TestReplica old = new TestReplica(directory.resolve("old"))) {
       old.applyOne(TestReplica.open(TestReplica.SESSION));

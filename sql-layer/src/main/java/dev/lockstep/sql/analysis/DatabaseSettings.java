@@ -31,15 +31,25 @@ public record DatabaseSettings(Map<String, String> values) {
   /** The first log format version that supports database settings. */
   public static final int FORMAT = 3;
 
+  /** The first log format in which DROP TABLE is checked for changes to other tables. */
+  public static final int CASCADING_DROP_FORMAT = 4;
+
   private static final String TABLE = TextRules.INTERNAL_PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
   private static final String AUTO_ANALYZE = "auto_analyze";
+  private static final String CASCADING_DROP = "cascading_drop";
   private static final String SQL_MODE = "sql_mode";
   private static final String STANDARD = "standard";
 
   /** The values that each setting can have. */
   private static final Map<String, List<String>> CHOICES =
-      Map.of(AUTO_ANALYZE, List.of("on", "off"), SQL_MODE, List.of(STANDARD));
+      Map.of(
+          AUTO_ANALYZE,
+          List.of("on", "off"),
+          CASCADING_DROP,
+          List.of("on", "off"),
+          SQL_MODE,
+          List.of(STANDARD));
 
   public DatabaseSettings {
     values = Map.copyOf(values);
@@ -48,6 +58,11 @@ public record DatabaseSettings(Map<String, String> values) {
   /** Whether the leader keeps the planner's statistics current. */
   public boolean autoAnalyze() {
     return values.getOrDefault(AUTO_ANALYZE, standardMode() ? "on" : "off").equals("on");
+  }
+
+  /** Whether DROP TABLE may change other tables through their foreign keys. */
+  public boolean cascadingDrop() {
+    return values.getOrDefault(CASCADING_DROP, "on").equals("on");
   }
 
   public boolean standardMode() {
@@ -98,6 +113,23 @@ public record DatabaseSettings(Map<String, String> values) {
         "CREATE TABLE IF NOT EXISTS "
             + TABLE
             + "(name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID");
+  }
+
+  /** Returns the first log format that knows the setting of a {@linkplain #isChange change}. */
+  public static int formatOf(String change) {
+    return change.startsWith(STORE + "('" + CASCADING_DROP + "'") ? CASCADING_DROP_FORMAT : FORMAT;
+  }
+
+  /**
+   * Forbids cascading drops if the database enters the standard mode without tables, and nobody has
+   * chosen otherwise. Call before a {@linkplain #isSwitch switch} runs.
+   */
+  public static void storeDefaultsIfNew(SqliteWriter writer) throws SQLException {
+    writer.execute(
+        ("INSERT OR IGNORE INTO %1$s SELECT '%2$s', 'off' WHERE NOT EXISTS (SELECT 1 FROM %1$s"
+                + " WHERE name = '%3$s') AND NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE type ="
+                + " 'table' AND name NOT GLOB 'sqlite_*')")
+            .formatted(TABLE, CASCADING_DROP, SQL_MODE));
   }
 
   static boolean isMeantBy(StatementShape shape) {

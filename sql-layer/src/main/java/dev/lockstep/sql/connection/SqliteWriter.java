@@ -389,6 +389,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     statements.reusePlans();
   }
 
+  /** Call once the log reaches {@link FeedFunctions#SHORT_ID_FORMAT}. Idempotent. */
+  public void shortenTransactionIds() {
+    context.shortenTransactionIds();
+  }
+
   /** Registers the SQL functions that the triggers of change feeds call ({@link FeedFunctions}). */
   public void offerFeedFunctions() throws SQLException {
     FeedFunctions.register(connection, context);

@@ -9,9 +9,12 @@ import org.sqlite.Function;
 
 /**
  * The SQL functions that the triggers of feeds call. Users cannot call them, because their names
- * are reserved. Their results are stored, so they must never change.
+ * are reserved. Their results are stored, so they may change only with the log format.
  */
 public final class FeedFunctions {
+  /** The first log format in which transaction IDs have 53 bits instead of 64. */
+  public static final int SHORT_ID_FORMAT = 4;
+
   /**
    * The name of the SQL function that returns the current transaction's ID. A feed calls the
    * function once per recorded change, so the function also counts those changes.

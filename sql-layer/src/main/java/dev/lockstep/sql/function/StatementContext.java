@@ -33,6 +33,7 @@ public final class StatementContext {
   private RandomKey randomKey;
   private long clockMillis;
   private long seed;
+  private int transactionIdBits = Long.SIZE;
   private long capturedChanges;
   private boolean defersCaptureErrors;
   private String captureError;
@@ -187,7 +188,13 @@ public final class StatementContext {
    * seed, which are the same for all statements of a transaction.
    */
   long transactionId() {
-    return (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
+    long hash = (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
+    return hash >>> (Long.SIZE - transactionIdBits);
+  }
+
+  /** Limits transaction IDs to 53 bits, which a JavaScript number holds exactly. */
+  public void shortenTransactionIds() {
+    transactionIdBits = 53;
   }
 
   /**

@@ -287,6 +287,7 @@ class OrdinaryMigrationsIT {
 
   @Test
   void foreignKeysStayOnAfterACascade() throws Exception {
+    sql.run("ALTER DATABASE SET cascading_drop = on");
     for (String cascade :
         List.of("DELETE FROM artist", "DROP TABLE artist", "DROP /* old */ TABLE artist")) {
       sql.run("BEGIN", cascade);
