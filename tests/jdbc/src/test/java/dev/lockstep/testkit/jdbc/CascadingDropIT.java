@@ -39,7 +39,9 @@ final class CascadingDropIT extends FreshNodeFixture {
     sql.run(TABLES, "BEGIN");
     assertWarns("DROP TABLE shelf");
     sql.run("ROLLBACK");
-    assertWarns("PRAGMA foreign_keys = ON; SELECT 1; DROP TABLE shelf; DROP TABLE book");
+    assertWarns(
+        "SELECT 1; PRAGMA foreign_keys = OFF; PRAGMA foreign_keys = ON; DROP TABLE shelf; DROP"
+            + " TABLE book");
 
     sql.run(TABLES);
     try (Statement statement = sql.connection().createStatement()) {
