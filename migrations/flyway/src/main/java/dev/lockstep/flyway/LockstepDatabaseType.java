@@ -6,6 +6,7 @@ import java.sql.Types;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.ResourceProvider;
 import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.internal.database.DatabaseExecutionStrategy;
 import org.flywaydb.core.internal.database.base.BaseDatabaseType;
 import org.flywaydb.core.internal.database.base.Database;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
@@ -69,6 +70,12 @@ public final class LockstepDatabaseType extends BaseDatabaseType {
       JdbcConnectionFactory connectionFactory,
       StatementInterceptor interceptor) {
     return new LockstepFlywayDatabase(configuration, connectionFactory, interceptor);
+  }
+
+  @Override
+  public DatabaseExecutionStrategy createExecutionStrategy(Connection connection) {
+    MigrationSession session = ConnectionProxy.sessionOf(connection);
+    return session == null ? super.createExecutionStrategy(connection) : session;
   }
 
   @Override

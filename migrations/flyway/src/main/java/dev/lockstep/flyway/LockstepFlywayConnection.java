@@ -13,8 +13,17 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
   /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;
 
-  LockstepFlywayConnection(LockstepFlywayDatabase database, java.sql.Connection connection) {
-    super(database, connection);
+  private final MigrationSession session;
+
+  LockstepFlywayConnection(
+      LockstepFlywayDatabase database, java.sql.Connection connection, MigrationSession session) {
+    super(database, ConnectionProxy.of(connection, session));
+    this.session = session;
+  }
+
+  @Override
+  protected void doRestoreOriginalState() throws SQLException {
+    session.abandonBlock();
   }
 
   @Override

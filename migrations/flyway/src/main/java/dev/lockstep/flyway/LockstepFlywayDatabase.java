@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Database;
 import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
+import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+import org.flywaydb.core.internal.jdbc.JdbcUtils;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 
 /** Describes Lockstep's SQL dialect to Flyway, including the DDL of the schema history table. */
@@ -19,7 +22,14 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
 
   @Override
   protected LockstepFlywayConnection doGetConnection(Connection connection) {
-    return new LockstepFlywayConnection(this, connection);
+    try {
+      MigrationSession session =
+          new MigrationSession(new JdbcTemplate(connection, databaseType), configuration.isMixed());
+      return new LockstepFlywayConnection(this, connection, session);
+    } catch (SQLException e) {
+      JdbcUtils.closeConnection(connection);
+      throw new FlywaySqlException("Unable to read PRAGMA foreign_keys", e);
+    }
   }
 
   /** Accepts every version: a node itself refuses any statement that it does not support. */
@@ -88,6 +98,10 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
    */
   @Override
   public String doQuote(String identifier) {
+    return quoted(identifier);
+  }
+
+  static String quoted(String identifier) {
     return '"' + identifier.replace("\"", "\"\"") + '"';
   }
 

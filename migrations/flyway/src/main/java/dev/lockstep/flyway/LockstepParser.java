@@ -1,48 +1,88 @@
 package dev.lockstep.flyway;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteParser;
+import org.flywaydb.core.internal.parser.ParserContext;
 import org.flywaydb.core.internal.parser.ParsingContext;
+import org.flywaydb.core.internal.parser.PeekingReader;
+import org.flywaydb.core.internal.parser.Recorder;
+import org.flywaydb.core.internal.parser.StatementType;
 import org.flywaydb.core.internal.parser.Token;
+import org.flywaydb.core.internal.parser.TokenType;
+import org.flywaydb.core.internal.sqlscript.Delimiter;
+import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
 
 /**
- * Parses Flyway migrations in SQLite's syntax, and decides whether they can run in a transaction.
- * Unlike SQLite, Lockstep's driver honours {@code PRAGMA foreign_keys} inside a transaction, so a
- * migration with that PRAGMA normally still runs in one.
+ * Splits a script into statements, and decides whether they can run in one transaction.
  *
- * <p>However, the driver refuses the PRAGMA after a cascading delete. If a statement that may
- * cascade precedes the first such PRAGMA, and Flyway's {@code mixed} option is on, the migration
- * runs without a transaction, as on SQLite.
+ * <p>A transaction runs wholly with foreign keys or wholly without. So it cannot hold both a {@code
+ * PRAGMA foreign_keys = OFF} and a cascade. If a script may need both, and Flyway's {@code mixed}
+ * option is on, the script runs without a transaction, as on SQLite. All other scripts run in one.
  */
 final class LockstepParser extends SQLiteParser {
-  private static final Pattern MAY_CASCADE =
-      Pattern.compile("DELETE|UPDATE|REPLACE|WITH|INSERT OR REPLACE|DROP TABLE");
-
-  private final boolean mixed;
-
-  // The positions in the script of the first statement that may cause a cascading delete, and of
-  // the first PRAGMA foreign_keys. A simple "seen" flag could not tell which comes first, because
-  // Flyway may parse the script twice with the same parser.
-  private int firstCascade = Integer.MAX_VALUE;
-  private int firstPragma = Integer.MAX_VALUE;
+  // What the script's statements so far have done.
+  private boolean foreignKeys = true;
+  private boolean switchedOff;
+  private boolean mayHaveCascaded;
 
   LockstepParser(Configuration configuration, ParsingContext context) {
     super(configuration, context);
-    this.mixed = configuration.isMixed();
+  }
+
+  /**
+   * Treats the body of a trigger as a block, in which a semicolon does not end the statement.
+   * Elsewhere, BEGIN and END belong to a transaction or a CASE, or are names.
+   */
+  @Override
+  protected void adjustBlockDepth(
+      ParserContext context, List<Token> tokens, Token keyword, PeekingReader reader) {
+    if (context.getBlockDepth() == 0) {
+      if (keyword.getText().equals("BEGIN") && createsTrigger(tokens)) {
+        context.increaseBlockDepth("BEGIN");
+      }
+    } else if (keyword.getText().equals("END")
+        && getPreviousToken(tokens, 0).getType() == TokenType.DELIMITER) {
+      context.decreaseBlockDepth();
+    }
+  }
+
+  private static boolean createsTrigger(List<Token> tokens) {
+    List<String> keywords =
+        tokens.stream()
+            .filter(token -> token.getType() == TokenType.KEYWORD)
+            .map(Token::getText)
+            .limit(4)
+            .toList();
+    return String.join(" ", keywords).matches("CREATE (TEMP\\w* |OR REPLACE )?TRIGGER\\b.*");
   }
 
   @Override
-  protected Boolean detectCanExecuteInTransaction(
-      String simplifiedStatement, List<Token> keywords) {
-    if (simplifiedStatement.startsWith("PRAGMA FOREIGN_KEYS")) {
-      firstPragma = Math.min(firstPragma, keywords.get(0).getPos());
-      return !mixed || firstPragma < firstCascade;
+  protected ParsedSqlStatement createStatement(
+      PeekingReader reader,
+      Recorder recorder,
+      int position,
+      int line,
+      int column,
+      int positionAfterComments,
+      int lineAfterComments,
+      int columnAfterComments,
+      StatementType type,
+      boolean transactionalOnSqlite,
+      Delimiter delimiter,
+      String sql,
+      List<Token> tokens,
+      boolean batchable) {
+    StatementKind kind = StatementKind.of(sql);
+    switch (kind) {
+      case FOREIGN_KEYS_ON -> foreignKeys = true;
+      case FOREIGN_KEYS_OFF -> {
+        foreignKeys = false;
+        switchedOff = true;
+      }
+      default -> mayHaveCascaded |= foreignKeys && kind.mayCascade();
     }
-    if (MAY_CASCADE.matcher(simplifiedStatement).matches()) {
-      firstCascade = Math.min(firstCascade, keywords.get(0).getPos());
-    }
-    return super.detectCanExecuteInTransaction(simplifiedStatement, keywords);
+    boolean transactional = !(configuration.isMixed() && switchedOff && mayHaveCascaded);
+    return new ParsedSqlStatement(position, line, column, sql, delimiter, transactional, batchable);
   }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.flyway;
 
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
@@ -11,7 +11,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   /**
    * Excludes the internal tables of SQLite and Lockstep, which share the {@code sqlite_} prefix.
    */
-  private static final String OF_THE_USER = "name NOT LIKE 'sqlite\\_%' ESCAPE '\\'";
+  static final String OF_THE_USER = "name NOT LIKE 'sqlite\\_%' ESCAPE '\\'";
 
   /**
    * Lists user tables, except shadow tables, which are created and dropped with their virtual
@@ -22,10 +22,25 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
           + OF_THE_USER
           + " ORDER BY type DESC, name";
 
-  private static final String VIEWS =
-      "SELECT name FROM pragma_table_list WHERE schema = ? AND type = 'view' AND "
-          + OF_THE_USER
-          + " ORDER BY name";
+  /**
+   * Generates the DROP statements for the user's objects. Views go before the tables that they
+   * read. A virtual table goes before its content, without which FTS4 cannot load it, and takes its
+   * shadow tables with it. Those are listed all the same, since a user's table can be named like
+   * one.
+   */
+  private static final String DROP_STATEMENTS =
+      """
+      SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE')
+          || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
+      FROM pragma_table_list AS listed
+      WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
+      ORDER BY CASE
+          WHEN type IN ('table', 'shadow') THEN 4
+          WHEN type = 'virtual' THEN 2
+          WHEN EXISTS (SELECT 1 FROM sqlite_schema WHERE lower(sql)
+              GLOB 'create virtual*fts4*content=*' || lower(listed.name) || '[^a-z0-9_]*') THEN 3
+          ELSE 1 END, name
+      """;
 
   LockstepSchema(JdbcTemplate jdbcTemplate, LockstepFlywayDatabase database, String name) {
     super(jdbcTemplate, database, name);
@@ -38,7 +53,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
 
   @Override
   protected boolean doEmpty() throws SQLException {
-    return names(TABLES).isEmpty() && names(VIEWS).isEmpty();
+    return !doExists() || jdbcTemplate.queryForStringList(DROP_STATEMENTS).isEmpty();
   }
 
   @Override
@@ -52,33 +67,55 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   /**
-   * Drops all views and tables inside Flyway's transaction, which also removes their indexes,
-   * triggers and sqlite_sequence rows. Foreign keys stay on, but their checks are deferred to the
-   * commit, when all tables are gone. Tables can therefore be dropped in any order, even with
-   * cyclic references.
+   * Drops all views and tables in one transaction, and with them indexes, triggers, feeds and
+   * sequences. Foreign keys are off meanwhile, so that a drop neither checks nor changes the rows
+   * of other tables.
    */
   @Override
   protected void doClean() throws SQLException {
-    jdbcTemplate.execute("PRAGMA defer_foreign_keys = ON");
-    for (String view : names(VIEWS)) {
-      jdbcTemplate.execute("DROP VIEW " + database.quote(name, view));
+    boolean foreignKeys = jdbcTemplate.queryForBoolean("PRAGMA foreign_keys");
+    setForeignKeys(false);
+    try {
+      database
+          .getDatabaseType()
+          .createTransactionalExecutionTemplate(jdbcTemplate.getConnection(), true)
+          .execute(this::dropAll);
+    } finally {
+      // A closed connection would throw here and mask the original error.
+      if (!jdbcTemplate.getConnection().isClosed()) {
+        setForeignKeys(foreignKeys);
+      }
     }
-    for (LockstepTable table : doAllTables()) {
-      table.drop();
+  }
+
+  /** Changes the setting between two transactions, where it takes effect at once. */
+  private void setForeignKeys(boolean on) throws SQLException {
+    Connection connection = jdbcTemplate.getConnection();
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(true);
+    try {
+      jdbcTemplate.execute("PRAGMA foreign_keys = " + on);
+    } finally {
+      connection.setAutoCommit(autoCommit);
     }
+  }
+
+  private Void dropAll() throws SQLException {
+    for (String drop : jdbcTemplate.queryForStringList(DROP_STATEMENTS)) {
+      jdbcTemplate.execute(drop);
+    }
+    return null;
   }
 
   @Override
   protected LockstepTable[] doAllTables() throws SQLException {
-    return names(TABLES).stream().map(this::getTable).toArray(LockstepTable[]::new);
+    return jdbcTemplate.queryForStringList(TABLES, name).stream()
+        .map(this::getTable)
+        .toArray(LockstepTable[]::new);
   }
 
   @Override
   public LockstepTable getTable(String tableName) {
     return new LockstepTable(jdbcTemplate, database, this, tableName);
-  }
-
-  private List<String> names(String sql) throws SQLException {
-    return jdbcTemplate.queryForStringList(sql, name);
   }
 }

@@ -12,21 +12,30 @@ import liquibase.exception.DatabaseException;
 /** Drops all views and tables of the database, with their indexes, keys and triggers. */
 final class AllObjects {
   /**
-   * A query that returns a DROP statement for each user table and view, virtual tables first. It
-   * omits the tables in which virtual tables store their data (shadow tables), and the internal
-   * tables of SQLite and Lockstep.
+   * Generates the DROP statements for the user's objects. Views go before the tables that they
+   * read. A virtual table goes before its content, without which FTS4 cannot load it, and takes its
+   * shadow tables with it. Those are listed all the same, since a user's table can be named like
+   * one.
    */
   private static final String DROP_STATEMENTS =
-      "SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE') || ' main.\"'"
-          + " || replace(name, '\"', '\"\"') || '\"' FROM pragma_table_list"
-          + " WHERE schema = 'main' AND type IN ('view', 'virtual', 'table')"
-          + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY type DESC, name";
+      """
+      SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE')
+          || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
+      FROM pragma_table_list AS listed
+      WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
+      ORDER BY CASE
+          WHEN type IN ('table', 'shadow') THEN 4
+          WHEN type = 'virtual' THEN 2
+          WHEN EXISTS (SELECT 1 FROM sqlite_schema WHERE lower(sql)
+              GLOB 'create virtual*fts4*content=*' || lower(listed.name) || '[^a-z0-9_]*') THEN 3
+          ELSE 1 END, name
+      """;
 
   private AllObjects() {}
 
   /**
-   * Rolls back pending work, then drops all objects in one transaction. Foreign key checks are
-   * deferred, so that tables can be dropped in any order.
+   * Rolls back pending work, then drops all objects in one transaction. Foreign keys are off
+   * meanwhile, so that a drop neither checks nor changes the rows of other tables.
    */
   static void drop(JdbcConnection liquibase) throws DatabaseException {
     Connection connection = liquibase.getUnderlyingConnection();
@@ -59,9 +68,20 @@ final class AllObjects {
 
   private static void dropAll(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA defer_foreign_keys = ON");
-      for (String drop : dropStatements(statement)) {
-        statement.execute(drop);
+      boolean foreignKeys;
+      try (ResultSet setting = statement.executeQuery("PRAGMA foreign_keys")) {
+        foreignKeys = setting.next() && setting.getBoolean(1);
+      }
+      statement.execute("PRAGMA foreign_keys = OFF");
+      try {
+        for (String drop : dropStatements(statement)) {
+          statement.execute(drop);
+        }
+      } finally {
+        if (foreignKeys && !connection.isClosed()) {
+          // This takes effect when the transaction ends.
+          statement.execute("PRAGMA foreign_keys = ON");
+        }
       }
     }
   }

@@ -11,17 +11,23 @@ import javax.sql.DataSource;
 /** Drops all tables, views, indexes and triggers in one transaction. */
 final class DatabaseReset {
   /**
-   * Generates the DROP statements, with virtual tables and views before ordinary tables. Shadow
-   * tables are omitted, since they are dropped with their virtual table.
+   * Generates the DROP statements for the user's objects. Views go before the tables that they
+   * read. A virtual table goes before its content, without which FTS4 cannot load it, and takes its
+   * shadow tables with it. Those are listed all the same, since a user's table can be named like
+   * one.
    */
-  private static final String OBJECTS =
+  private static final String DROP_STATEMENTS =
       """
       SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE')
-          || ' "' || replace(name, '"', '""') || '"'
-      FROM pragma_table_list
-      WHERE schema = 'main' AND type IN ('view', 'virtual', 'table')
-          AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
-      ORDER BY type DESC, name\
+          || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
+      FROM pragma_table_list AS listed
+      WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
+      ORDER BY CASE
+          WHEN type IN ('table', 'shadow') THEN 4
+          WHEN type = 'virtual' THEN 2
+          WHEN EXISTS (SELECT 1 FROM sqlite_schema WHERE lower(sql)
+              GLOB 'create virtual*fts4*content=*' || lower(listed.name) || '[^a-z0-9_]*') THEN 3
+          ELSE 1 END, name
       """;
 
   private DatabaseReset() {}
@@ -29,19 +35,20 @@ final class DatabaseReset {
   static void run(DataSource dataSource) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
+      // Without foreign keys, a drop neither checks nor changes the rows of other tables. The
+      // setting ends with the connection, which is not pooled.
+      statement.execute("PRAGMA foreign_keys = OFF");
       connection.setAutoCommit(false);
-      // Defer foreign key checks to the commit, so that tables can be dropped in any order.
-      statement.execute("PRAGMA defer_foreign_keys = ON");
-      for (String drop : drops(statement)) {
+      for (String drop : dropStatements(statement)) {
         statement.execute(drop);
       }
       connection.commit();
     }
   }
 
-  private static List<String> drops(Statement statement) throws SQLException {
+  private static List<String> dropStatements(Statement statement) throws SQLException {
     List<String> drops = new ArrayList<>();
-    try (ResultSet rows = statement.executeQuery(OBJECTS)) {
+    try (ResultSet rows = statement.executeQuery(DROP_STATEMENTS)) {
       while (rows.next()) {
         drops.add(rows.getString(1));
       }

@@ -1,0 +1,144 @@
+package dev.lockstep.flyway;
+
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.regex.Pattern;
+import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+
+/**
+ * Fails a migration that leaves new orphans while foreign keys are off, and switches foreign keys
+ * on again after it. Only such migrations pay for the scans that find orphans.
+ */
+final class ForeignKeyGuard {
+  /** Finds the PRAGMA anywhere in a text of several statements. A false match only costs a scan. */
+  private static final Pattern MAY_SWITCH_OFF =
+      Pattern.compile("(?i)\\bforeign_keys\\b(?!\\s*=\\s*ON\\b)");
+
+  /** Marks Flyway's statements on its history table, which cannot make orphans. */
+  private static final String HISTORY_COLUMN = "\"installed_rank\"";
+
+  private final JdbcTemplate jdbc;
+  private final boolean onInitially;
+  private boolean onBeforeMigration;
+  private boolean migrating;
+
+  /** Whether a statement may have switched foreign keys off since the guard switched them on. */
+  private boolean mayBeOff;
+
+  /** The orphans from before foreign keys went off, or null if there is nothing to check. */
+  private Orphans baseline;
+
+  private boolean executedSinceCheck;
+
+  /** Whether foreign keys were switched on, but stay off until the open transaction ends. */
+  private boolean onPending;
+
+  /** Whether a DELETE has run since the last check that should have had foreign keys. */
+  private boolean mayHaveMissedCascade;
+
+  ForeignKeyGuard(JdbcTemplate jdbc) throws SQLException {
+    this.jdbc = jdbc;
+    this.onInitially = areOn();
+  }
+
+  boolean isOnPending() {
+    return onPending;
+  }
+
+  void beforeMigration() throws SQLException {
+    boolean on = areOn();
+    onBeforeMigration = on || onPending;
+    if (on) {
+      baseline = null;
+    } else if (baseline == null) {
+      baseline = Orphans.find(jdbc);
+    }
+    migrating = true;
+  }
+
+  /** Restores the setting. It stays off if the application or a callback has chosen that. */
+  void afterMigration() throws SQLException {
+    migrating = false;
+    executedSinceCheck = false;
+    if (baseline != null && onBeforeMigration) {
+      jdbc.execute("PRAGMA foreign_keys = ON");
+      mayBeOff = false;
+      onPending = !areOn();
+    }
+  }
+
+  void beforeStatement(StatementKind kind, String sql) throws SQLException {
+    if (MAY_SWITCH_OFF.matcher(sql).find()) {
+      mayBeOff = true;
+      if (migrating && baseline == null) {
+        baseline = Orphans.find(jdbc);
+      }
+    }
+    if (mayHaveMissedCascade && kind == StatementKind.INSERT) {
+      // The INSERT could bring a deleted key back, and so hide that its children have stayed.
+      check();
+    }
+    executedSinceCheck |= migrating || !sql.contains(HISTORY_COLUMN);
+  }
+
+  void afterStatement(StatementKind kind) throws SQLException {
+    switch (kind) {
+      case FOREIGN_KEYS_ON -> onPending = !areOn();
+      case FOREIGN_KEYS_OFF -> onPending = false;
+      case DELETE -> mayHaveMissedCascade |= onPending;
+      default -> {}
+    }
+  }
+
+  void afterTransaction() {
+    onPending = false;
+    mayHaveMissedCascade = false;
+    if (!migrating) {
+      baseline = null;
+    }
+  }
+
+  /** Throws 23503 if there are new orphans. */
+  void check() throws SQLException {
+    if (baseline != null && executedSinceCheck) {
+      Orphans.Group added = baseline.findAdded(jdbc).orElse(null);
+      if (added != null) {
+        throw new SQLIntegrityConstraintViolationException(message(added), "23503");
+      }
+    }
+    executedSinceCheck = false;
+    mayHaveMissedCascade = false;
+  }
+
+  private String message(Orphans.Group orphans) {
+    String key = orphans.key().isEmpty() ? "a key" : "the key (" + orphans.key() + ")";
+    String message =
+        "FOREIGN KEY constraint failed: with foreign keys off, the migration left rows in "
+            + orphans.child()
+            + " that refer to "
+            + key
+            + " missing from "
+            + orphans.parent()
+            + ".";
+    return onPending
+        ? message
+            + " Foreign keys stay off until the transaction ends. If a later statement must"
+            + " cascade, set mixed=true, or run it in a migration of its own without group=true."
+        : message;
+  }
+
+  /** Undoes a callback's OFF before the connection returns to its pool. */
+  void beforeClose() throws SQLException {
+    if (onInitially && mayBeOff) {
+      jdbc.execute("PRAGMA foreign_keys = ON");
+      if (!jdbc.getConnection().getAutoCommit()) {
+        // The PRAGMA may have begun a transaction, which the pool's next user must not inherit.
+        jdbc.getConnection().rollback();
+      }
+    }
+  }
+
+  private boolean areOn() throws SQLException {
+    return jdbc.queryForBoolean("PRAGMA foreign_keys");
+  }
+}
