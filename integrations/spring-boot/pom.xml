@@ -17,6 +17,7 @@
 
   <properties>
     <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot3.version>3.5.15</spring-boot3.version>
     <!-- What it comes with, other than in the other modules. -->
     <flyway.version>12.4.0</flyway.version>
     <hibernate.version>7.4.13.Final</hibernate.version>
@@ -90,6 +91,13 @@
       <artifactId>spring-integration-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- The health API of Spring Boot 3, for the compiler only. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${spring-boot3.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- An annotation of spring-boot-health names it: compiler and Javadoc want to see it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -148,6 +156,80 @@
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <classpathDependencyExcludes>
+            <classpathDependencyExclude>org.springframework.boot:spring-boot-actuator</classpathDependencyExclude>
+          </classpathDependencyExcludes>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The starter is one jar for Spring Boot 3.5 and 4. -->
+    <profile>
+      <id>all</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>spring-boot-3</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <test>StarterIT</test>
+                  <reportsDirectory>${project.build.directory}/failsafe-reports-spring-boot-3</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-reports-spring-boot-3/failsafe-summary.xml</summaryFile>
+                  <systemPropertyVariables>
+                    <spring-boot.expected>${spring-boot3.version}</spring-boot.expected>
+                  </systemPropertyVariables>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>org.springframework*:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.hibernate*:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.flywaydb:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>jakarta.persistence:*</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-data-jdbc</artifactId>
+                      <version>${spring-boot3.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-data-jpa</artifactId>
+                      <version>${spring-boot3.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-actuator</artifactId>
+                      <version>${spring-boot3.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.hibernate.orm</groupId>
+                      <artifactId>hibernate-community-dialects</artifactId>
+                      <version>6.6.49.Final</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.flywaydb</groupId>
+                      <artifactId>flyway-core</artifactId>
+                      <version>11.7.2</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -26,7 +26,7 @@ public final class LockstepDialectProvider implements JdbcDialectProvider {
     return zone == null ? ZoneOffset.UTC : ZoneId.of(zone);
   }
 
-  private static boolean isLockstep(Connection connection) throws SQLException {
+  static boolean isLockstep(Connection connection) throws SQLException {
     return connection.getMetaData().getURL().startsWith("jdbc:lockstep:");
   }
 }

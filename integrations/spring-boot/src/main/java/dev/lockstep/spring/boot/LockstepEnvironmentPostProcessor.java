@@ -2,8 +2,9 @@ package dev.lockstep.spring.boot;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -20,9 +21,11 @@ import org.springframework.util.ClassUtils;
  *       this process
  * </ul>
  *
- * <p>The application's own settings and URL take precedence.
+ * <p>The application's own settings and URL take precedence. This is a listener because Spring Boot
+ * 3 and 4 have different interfaces for an {@code EnvironmentPostProcessor}.
  */
-public final class LockstepEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
+public final class LockstepEnvironmentPostProcessor
+    implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
   static final String DEFAULTS = "lockstepDefaults";
 
   private static final String HIBERNATES_DIALECT = "org.hibernate.community.dialect.SQLiteDialect";
@@ -77,6 +80,11 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   }
 
   @Override
+  public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+    postProcessEnvironment(event.getEnvironment(), event.getSpringApplication());
+  }
+
+  /** Adds the defaults to the environment, if its data source is Lockstep. */
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     String url = LockstepUrl.of(environment);

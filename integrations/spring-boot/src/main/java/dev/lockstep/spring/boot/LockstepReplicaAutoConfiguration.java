@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -20,7 +21,7 @@ public final class LockstepReplicaAutoConfiguration {
     @Bean
     @ConditionalOnEnabledHealthIndicator("lockstep-replica")
     HealthIndicator lockstepReplicaHealthIndicator() {
-      return new ReplicaHealthIndicator();
+      return () -> Health.up().withDetails(ReplicaHealth.details()).build();
     }
   }
 

@@ -7,14 +7,14 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.sql.DataSource;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports UP while the cluster answers queries, which requires only a majority of the nodes. The
+ * The cluster is UP while it answers queries, which requires only a majority of the nodes. The
  * details list each node's role, and so show which nodes are down.
  */
-final class LockstepHealthIndicator extends AbstractHealthIndicator {
+final class ClusterHealth {
+  static final String FAILURE = "the cluster does not answer";
+
   /**
    * The health query's timeout: shorter than that of most health probes, but longer than a leader
    * election (about 1 s).
@@ -24,15 +24,10 @@ final class LockstepHealthIndicator extends AbstractHealthIndicator {
   private static final String NODES =
       "SELECT node_id, coalesce(role, 'unreachable') AS role, fault FROM lockstep.nodes";
 
-  private final DataSource dataSource;
+  private ClusterHealth() {}
 
-  LockstepHealthIndicator(DataSource dataSource) {
-    super("the cluster does not answer");
-    this.dataSource = dataSource;
-  }
-
-  @Override
-  protected void doHealthCheck(Health.Builder builder) throws SQLException {
+  /** Returns the details, or throws if the cluster is down. */
+  static Map<String, Object> details(DataSource dataSource) throws SQLException {
     Map<String, String> nodes = new TreeMap<>();
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
@@ -43,7 +38,7 @@ final class LockstepHealthIndicator extends AbstractHealthIndicator {
         }
       }
     }
-    builder.up().withDetail("nodes", nodes);
+    return Map.of("nodes", nodes);
   }
 
   private static String state(ResultSet node) throws SQLException {

@@ -3,17 +3,16 @@ package dev.lockstep.spring.boot;
 import dev.lockstep.replica.ReplicaStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
 
 /**
  * Reports the status of each read replica, keyed by the replica's directory. The health is always
  * UP, because queries fall back to the cluster when a replica is unavailable.
  */
-final class ReplicaHealthIndicator extends AbstractHealthIndicator {
-  @Override
-  protected void doHealthCheck(Health.Builder builder) {
-    builder.up();
+final class ReplicaHealth {
+  private ReplicaHealth() {}
+
+  static Map<String, Object> details() {
+    Map<String, Object> replicas = new LinkedHashMap<>();
     for (ReplicaStatus status : ReplicaStatus.all()) {
       Map<String, Object> details = new LinkedHashMap<>();
       details.put("feed", status.feed());
@@ -23,7 +22,8 @@ final class ReplicaHealthIndicator extends AbstractHealthIndicator {
       details.put("localShare", status.localShare());
       details.put("remoteReads", status.remoteReads());
       status.problem().ifPresent(problem -> details.put("problem", problem));
-      builder.withDetail(status.directory().toString(), details);
+      replicas.put(status.directory().toString(), details);
     }
+    return replicas;
   }
 }
