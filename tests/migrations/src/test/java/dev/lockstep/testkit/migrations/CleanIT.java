@@ -11,6 +11,7 @@ import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.ClassLoaderResourceAccessor;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ final class CleanIT {
     JUNIT
   }
 
+  @Tag("liquibase")
   @ParameterizedTest
   @EnumSource
   void twoTablesAndTheirJoinTableAreDropped(Tool tool) {

@@ -124,6 +124,12 @@ final class FlywayIntegrityIT {
     assertRolledBack(flyway().executeInTransaction(false), "missing");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {REBUILD, "BEGIN;" + REBUILD + "COMMIT;"})
+  void rebuildWithoutThePragmaFailsAndKeepsTheChildren(String script) throws Exception {
+    assertRolledBack(flyway(script), "foreign_keys");
+  }
+
   @Test
   void onlyATriggersBodyIsABlock() throws Exception {
     String script =
