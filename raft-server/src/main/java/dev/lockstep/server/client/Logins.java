@@ -121,6 +121,7 @@ final class Logins {
     private final Caller caller;
 
     private int failuresBefore;
+    private ScramVerifier verifier;
     private ScramServer scram;
 
     Exchange(ClientConnection connection, Hello hello, Entrance entrance, Caller caller) {
@@ -142,12 +143,11 @@ final class Logins {
       }
       failuresBefore = delays.failures(connection.address(), hello.user());
       SSLSession tls = connection.tls();
+      verifier =
+          isUser() ? database.replica().users().verifierOf(hello.user()) : options.clusterSecret();
       scram =
           new ScramServer(
-              isUser()
-                  ? database.replica().users().verifierOf(hello.user())
-                  : options.clusterSecret(),
-              tls == null ? null : ChannelBinding.of(options.tls().ownCertificate(tls)));
+              verifier, tls == null ? null : ChannelBinding.of(options.tls().ownCertificate(tls)));
       try {
         return new Greeting(
             new ServerMessage.Challenge(scram.challenge(login.text())), null, this::last, null);
@@ -187,7 +187,8 @@ final class Logins {
       if (isUser()) {
         Audit.loggedIn(hello.user(), connection.peer(), connection.tls() != null);
       }
-      return entrance.apply(caller, proof);
+      return entrance.apply(
+          isUser() ? new Caller(Kind.USER, caller.user(), verifier) : caller, proof);
     }
   }
 }

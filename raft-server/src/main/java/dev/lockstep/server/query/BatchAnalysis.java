@@ -40,6 +40,7 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   public List<Analysis> of(List<StatementCall> calls) throws RefusedException, SQLException, A, B {
     List<Analysis> analyses = analyze(Lists.transform(calls, StatementCall::sql));
     permissions.check(analyses);
+    analyses.replaceAll(permissions::guardOwnPassword);
     return analyses;
   }
 

@@ -1,12 +1,19 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.scram.ScramVerifier;
+
 /**
  * The identity of a connection's client.
  *
  * @param user the name; empty for {@link Kind#ANYBODY}
+ * @param verifier the verifier that a {@link Kind#USER}'s login has matched; otherwise null
  */
-public record Caller(Kind kind, String user) {
+public record Caller(Kind kind, String user, ScramVerifier verifier) {
   public static final Caller NODE = new Caller(Kind.NODE, "node");
+
+  public Caller(Kind kind, String user) {
+    this(kind, user, null);
+  }
 
   public enum Kind {
     /** An anonymous client that connected while no login was required. */

@@ -9,6 +9,7 @@ import dev.lockstep.server.access.Users;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteReader;
@@ -34,6 +35,9 @@ public final class Permissions {
   private final String peer;
   private final ClientMode mode;
 
+  /** Null unless the client has logged in as a user. */
+  private final KnownPasswords passwords;
+
   /**
    * Whether a denial of the current request is already in the audit log. A denied request is
    * checked again after this node has caught up with the Raft log, and would otherwise be logged
@@ -53,6 +57,7 @@ public final class Permissions {
     this.caller = caller;
     this.peer = peer;
     this.mode = mode;
+    this.passwords = isOfUser() ? new KnownPasswords(caller.verifier()) : null;
   }
 
   /** Returns the client's current rights, or null if it must log in again. */
@@ -147,11 +152,15 @@ public final class Permissions {
     }
   }
 
-  private RefusedException denied(String missing, int number) {
+  private void auditDenial(String why) {
     if (!denialLogged) {
       denialLogged = true;
-      Audit.denied(caller, peer, missing);
+      Audit.denied(caller, peer, why);
     }
+  }
+
+  private RefusedException denied(String missing, int number) {
+    auditDenial(missing);
     return new RefusedException(
         new Failure(
             FailureKind.STATEMENT,
@@ -250,7 +259,10 @@ public final class Permissions {
       throw new RefusedException(
           Failures.statement(SqlState.INVALID_AUTHORIZATION, "log in first"));
     }
-    if (rights.isSuperuser() || isOwnPassword(statement)) {
+    if (statement.access() != null) {
+      checkPasswordIsCurrent();
+    }
+    if (rights.isSuperuser() || (setsOwnPassword(statement) && statement.access().passwordOnly())) {
       return;
     }
     String missing;
@@ -264,9 +276,30 @@ public final class Permissions {
     }
   }
 
-  private boolean isOwnPassword(AnalyzedStatement statement) {
+  private void checkPasswordIsCurrent() throws RefusedException {
+    if (isOfUser() && !passwords.contains(users().verifierOf(caller.user()))) {
+      auditDenial(AccessStatements.PASSWORD_CHANGED);
+      throw refused(SqlState.INVALID_AUTHORIZATION.code(), AccessStatements.PASSWORD_CHANGED);
+    }
+  }
+
+  /** Makes each change of the client's own password fail if a reset is applied before it. */
+  Analysis guardOwnPassword(Analysis analysis) {
+    if (!isOfUser() || analysis.statements().stream().noneMatch(this::setsOwnPassword)) {
+      return analysis;
+    }
+    return new Analysis(
+        analysis.statements().stream()
+            .map(each -> setsOwnPassword(each) ? passwords.compareAndSet(each) : each)
+            .toList(),
+        analysis.schemaVersion(),
+        analysis.schemaDigest(),
+        analysis.tableDigests());
+  }
+
+  private boolean setsOwnPassword(AnalyzedStatement statement) {
     return statement.access() != null
-        && statement.access().passwordOnly()
+        && statement.access().password() != null
         && caller.kind() == Caller.Kind.USER
         && caller.user().equals(statement.access().user());
   }

@@ -9,6 +9,7 @@ import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -41,6 +42,11 @@ public final class AccessStatements {
   /** The role that everybody has. */
   public static final String EVERYBODY = "public";
 
+  /** The error message for a client whose password has been replaced since its login. */
+  public static final String PASSWORD_CHANGED =
+      "the password has changed since this login: log in again to change users, rights or settings";
+
+  private static final String SET_VERIFIER = "verifier = excluded.verifier";
   private static final int NAMES_MAX = 1_000;
   private static final int NAME_CHARACTERS_MAX = 63;
   private static final String INSERT_INTO = "INSERT INTO " + TABLE;
@@ -96,6 +102,24 @@ public final class AccessStatements {
    */
   public static boolean mustRemove(String sql) {
     return sql.startsWith(DROP);
+  }
+
+  /**
+   * Makes the SQL generated for {@code ALTER USER … PASSWORD} fail unless the user's current
+   * verifier has one of the given salts, which are in Base64. Returns other SQL unchanged.
+   */
+  public static String requiringSalt(String sql, List<String> salts) {
+    if (!sql.startsWith(INSERT) || !sql.contains(SET_VERIFIER)) {
+      return sql;
+    }
+    String matches =
+        salts.stream()
+            .map(salt -> "instr(verifier, " + literal(":" + salt + "$") + ")")
+            .collect(Collectors.joining(" OR "));
+    String error =
+        new InvalidValueException(SqlState.INSUFFICIENT_PRIVILEGE.code(), PASSWORD_CHANGED)
+            .encoded();
+    return sql + " WHERE iif(" + matches + ", 1, lockstep_error(" + literal(error) + "))";
   }
 
   static AnalyzedStatement analyze(Connection connection, StatementShape shape)
@@ -215,7 +239,7 @@ public final class AccessStatements {
     } else {
       List<String> changes = new ArrayList<>();
       if (password != null || noPassword) {
-        changes.add("verifier = excluded.verifier");
+        changes.add(SET_VERIFIER);
       }
       if (superuser != null) {
         changes.add("rights = excluded.rights");
