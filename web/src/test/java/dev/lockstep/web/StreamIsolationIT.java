@@ -107,6 +107,12 @@ final class StreamIsolationIT {
         .isEqualTo("9");
   }
 
+  @Test
+  void jsonTablesNeedNoRights() {
+    assertThat(reader.run("SELECT count(*) FROM jsonb_each('[1, 2]'), jsonb_tree('[1, 2]')"))
+        .isEqualTo("6");
+  }
+
   private static void assertFresh() {
     try (ClientStream stream = admin.stream()) {
       assertThat(stream.error("SELECT last_insert_rowid()")).isEqualTo("SQLITE_ERROR 55000");

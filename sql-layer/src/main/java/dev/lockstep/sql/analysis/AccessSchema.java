@@ -37,7 +37,8 @@ final class AccessSchema implements AutoCloseable {
   private static final Set<String> FREE = Set.of("sqlite_schema", "sqlite_sequence");
 
   /** Table-valued functions whose rows depend only on their arguments. */
-  private static final List<String> HARMLESS = List.of("json_each", "json_tree", "generate_series");
+  private static final List<String> HARMLESS =
+      List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree", "generate_series");
 
   /**
    * The PRAGMAs that require the CREATE privilege, because they reveal row data or, in the case of
