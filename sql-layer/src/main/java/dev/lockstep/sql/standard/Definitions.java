@@ -56,6 +56,9 @@ final class Definitions {
     if (statements == null) {
       statements = ChangedType.translate(words, schema);
     }
+    if (statements == null) {
+      statements = RedefinedColumn.translate(words, schema);
+    }
     return statements != null ? statements : ChangedDefault.translate(words, schema);
   }
 
