@@ -1,6 +1,7 @@
 package dev.lockstep.cli.dev;
 
 import dev.lockstep.server.cli.start.PortProbe;
+import dev.lockstep.server.cli.start.SqlModeFlag;
 import dev.lockstep.server.disk.TemporaryDirectory;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
@@ -18,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
@@ -39,6 +41,7 @@ final class DevCluster implements AutoCloseable {
   private final Deque<Runnable> cleanup = new ArrayDeque<>();
 
   private List<String> addresses;
+  private final List<LockstepNode> nodes = new ArrayList<>();
   private WebPort web;
 
   static List<Member> newMembers(int count, int firstPort) {
@@ -76,8 +79,10 @@ final class DevCluster implements AutoCloseable {
    * Starts all nodes, and does not wait for a leader.
    *
    * @param data null for a temporary directory
+   * @param standardMode whether to switch a database without tables to the standard SQL mode
    */
-  synchronized void start(List<Member> members, Path data, int webPort)
+  synchronized void start(
+      List<Member> members, Path data, boolean standardMode, WebOptions webOptions)
       throws NodeStartException, IOException {
     addresses = members.stream().map(DevCluster::address).toList();
     Path directory = data == null ? temporaryDirectory() : data;
@@ -90,18 +95,21 @@ final class DevCluster implements AutoCloseable {
             .map(
                 member ->
                     new NodeConfig(NAME, member.id(), members, directory.resolve(member.id()))
-                        .withSecurity(security))
+                        .withSecurity(security)
+                        .withStandardMode(standardMode))
             .toList();
     // A node stores its ports in its data directory, so check that all ports are free before any
     // node starts.
-    PortProbe.check("web", new InetSocketAddress(HOST, webPort));
+    PortProbe.check("web", new InetSocketAddress(HOST, webOptions.port()));
     for (NodeConfig config : configs) {
       PortProbe.check(config);
     }
     for (NodeConfig config : configs) {
-      cleanup.push(LockstepNode.start(config)::stop);
+      LockstepNode node = LockstepNode.start(config);
+      cleanup.push(node::stop);
+      nodes.add(node);
     }
-    web = WebPort.open(WebOptions.loopback(webPort), new ClusterAddress(addresses, null));
+    web = WebPort.open(webOptions, new ClusterAddress(addresses, null));
     cleanup.push(web::close);
   }
 
@@ -112,11 +120,15 @@ final class DevCluster implements AutoCloseable {
   }
 
   String jdbcUrl() {
-    return "jdbc:lockstep://"
-        + String.join(",", addresses)
-        + "/"
-        + NodeConfig.DEFAULT_DATABASE
-        + "?sqlMode=standard";
+    return "jdbc:lockstep://" + String.join(",", addresses) + "/" + NodeConfig.DEFAULT_DATABASE;
+  }
+
+  /** Returns the database's SQL mode, as far as the nodes have applied the log. Needs no login. */
+  SqlModeFlag sqlMode() {
+    return nodes.stream()
+            .anyMatch(node -> "standard".equals(node.status().values().get("setting.sqlMode")))
+        ? SqlModeFlag.STANDARD
+        : SqlModeFlag.SQLITE;
   }
 
   URI console() {

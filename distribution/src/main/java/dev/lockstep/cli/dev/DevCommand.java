@@ -1,8 +1,10 @@
 package dev.lockstep.cli.dev;
 
 import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.start.SqlModeFlag;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.web.WebOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -23,8 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dev",
     description =
-        "Runs a database for development at 127.0.0.1, with its console, in the standard SQL mode."
-            + " Ctrl-C stops it.",
+        "Runs a database for development at 127.0.0.1, with its console. Ctrl-C stops it.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -43,6 +45,13 @@ public final class DevCommand implements Callable<Integer> {
 
   @Option(names = "--sample", description = "Loads a music shop, unless the database has tables.")
   private boolean sample;
+
+  @Option(
+      names = "--sql-mode",
+      defaultValue = "standard",
+      paramLabel = "sqlite|standard",
+      description = "SQL mode of a new database. Drizzle needs sqlite. Default: ${DEFAULT-VALUE}.")
+  private SqlModeFlag sqlMode;
 
   @Option(
       names = "--data",
@@ -67,6 +76,13 @@ public final class DevCommand implements Callable<Integer> {
       paramLabel = "PORT",
       description = "Port of the console; 0 for any free one. Default: ${DEFAULT-VALUE}.")
   private int webPort;
+
+  @Option(
+      names = "--web-zoned-timestamps",
+      description =
+          "Sends the timestamps of the standard SQL mode with their zone, as in"
+              + " 2026-07-01T10:00:00+00:00.")
+  private boolean zonedTimestamps;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -106,22 +122,31 @@ public final class DevCommand implements Callable<Integer> {
     }
     List<NodeConfig.Member> members =
         stored.isEmpty() ? DevCluster.newMembers(nodes, port) : stored;
-    cluster.start(members, data, webPort);
-    greet(cluster, members, prepareDatabase(cluster.jdbcUrl()));
+    cluster.start(
+        members,
+        data,
+        stored.isEmpty() && sqlMode == SqlModeFlag.STANDARD,
+        WebOptions.loopback(webPort).withZonedTimestamps(zonedTimestamps));
+    greet(cluster, members, prepareDatabase(cluster));
   }
 
   /**
-   * Connects to the database, waiting for a leader, and loads the sample data if requested.
-   * Connecting with {@code url} also switches a new database to the standard SQL mode.
+   * Connects to the database, waiting for a leader, checks its SQL mode, and loads the sample data
+   * if requested.
    *
    * @return whether the sample data was loaded
    */
-  private boolean prepareDatabase(String url) throws SQLException, IOException {
+  private boolean prepareDatabase(DevCluster cluster) throws SQLException, IOException {
     try (Connection connection =
-        DriverManager.getConnection(url + "&loginTimeout=300s&failoverTimeout=300s")) {
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s")) {
+      SqlModeFlag mode =
+          SqlModeFlag.valueOf(connection.getClientInfo("sqlMode").toUpperCase(Locale.ROOT));
+      requireUnchanged("--sql-mode", sqlMode, mode);
       return sample && SampleShop.loadIfEmpty(connection);
     } catch (SQLInvalidAuthorizationSpecException e) {
       // Login failed because an earlier run created users in this database. Skip the sample.
+      requireUnchanged("--sql-mode", sqlMode, cluster.sqlMode());
       return false;
     }
   }
@@ -130,11 +155,16 @@ public final class DevCommand implements Callable<Integer> {
     NodeConfig.Member first = members.get(0);
     String address =
         first.clientPort() == DevCluster.DEFAULT_PORT ? "" : " " + DevCluster.address(first);
+    SqlModeFlag mode = cluster.sqlMode();
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
         "Lockstep runs with %s.%n%n", members.size() == 1 ? "one node" : members.size() + " nodes");
     out.println("  Console   " + cluster.console());
-    out.println("  JDBC URL  " + cluster.jdbcUrl());
+    out.println(
+        "  JDBC URL  "
+            + cluster.jdbcUrl()
+            + (mode == SqlModeFlag.STANDARD ? "?sqlMode=standard" : ""));
+    out.println("  SQL mode  " + mode);
     out.println(
         "  Data      "
             + (data == null ? "deleted at the end; --data DIR keeps it" : data.toAbsolutePath()));
@@ -159,8 +189,8 @@ public final class DevCommand implements Callable<Integer> {
     }
   }
 
-  private void requireUnchanged(String option, int given, int stored) {
-    if (given != stored && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+  private <T> void requireUnchanged(String option, T given, T stored) {
+    if (!given.equals(stored) && spec.commandLine().getParseResult().hasMatchedOption(option)) {
       throw new ParameterException(
           spec.commandLine(),
           data + " was created with " + option + " " + stored + ", which cannot be changed");

@@ -79,6 +79,22 @@ final class DevCommandIT {
   }
 
   @Test
+  void sqlModeIsKeptWithTheDataAlsoIfThereAreUsers() throws Exception {
+    String url = printed(start("--sql-mode=sqlite", "--sample", "--data=kept"), "JDBC URL");
+    try (Connection connection = DriverManager.getConnection(url + "?loginTimeout=300s");
+        Statement statement = connection.createStatement()) {
+      assertThat(connection.getClientInfo("sqlMode")).isEqualTo("sqlite");
+      statement.execute("CREATE USER admin SUPERUSER PASSWORD 'a'");
+    }
+    stop();
+
+    assertThat(start("--sql-mode=standard", "--data=kept"))
+        .contains("was created with --sql-mode sqlite");
+    assertThat(process.exitValue()).isEqualTo(2);
+    assertThat(printed(start("--data=kept"), "JDBC URL")).isEqualTo(url);
+  }
+
+  @Test
   void slowStatementsAreListedButNotPrinted() throws Exception {
     String url = printed(start(), "JDBC URL");
     String endless =

@@ -7,7 +7,6 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.ZoneOffsets;
-import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.log.RepeatedTask;
@@ -37,7 +36,6 @@ import dev.lockstep.sql.error.SqlState;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -66,6 +64,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final Conversations conversations = new Conversations();
   private final SharedComponents shared;
   private final Logins logins;
+  private final InitialSqlMode initialMode;
   private final AtomicLong lastConnection = new AtomicLong();
   private final SecureRandom random = new SecureRandom();
   private final Future<?> sweeper;
@@ -130,25 +129,16 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             SWEEP_MILLIS,
             "the periodic check of connections and transactions",
             this::sweep);
-    awaitAdministrator(database.timer());
+    InternalClient client = new InternalClient(database.timer(), this::internalConversation);
+    this.initialMode = new InitialSqlMode(database, client);
+    initialMode.start();
+    FirstAdministrator.await(database, client);
   }
 
-  private void awaitAdministrator(ScheduledThreadPoolExecutor timer) {
-    ScramVerifier administrator = database.options().login().administrator();
-    if (administrator != null) {
-      FirstAdministrator.await(
-          database,
-          timer,
-          administrator,
-          connection ->
-              letIn(
-                      connection,
-                      new ClientMessage.Hello(
-                          Frame.VERSION, Frame.VERSION, database.name(), "", Map.of()),
-                      Caller.NODE,
-                      "")
-                  .conversation());
-    }
+  private Conversation internalConversation(ClientConnection connection) {
+    ClientMessage.Hello hello =
+        new ClientMessage.Hello(Frame.VERSION, Frame.VERSION, database.name(), "", Map.of());
+    return letIn(connection, hello, Caller.NODE, "").conversation();
   }
 
   @Override
@@ -205,7 +195,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();
-    ClientMode mode = new ClientMode(database, hello);
+    ClientMode mode =
+        new ClientMode(
+            database, hello, () -> caller.kind() != Caller.Kind.NODE && initialMode.isPending());
     Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
     Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, traits);
     DatabaseConversation conversation =

@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
  *     address
  * @param readLease whether a leader with a valid lease serves linearizable reads without contacting
  *     followers
+ * @param standardMode whether a database without tables is switched to the standard SQL mode
  */
 public record NodeConfig(
     String cluster,
@@ -59,7 +60,8 @@ public record NodeConfig(
     ArchiveOptions archive,
     int formatMax,
     String nodeBind,
-    boolean readLease) {
+    boolean readLease,
+    boolean standardMode) {
   public static final String DEFAULT_DATABASE = "shop";
 
   /** The shortest allowed election timeout. Shorter timeouts would cause constant elections. */
@@ -100,6 +102,46 @@ public record NodeConfig(
               + ELECTION_TIMEOUT_MILLIS_MAX
               + " are allowed");
     }
+  }
+
+  /** Creates a configuration that leaves the SQL mode as it is. */
+  public NodeConfig(
+      String cluster,
+      String node,
+      List<Member> members,
+      Origin origin,
+      Path dataDirectory,
+      String database,
+      String bindHost,
+      int electionTimeoutMillis,
+      SnapshotRules snapshots,
+      NodeLimits limits,
+      CheckOptions checks,
+      TransactionOptions transactions,
+      NodeSecurity security,
+      ArchiveOptions archive,
+      int formatMax,
+      String nodeBind,
+      boolean readLease) {
+    this(
+        cluster,
+        node,
+        members,
+        origin,
+        dataDirectory,
+        database,
+        bindHost,
+        electionTimeoutMillis,
+        snapshots,
+        limits,
+        checks,
+        transactions,
+        security,
+        archive,
+        formatMax,
+        nodeBind,
+        readLease,
+        false);
   }
 
   /** Creates a configuration with default settings. */
@@ -180,6 +222,10 @@ public record NodeConfig(
     return changed(copy -> copy.readLease = newReadLease);
   }
 
+  public NodeConfig withStandardMode(boolean newStandardMode) {
+    return changed(copy -> copy.standardMode = newStandardMode);
+  }
+
   private NodeConfig changed(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -200,7 +246,8 @@ public record NodeConfig(
         copy.archive,
         copy.formatMax,
         copy.nodeBind,
-        copy.readLease);
+        copy.readLease,
+        copy.standardMode);
   }
 
   /** A mutable copy of the settings, from which a new configuration is built and validated. */
@@ -218,6 +265,7 @@ public record NodeConfig(
     private int formatMax = NodeConfig.this.formatMax;
     private String nodeBind = NodeConfig.this.nodeBind;
     private boolean readLease = NodeConfig.this.readLease;
+    private boolean standardMode = NodeConfig.this.standardMode;
   }
 
   /** Returns the bind address for connections from other nodes. */

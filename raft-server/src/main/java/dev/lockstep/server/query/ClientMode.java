@@ -10,6 +10,7 @@ import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tracks which SQL mode a client was told about, and whether the client supports the standard mode.
@@ -17,18 +18,27 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 public final class ClientMode {
   private static final Failure RECONNECT =
       Failures.unavailable("the database is in the standard SQL mode now: connect again");
+  private static final Failure SWITCH_PENDING =
+      Failures.unavailable(
+          "the database is not in the standard SQL mode yet; that needs all members running with"
+              + " --sql-mode standard");
 
   private final ServedDatabase database;
   private final boolean welcomedAsStandard;
   private final boolean learnsMode;
 
+  /** Whether the client's SQL must wait until a new database has got the standard mode. */
+  private final BooleanSupplier awaitsSwitch;
+
   /** Why the client cannot work in the standard mode; null if it can. */
   private final String obstacle;
 
-  public ClientMode(ServedDatabase database, ClientMessage.Hello hello) {
+  public ClientMode(
+      ServedDatabase database, ClientMessage.Hello hello, BooleanSupplier awaitsSwitch) {
     String supports = hello.properties().get(SqlModes.SUPPORTS_STANDARD);
     boolean isOld = hello.versionMax() < SqlModes.VERSION;
     this.database = database;
+    this.awaitsSwitch = awaitsSwitch;
     this.welcomedAsStandard = !isOld && isStandard();
     this.learnsMode = !isOld && supports != null;
     if (isOld) {
@@ -51,13 +61,16 @@ public final class ClientMode {
   }
 
   /**
-   * Checks whether the database has switched to the standard SQL mode since this client connected.
-   * If so, returns a failure that makes the driver reconnect and learn the new mode. Returns null
-   * if no reconnect is needed.
+   * Checks whether the database has switched to the standard SQL mode since this client connected,
+   * or is about to. If so, returns a failure that makes the driver reconnect and learn the new
+   * mode. Returns null if no reconnect is needed.
    */
   Failure reconnection(ClientMessage message) {
     boolean hasSql =
         message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
+    if (hasSql && awaitsSwitch.getAsBoolean()) {
+      return SWITCH_PENDING;
+    }
     return hasSql && learnsMode && !welcomedAsStandard && isStandard() ? RECONNECT : null;
   }
 

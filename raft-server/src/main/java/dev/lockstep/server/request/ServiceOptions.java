@@ -16,6 +16,7 @@ import java.nio.file.Path;
  * @param login the authentication settings
  * @param readLease whether a leader with a lease answers linearizable reads without contacting its
  *     followers
+ * @param standardMode whether a database without tables is switched to the standard SQL mode
  */
 public record ServiceOptions(
     String clusterId,
@@ -26,4 +27,5 @@ public record ServiceOptions(
     Path copies,
     ServiceLimits limits,
     LoginOptions login,
-    boolean readLease) {}
+    boolean readLease,
+    boolean standardMode) {}

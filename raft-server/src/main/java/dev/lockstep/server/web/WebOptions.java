@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param insecure whether other machines may use a cluster that has no users
  * @param hosts the names allowed in {@code Host}, besides IP addresses and localhost
  * @param origins other sites whose pages may send requests
+ * @param zonedTimestamps whether the timestamps of the standard SQL mode are sent with their zone
  */
 public record WebOptions(
     String bind,
@@ -25,7 +26,8 @@ public record WebOptions(
     boolean behindProxy,
     boolean insecure,
     List<String> hosts,
-    List<String> origins) {
+    List<String> origins,
+    boolean zonedTimestamps) {
   private static final Pattern HOST = Pattern.compile("[a-z0-9_.-]+");
   private static final Pattern ORIGIN =
       Pattern.compile("https?://([a-z0-9_.-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?");
@@ -40,6 +42,22 @@ public record WebOptions(
               + " in plain text: give --web-tls-cert and --web-tls-key, or --web-behind-proxy if a"
               + " proxy ends TLS");
     }
+  }
+
+  /** Creates options under which timestamps are sent as they are stored. */
+  public WebOptions(
+      String bind,
+      int port,
+      HttpsCertificate certificate,
+      boolean behindProxy,
+      boolean insecure,
+      List<String> hosts,
+      List<String> origins) {
+    this(bind, port, certificate, behindProxy, insecure, hosts, origins, false);
+  }
+
+  public WebOptions withZonedTimestamps(boolean zoned) {
+    return new WebOptions(bind, port, certificate, behindProxy, insecure, hosts, origins, zoned);
   }
 
   /** Returns options for plain HTTP on the loopback interface only. */

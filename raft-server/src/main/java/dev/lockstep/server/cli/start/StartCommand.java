@@ -75,6 +75,15 @@ public final class StartCommand implements Callable<Integer> {
   private Path data;
 
   @Option(
+      names = "--sql-mode",
+      defaultValue = "sqlite",
+      paramLabel = "sqlite|standard",
+      description =
+          "SQL mode of a new database: sqlite or standard. The same on all nodes. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private SqlModeFlag sqlMode;
+
+  @Option(
       names = "--bind",
       defaultValue = "",
       paramLabel = "ADDRESS",
@@ -248,6 +257,7 @@ public final class StartCommand implements Callable<Integer> {
       NodeConfig config =
           membership
               .node(spec.commandLine(), data, secured.login())
+              .withStandardMode(sqlMode == SqlModeFlag.STANDARD)
               .withBindHost(bind)
               .withNodeBind(nodeBind)
               .withElectionTimeoutMillis(electionTimeoutMillis)

@@ -68,6 +68,13 @@ final class WebFlags {
               + " https://app.example.com.")
   private String origins;
 
+  @Option(
+      names = "--web-zoned-timestamps",
+      description =
+          "Sends the timestamps of the standard SQL mode with their zone, as in"
+              + " 2026-07-01T10:00:00+00:00.")
+  private boolean zonedTimestamps;
+
   /**
    * Opens the web port inside a node's process. The node's certificate is presented only to HTTP
    * clients; the web port authenticates to the cluster solely with its callers' passwords.
@@ -122,7 +129,8 @@ final class WebFlags {
         behindProxy,
         insecure,
         List.of(allHosts.split(",")),
-        List.of(origins.split(",")));
+        List.of(origins.split(",")),
+        zonedTimestamps);
   }
 
   private static WebProvider.OpenPort open(WebOptions options, List<String> nodes, Path authority)

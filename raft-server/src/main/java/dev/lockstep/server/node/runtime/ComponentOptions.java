@@ -62,7 +62,8 @@ public final class ComponentOptions {
             limits.work().slowStatementMillis(),
             limits.work().slowStatementParameters()),
         config.security().loginOptions(),
-        config.readLease());
+        config.readLease(),
+        config.standardMode());
   }
 
   static ListenerOptions listener(NodeConfig config) {
