@@ -35,3 +35,11 @@ assert.deepEqual(await first("SELECT stock FROM product"), [1]);
 await assert.rejects(createClient({ ...config, authToken: "no:body" }).execute("SELECT 1"), {
   code: "UNAUTHORIZED",
 });
+
+// The client throws if an integer has more than 53 bits.
+await db.execute("CREATE FEED product_feed ON product KEEP 1 DAYS");
+await db.execute(sell);
+await db.batch([sell, sell], "write");
+const { rows: changes } = await db.execute("SELECT * FROM product_feed");
+assert.equal(changes.map(({ op }) => op).join(), "start,update,update,update");
+assert.equal(new Set(changes.map(({ tx }) => tx)).size, 3);

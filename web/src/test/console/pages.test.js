@@ -98,6 +98,18 @@ test("an error is marked, and ends the script and its transaction", async () => 
   await see(card(page, "1 row"), "1 in stock");
 });
 
+test("a warning is shown", async () => {
+  await runSql(
+    page,
+    `ALTER DATABASE SET cascading_drop = on;
+    CREATE TABLE shelf (id INTEGER PRIMARY KEY);
+    CREATE TABLE book (shelf INTEGER REFERENCES shelf ON DELETE CASCADE);
+    INSERT INTO shelf VALUES (1); INSERT INTO book VALUES (1);
+    DROP TABLE shelf; DROP TABLE book`,
+  );
+  await see(page.locator(".notice.warn"), "shelf");
+});
+
 test("an endless result stops at the limit", async () => {
   await runSql(page, `${NUMBERS} SELECT i FROM n`);
   await click(card(page, "The first 10,000 rows"), "Next");

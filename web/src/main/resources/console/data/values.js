@@ -11,6 +11,7 @@
  * @property {{ name: string, decltype?: string | null }[]} cols
  * @property {Value[][]} rows
  * @property {number} affected_row_count
+ * @property {string[]} [warnings]
  */
 
 /** Matches non-numeric strings that a spreadsheet would interpret as a formula. */

@@ -125,6 +125,7 @@ class Worksheet {
       rolledBack
         ? notice("warn", "The transaction was rolled back, because the run ended before a COMMIT.")
         : results.length > 0 && summary(results, millis),
+      ...results.flatMap(({ warnings = [] }) => warnings.map((text) => notice("warn", text))),
       ...results.filter(({ cols }) => cols.length > 0).map(resultCard),
     ];
   }

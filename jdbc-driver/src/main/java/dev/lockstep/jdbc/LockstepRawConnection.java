@@ -51,7 +51,8 @@ final class LockstepRawConnection implements RawConnection {
               result,
               rows == null
                   ? null
-                  : new RowStream(rows, execution.cursorOf(rows), connection.client()));
+                  : new RowStream(rows, execution.cursorOf(rows), connection.client()),
+              execution.warning());
     }
     return last;
   }
@@ -110,6 +111,11 @@ final class LockstepRawConnection implements RawConnection {
   @Override
   public boolean enforcesForeignKeys() {
     return connection.client().foreignKeys();
+  }
+
+  @Override
+  public boolean isStandardMode() {
+    return connection.isStandardMode();
   }
 
   @Override

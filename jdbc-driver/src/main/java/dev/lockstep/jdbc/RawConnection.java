@@ -56,6 +56,9 @@ public interface RawConnection {
    */
   boolean enforcesForeignKeys();
 
+  /** Returns whether the last statement ran in the standard SQL mode. Asks no node. */
+  boolean isStandardMode();
+
   /** Stops the running statement, if there is one. */
   void cancel() throws SQLException;
 

@@ -23,7 +23,14 @@ public final class RawResult implements AutoCloseable {
   /** The result's rows, or null if the statement returns no rows. */
   private final RowStream rows;
 
+  private final String warning;
+
   RawResult(StatementResult result, RowStream rows) {
+    this(result, rows, "");
+  }
+
+  RawResult(StatementResult result, RowStream rows, String warning) {
+    this.warning = warning;
     this.result = result;
     this.rows = rows;
   }
@@ -44,6 +51,11 @@ public final class RawResult implements AutoCloseable {
   /** The number of rows that a statement without RETURNING has changed. */
   public long updateCount() {
     return Arrays.stream(result.updateCounts()).sum();
+  }
+
+  /** Returns the cluster's warning about the statement, or an empty string if there is none. */
+  public String warning() {
+    return warning;
   }
 
   /** Moves to the next row; false after the last row. */

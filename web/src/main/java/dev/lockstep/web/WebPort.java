@@ -5,6 +5,7 @@ import dev.lockstep.server.web.WebProvider;
 import dev.lockstep.web.console.Console;
 import dev.lockstep.web.events.EventRoutes;
 import dev.lockstep.web.hrana.Hrana;
+import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.ClusterAddress;
 import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebLimits;
@@ -38,8 +39,13 @@ public final class WebPort implements WebProvider.OpenPort {
   static WebPort open(WebOptions options, ClusterAddress cluster, WebLimits limits)
       throws IOException {
     WaitingConnections waiting = new WaitingConnections(limits);
+    TimestampFormat timestamps =
+        options.zonedTimestamps() ? TimestampFormat.ZONED : TimestampFormat.STORED;
     List<WebService> services =
-        List.of(new Hrana(limits, waiting), new EventRoutes(waiting), new Console(cluster));
+        List.of(
+            new Hrana(limits, waiting, timestamps),
+            new EventRoutes(waiting, timestamps),
+            new Console(cluster));
     return new WebPort(WebServer.start(options, limits, cluster, services));
   }
 

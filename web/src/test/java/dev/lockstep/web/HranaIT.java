@@ -101,6 +101,49 @@ class HranaIT {
     assertThat(result.findValuesAsText("value")).containsExactly("B", "A", "B");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INSERT INTO t SELECT 8, 2 UNION ALL SELECT 3, 3                       | 3 | 3
+          WITH c AS (SELECT 8, 2) INSERT INTO t SELECT * FROM c                 | 8 | 8
+          INSERT INTO t VALUES (8, 2) RETURNING n                               | 8 | 0
+          INSERT INTO t SELECT 8, 2 WHERE 1 = 0                                 | 0 | 0
+          INSERT OR IGNORE INTO t VALUES (5, 2)                                 | 0 | 0
+          INSERT INTO t VALUES (5, 2) ON CONFLICT DO UPDATE SET n = 2           | 5 | 5
+          INSERT INTO t SELECT 5, 2 WHERE 1 = 1 ON CONFLICT DO UPDATE SET n = 2 | 0 | 0
+          INSERT INTO words (rowid, word) VALUES (9, 'a')                       | 9 | 9
+          INSERT INTO keyed VALUES ('a')                                        | 0 | 0
+          """)
+  void noInsertReportsAnEarlierRowid(String insert, String alone, String inTransaction) {
+    stream.run(
+        "CREATE VIRTUAL TABLE IF NOT EXISTS words USING fts5(word)",
+        "CREATE TABLE IF NOT EXISTS keyed (name TEXT PRIMARY KEY) WITHOUT ROWID",
+        "INSERT INTO t VALUES (5, 0), (7, 1)",
+        "BEGIN");
+    assertThat(stream.result(insert).get("last_insert_rowid").asText()).isEqualTo(inTransaction);
+    stream.run("ROLLBACK");
+    assertThat(stream.result(insert).get("last_insert_rowid").asText()).isEqualTo(alone);
+  }
+
+  @Test
+  void readingTheRowidDoesNotConflictWithWritesToOtherTables() {
+    stream.run(
+        "CREATE TABLE other (id INTEGER PRIMARY KEY)", "BEGIN", "INSERT INTO t (n) SELECT 1");
+
+    client.run("BEGIN", "INSERT INTO other SELECT 5", "COMMIT");
+
+    assertThat(stream.run("COMMIT", "SELECT count(*) FROM t")).isEqualTo("1");
+  }
+
+  @Test
+  void headIsAnsweredLikeAPublicGet() {
+    assertThat(client.send("HEAD", "/", "").status()).isEqualTo(200);
+    assertThat(client.send("HEAD", "/console/none.js", "").status()).isEqualTo(404);
+    assertThat(client.send("HEAD", "/events/feeds/f", "").status()).isEqualTo(405);
+  }
+
   @Test
   void writesReportTheirRowsAndRowid() {
     JsonNode insert = stream.result("INSERT INTO t VALUES (7, 1), (5, 2)");

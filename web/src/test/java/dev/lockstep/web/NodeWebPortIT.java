@@ -50,6 +50,8 @@ final class NodeWebPortIT {
             "--cluster=test",
             "--node=n1",
             "--database=shop",
+            "--sql-mode=standard",
+            "--web-zoned-timestamps",
             "--members=n1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1),
             "--data=" + directory.resolve("data"),
             "--tls-cert=" + tls.certificate(),
@@ -67,6 +69,12 @@ final class NodeWebPortIT {
   @AfterAll
   static void stop() {
     node.close();
+  }
+
+  @Test
+  void flagsChooseTheSqlModeAndTheFormOfTimestamps() throws IOException {
+    assertThat(post(ADMIN, pipeline("SELECT TIMESTAMP '2026-07-01 10:00:00'")))
+        .contains("2026-07-01T10:00:00+00:00");
   }
 
   @Test

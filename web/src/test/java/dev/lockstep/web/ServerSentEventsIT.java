@@ -115,6 +115,33 @@ final class ServerSentEventsIT {
   }
 
   @Test
+  void liveQueryTakesNamedArguments() throws IOException {
+    String query =
+        """
+        {"sql": "SELECT :a || :b || :a", "named_args": [
+          {"name": "b", "value": {"type": "text", "value": "B"}},
+          {"name": ":a", "value": {"type": "text", "value": "A"}}]}
+        """;
+    try (EventClient events = new EventClient(admin, QUERY, query)) {
+      assertThat(events.next().data().at("/rows/0/0/value").asText()).isEqualTo("ABA");
+    }
+  }
+
+  @Test
+  void eventSourceGetsATemporaryErrorAsAnEvent() throws IOException {
+    WebClient browser = admin.with("Accept", "text/event-stream").with("Last-Event-ID", "1");
+    assertThat(browser.get(FEED).status()).isEqualTo(410);
+    try (EventClient one = new EventClient(admin, FEED, "");
+        EventClient two = new EventClient(admin, FEED, "")) {
+      WebClient.Response refused = browser.get(FEED);
+
+      assertThat(refused.status()).isEqualTo(200);
+      assertThat(refused.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+      assertThat(refused.body()).matches("event: error\nid: 1\ndata: .*UNAVAILABLE.*\n\n");
+    }
+  }
+
+  @Test
   void badRequestsGetAStatusAndWriteNothing() {
     assertThat(new WebClient(port.uri()).get(FEED).status()).isEqualTo(401);
     assertThat(admin.get(FEED + "?after=1").status()).isEqualTo(410);

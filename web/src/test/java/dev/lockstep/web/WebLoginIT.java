@@ -10,6 +10,7 @@ import dev.lockstep.server.node.Secret;
 import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.web.hrana.Hrana;
+import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.ClusterAddress;
 import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebLimits;
@@ -67,7 +68,9 @@ final class WebLoginIT {
             new WebOptions("127.0.0.1", 0, null, true, false, List.of(), List.of(APP)),
             limits,
             new ClusterAddress(TestPorts.nodesOf(cluster.jdbcUrl()), null),
-            List.of(new Hrana(limits, new WaitingConnections(limits)), download));
+            List.of(
+                new Hrana(limits, new WaitingConnections(limits), TimestampFormat.STORED),
+                download));
     nobody = new WebClient(server.uri());
     admin = nobody.as("admin:a");
     await().atMost(PATIENCE).until(() -> statusOf(admin) == 200);

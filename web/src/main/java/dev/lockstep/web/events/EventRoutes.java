@@ -1,5 +1,6 @@
 package dev.lockstep.web.events;
 
+import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Routes;
 import dev.lockstep.web.server.WaitingConnections;
@@ -21,11 +22,13 @@ public final class EventRoutes implements WebService {
   private static final String FEEDS = "/events/feeds/";
 
   private final WaitingConnections waiting;
+  private final TimestampFormat timestamps;
   private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
   private volatile boolean closing;
 
-  public EventRoutes(WaitingConnections waiting) {
+  public EventRoutes(WaitingConnections waiting, TimestampFormat timestamps) {
     this.waiting = waiting;
+    this.timestamps = timestamps;
   }
 
   @Override
@@ -42,7 +45,9 @@ public final class EventRoutes implements WebService {
   }
 
   private void query(WebExchange exchange) throws HttpException, IOException, SQLException {
-    serve(exchange, QuerySubscription.opener(exchange.json(), lastEventId(exchange).orElse(null)));
+    serve(
+        exchange,
+        QuerySubscription.opener(exchange.json(), lastEventId(exchange).orElse(null), timestamps));
   }
 
   private static Optional<String> lastEventId(WebExchange exchange) {

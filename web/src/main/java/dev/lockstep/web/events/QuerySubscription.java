@@ -1,8 +1,11 @@
 package dev.lockstep.web.events;
 
 import dev.lockstep.jdbc.LiveQuery;
+import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.web.hrana.HranaArguments;
 import dev.lockstep.web.hrana.HranaValues;
+import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonContent;
 import dev.lockstep.web.server.JsonObject;
@@ -11,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Sends a query's whole result as an event whenever the result changes. The event id is the
@@ -21,29 +25,33 @@ final class QuerySubscription implements Subscription {
   private static final int VALUE_BYTES = 48;
 
   private final LiveQuery query;
+  private final RawConnection connection;
+  private final TimestampFormat timestamps;
 
-  private QuerySubscription(LiveQuery query) {
+  private QuerySubscription(LiveQuery query, RawConnection connection, TimestampFormat timestamps) {
     this.query = query;
+    this.connection = connection;
+    this.timestamps = timestamps;
   }
 
   /**
    * Returns a factory for a subscription to a query's result.
    *
-   * @param statement the query, as JSON with the Hrana protocol's fields "sql" and "args"
+   * @param statement the query, as JSON with the Hrana protocol's fields "sql", "args" and
+   *     "named_args"
    * @param fingerprint the hash of the result that the client already has, or null
    */
-  static Opener opener(JsonObject statement, String fingerprint) throws HttpException {
+  static Opener opener(JsonObject statement, String fingerprint, TimestampFormat timestamps)
+      throws HttpException {
     String sql = statement.string("sql");
-    List<Object> arguments = new ArrayList<>();
-    for (JsonObject value : statement.optionalObjects("args")) {
-      arguments.add(HranaValues.parse(value));
-    }
+    HranaArguments arguments = HranaArguments.parse(statement);
     return connection -> {
-      LiveQuery query = LiveQuery.open(connection, sql, arguments.toArray());
+      RawConnection raw = connection.unwrap(RawConnection.class);
+      LiveQuery query = LiveQuery.open(connection, sql, arguments.bind(raw.parameterNames(sql)));
       if (fingerprint != null) {
         query.resumeFrom(fingerprint);
       }
-      return new QuerySubscription(query);
+      return new QuerySubscription(query, raw, timestamps);
     };
   }
 
@@ -57,15 +65,17 @@ final class QuerySubscription implements Subscription {
     }
   }
 
-  private static JsonContent read(RawResult result, MemoryLease memory)
+  private JsonContent read(RawResult result, MemoryLease memory)
       throws SQLException, HttpException {
     memory.take((long) Character.BYTES * result.bufferedBytes());
     List<RawResult.Column> columns = result.columns();
     List<Object[]> rows = new ArrayList<>();
+    Consumer<Object[]> formatter = timestamps.formatter(connection, result);
     while (result.next()) {
       memory.take((long) VALUE_BYTES * columns.size());
       Object[] row = result.row();
       HranaValues.checkRow(row);
+      formatter.accept(row);
       rows.add(row);
     }
     return json -> {

@@ -15,6 +15,7 @@ final class BufferedResult implements ResultSink, JsonContent {
   private final ResultBudget budget;
   private final long startNanoTime = System.nanoTime();
   private final List<Object[]> rows = new ArrayList<>();
+  private final Warnings warnings = new Warnings();
   private List<RawResult.Column> columns;
   private long affectedRows;
   private Long lastInsertRowid;
@@ -54,6 +55,11 @@ final class BufferedResult implements ResultSink, JsonContent {
   }
 
   @Override
+  public void warning(String message) {
+    warnings.warning(message);
+  }
+
+  @Override
   public void end(long affected, Long rowid) {
     affectedRows = affected;
     lastInsertRowid = rowid;
@@ -76,6 +82,7 @@ final class BufferedResult implements ResultSink, JsonContent {
     json.writeNumberField("rows_read", rows.size());
     json.writeNumberField("rows_written", affectedRows);
     json.writeNumberField("query_duration_ms", durationMicros / 1000.0);
+    warnings.writeTo(json);
     json.writeEndObject();
   }
 }

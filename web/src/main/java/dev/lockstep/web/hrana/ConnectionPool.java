@@ -55,6 +55,7 @@ final class ConnectionPool implements AutoCloseable {
    */
   private final Set<StreamConnection> waiting = new HashSet<>();
 
+  private final LostPragmas lostPragmas = new LostPragmas();
   private int opening;
   private boolean closed;
 
@@ -126,7 +127,7 @@ final class ConnectionPool implements AutoCloseable {
       if (evicted != null) {
         evicted.close();
       }
-      return register(new StreamConnection(account));
+      return register(new StreamConnection(account, lostPragmas));
     } finally {
       synchronized (this) {
         opening--;
@@ -205,6 +206,7 @@ final class ConnectionPool implements AutoCloseable {
   }
 
   void expire(long nanoTime) {
+    lostPragmas.expire(nanoTime);
     List<Idle> expired;
     synchronized (this) {
       expired =

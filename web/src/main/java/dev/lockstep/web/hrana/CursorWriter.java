@@ -14,6 +14,8 @@ final class CursorWriter implements ResultSink {
   /** The index, within the batch, of the statement being executed. */
   private int step;
 
+  private Warnings warnings;
+
   CursorWriter(JsonGenerator json) {
     this.json = json;
   }
@@ -29,6 +31,7 @@ final class CursorWriter implements ResultSink {
   private StepCondition.Outcome runStep(
       int index, HranaStatement statement, StreamExecutor executor) throws IOException {
     step = index;
+    warnings = new Warnings();
     try {
       executor.execute(statement, this);
       return StepCondition.Outcome.OK;
@@ -59,10 +62,16 @@ final class CursorWriter implements ResultSink {
   }
 
   @Override
+  public void warning(String message) {
+    warnings.warning(message);
+  }
+
+  @Override
   public void end(long affectedRows, Long lastInsertRowid) throws IOException {
     beginLine("step_end");
     json.writeNumberField("affected_row_count", affectedRows);
     json.writeStringField("last_insert_rowid", Objects.toString(lastInsertRowid, null));
+    warnings.writeTo(json);
     endLine();
   }
 

@@ -31,8 +31,10 @@ public final class Hrana implements WebService {
   private final RunningRequests running = new RunningRequests();
   private final ConnectionPool pool;
   private final Streams streams;
+  private final TimestampFormat timestamps;
 
-  public Hrana(WebLimits limits, WaitingConnections waiting) {
+  public Hrana(WebLimits limits, WaitingConnections waiting, TimestampFormat timestamps) {
+    this.timestamps = timestamps;
     this.pool = new ConnectionPool(limits, waiting);
     this.streams = new Streams(pool, limits);
   }
@@ -100,7 +102,7 @@ public final class Hrana implements WebService {
         }
         results =
             pipeline.run(
-                new StreamExecutor(stream, cancellation, exchange.memory()),
+                new StreamExecutor(stream, cancellation, exchange.memory(), timestamps),
                 new ResultBudget(exchange.memory()));
       }
       if (!stream.isEnded() && exchange.isConnected()) {
@@ -124,7 +126,8 @@ public final class Hrana implements WebService {
     try (RequestCancellation cancellation = running.begin(exchange);
         JsonGenerator json = Json.generator(exchange.stream("text/plain"))) {
       stream.connect();
-      StreamExecutor executor = new StreamExecutor(stream, cancellation, exchange.memory());
+      StreamExecutor executor =
+          new StreamExecutor(stream, cancellation, exchange.memory(), timestamps);
       List<StatementText> texts = batch.texts(stream);
       boolean stateless =
           stream.isStateless() && texts.stream().noneMatch(StatementText::mayLeaveState);

@@ -74,7 +74,7 @@ final class Pipeline {
   }
 
   private static Action sequence(SqlReference script) {
-    return withoutResult(executor -> executor.sequence(script));
+    return (executor, budget) -> executor.sequence(script);
   }
 
   private static Action describe(SqlReference sql) {

@@ -33,6 +33,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     INSERT,
     UPDATE_OR_DELETE,
     CREATE,
+    DROP_TABLE,
+    ALTER_USER,
     PRAGMA,
     EXPLAIN,
     OTHER
@@ -175,6 +177,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         } else {
           afterWith = true;
         }
+      } else if (verb == Verb.OTHER && beforePrevious.isEmpty()) {
+        verb = verbOf(previous + " " + word);
       } else if (verb == Verb.ROLLBACK && word.equals("TO")) {
         verb = Verb.ROLLBACK_TO;
       } else if (verb == Verb.BEGIN && word.equals("READONLY")) {
@@ -214,6 +218,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         case "INSERT", "REPLACE" -> Verb.INSERT;
         case "UPDATE", "DELETE", "MERGE" -> Verb.UPDATE_OR_DELETE;
         case "CREATE" -> Verb.CREATE;
+        case "DROP TABLE" -> Verb.DROP_TABLE;
+        case "ALTER USER", "ALTER ROLE" -> Verb.ALTER_USER;
         case "PRAGMA" -> Verb.PRAGMA;
         case "EXPLAIN" -> Verb.EXPLAIN;
         default -> Verb.OTHER;

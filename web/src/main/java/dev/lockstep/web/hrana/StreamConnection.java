@@ -25,9 +25,16 @@ final class StreamConnection implements AutoCloseable {
   private final Account account;
   private final Connection jdbc;
   private final RawConnection raw;
+  private final LostPragmas lostPragmas;
 
   private boolean mayHoldNamedLocks;
   private boolean broken;
+
+  /**
+   * Whether the connection may have changed its user's password. The cluster lets it do so again,
+   * so it must not be passed on to requests that have only the old password.
+   */
+  private boolean mayKnowNewPassword;
 
   /**
    * Whether the current client session has written on this connection, so that {@code changes()}
@@ -50,7 +57,8 @@ final class StreamConnection implements AutoCloseable {
    */
   private boolean commitFailed;
 
-  StreamConnection(Account account) throws SQLException {
+  StreamConnection(Account account, LostPragmas lostPragmas) throws SQLException {
+    this.lostPragmas = lostPragmas;
     this.account = account;
     this.jdbc = account.connect();
     this.raw = jdbc.unwrap(RawConnection.class);
@@ -121,10 +129,32 @@ final class StreamConnection implements AutoCloseable {
     checkNoFailedCommit();
     checkSessionFunctions(text);
     mayHoldNamedLocks |= text.has(StatementText.Trait.NAMED_LOCK);
-    if (text.verb() == StatementText.Verb.ROLLBACK_TO) {
-      forgetStream();
+    switch (text.verb()) {
+      case ROLLBACK_TO -> forgetStream();
+      case ALTER_USER -> mayKnowNewPassword = true;
+      case CREATE -> lostPragmas.recordCreate(account.user(), System.nanoTime());
+      case DROP_TABLE -> {
+        return dropTable(text.sql());
+      }
+      default -> {}
     }
-    return raw.execute(text.sql(), values, generatedKeys, rowsMax);
+    RawResult result = raw.execute(text.sql(), values, generatedKeys, rowsMax);
+    if (text.has(StatementText.Trait.FOREIGN_KEYS)) {
+      lostPragmas.recordSetting(this, account.user(), raw.enforcesForeignKeys());
+    }
+    return result;
+  }
+
+  private RawResult dropTable(String sql) throws SQLException {
+    if (raw.enforcesForeignKeys() && lostPragmas.affects(account.user())) {
+      return GuardedDrop.execute(raw, sql);
+    }
+    RawResult result = raw.execute(sql, NO_VALUES, false, 0);
+    if (!result.warning().isEmpty()) {
+      // libSQL's clients show no warnings.
+      LOG.warn("{}", result.warning());
+    }
+    return result;
   }
 
   private void checkNoFailedCommit() throws SQLException {
@@ -214,7 +244,11 @@ final class StreamConnection implements AutoCloseable {
    * Rolls back and restores the settings. Returns false if the connection must be closed instead.
    */
   boolean reset() {
-    if (broken || mayHoldNamedLocks) {
+    lostPragmas.recordEnd(this, System.nanoTime());
+    if (mayKnowNewPassword) {
+      account.requireLogin();
+    }
+    if (broken || mayHoldNamedLocks || mayKnowNewPassword) {
       return false;
     }
     try {

@@ -8,6 +8,7 @@ import dev.lockstep.web.server.MemoryLease;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Executes the statements of one HTTP request in the client's session (a Hrana "stream"). Confined
@@ -19,11 +20,17 @@ final class StreamExecutor {
   private final HranaStream stream;
   private final RequestCancellation cancellation;
   private final MemoryLease memory;
+  private final TimestampFormat timestamps;
 
-  StreamExecutor(HranaStream stream, RequestCancellation cancellation, MemoryLease memory) {
+  StreamExecutor(
+      HranaStream stream,
+      RequestCancellation cancellation,
+      MemoryLease memory,
+      TimestampFormat timestamps) {
     this.stream = stream;
     this.cancellation = cancellation;
     this.memory = memory;
+    this.timestamps = timestamps;
   }
 
   HranaStream stream() {
@@ -32,20 +39,22 @@ final class StreamExecutor {
 
   void execute(HranaStatement statement, ResultSink sink) throws SQLException, IOException {
     StatementText text = single(statement.sql());
-    Object[] values = statement.bind(raw().parameterNames(text.sql()));
-    execute(text, values, text.has(StatementText.Trait.VALUES), statement.rowsMax(), sink);
+    Object[] values = statement.arguments().bind(raw().parameterNames(text.sql()));
+    execute(text, values, text.verb() == StatementText.Verb.INSERT, statement.rowsMax(), sink);
   }
 
   /**
    * Executes a script up to its first error. Unlike a script run through JDBC, the earlier
    * statements are not rolled back.
    */
-  void sequence(SqlReference script) throws SQLException, IOException {
+  Warnings sequence(SqlReference script) throws SQLException, IOException {
+    Warnings warnings = new Warnings();
     try (MemoryLease lease = memory.newLease()) {
       for (String sql : split(script, lease)) {
-        execute(StatementText.of(sql), new Object[0], false, 0, ResultSink.NONE);
+        execute(StatementText.of(sql), new Object[0], false, 0, warnings);
       }
     }
+    return warnings;
   }
 
   StatementDescription describe(SqlReference sql) throws SQLException {
@@ -112,9 +121,10 @@ final class StreamExecutor {
       // For a write, fetch all RETURNING rows, because counting them gives the number of affected
       // rows.
       long fetchedMax = text.changesRows() || rowsMax == HranaStatement.ALL_ROWS ? 0 : rowsMax;
-      RawResult result = connection.execute(text, values, wantsRowid, fetchedMax);
+      boolean wantsKeys = wantsRowid && text.has(StatementText.Trait.VALUES);
+      RawResult result = connection.execute(text, values, wantsKeys, fetchedMax);
       try (result) {
-        deliver(text, result, rowsMax, sink);
+        deliver(text, result, wantsRowid, rowsMax, sink);
       } catch (SQLException e) {
         throw text.changesRows() ? resultOfWriteLost(e) : e;
       }
@@ -126,17 +136,20 @@ final class StreamExecutor {
     }
   }
 
-  private void deliver(StatementText text, RawResult result, long rowsMax, ResultSink sink)
+  private void deliver(
+      StatementText text, RawResult result, boolean wantsRowid, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
-    boolean hasKeys = result.hasGeneratedKeys();
-    List<RawResult.Column> columns = hasKeys ? List.of() : result.columns();
-    Long rowid = hasKeys ? lastRowid(result) : null;
+    List<RawResult.Column> columns = result.hasGeneratedKeys() ? List.of() : result.columns();
     sink.columns(columns);
     long count =
         columns.isEmpty() ? result.updateCount() : deliverRows(text, result, rowsMax, sink);
     if (text.changesRows()) {
       stream.connection().recordWrite(text, count);
     }
+    if (!result.warning().isEmpty()) {
+      sink.warning(result.warning());
+    }
+    Long rowid = wantsRowid ? InsertedRowid.of(text, result, count, raw()) : null;
     sink.end(text.changesRows() ? count : 0, rowid);
   }
 
@@ -146,6 +159,7 @@ final class StreamExecutor {
    */
   private long deliverRows(StatementText text, RawResult result, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
+    Consumer<Object[]> formatter = timestamps.formatter(raw(), result);
     long count = 0;
     long chargedBytes = 0;
     try (MemoryLease lease = memory.newLease()) {
@@ -163,6 +177,7 @@ final class StreamExecutor {
         if (count++ < rowsMax) {
           Object[] row = result.row();
           HranaValues.checkRow(row);
+          formatter.accept(row);
           sink.row(row);
         }
       }
@@ -170,23 +185,6 @@ final class StreamExecutor {
     } catch (HttpException e) {
       throw HranaError.outOfMemory(e);
     }
-  }
-
-  /**
-   * Returns the last inserted rowid, taken from an INSERT's generated keys. Returns null unless the
-   * keys consist of a single INTEGER column. This avoids querying {@code last_insert_rowid()},
-   * which would make concurrent inserts conflict.
-   */
-  private static Long lastRowid(RawResult keys) throws SQLException {
-    List<RawResult.Column> columns = keys.columns();
-    if (columns.size() != 1 || !columns.get(0).declaredType().equalsIgnoreCase("INTEGER")) {
-      return null;
-    }
-    Long last = null;
-    while (keys.next()) {
-      last = keys.row()[0] instanceof Long key ? key : null;
-    }
-    return last;
   }
 
   /**

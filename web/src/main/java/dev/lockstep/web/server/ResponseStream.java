@@ -1,5 +1,7 @@
 package dev.lockstep.web.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -27,6 +29,8 @@ import java.time.Duration;
  * handler returns. A long response is sent in chunks, blocking if the client reads slowly.
  */
 final class ResponseStream extends OutputStream {
+  static final String EVENT_STREAM = "text/event-stream";
+
   private static final int CHUNK_BYTES = 32 << 10;
 
   private final Channel channel;
@@ -89,6 +93,23 @@ final class ResponseStream extends OutputStream {
       headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer");
     }
     buffer.writeBytes(error.body());
+  }
+
+  /**
+   * Like {@link #replaceBy}, but sends the error as a server-sent event with status 200. After any
+   * other status, an EventSource never reconnects.
+   *
+   * @param lastEventId the client's position, which the event repeats so that it is not reset
+   */
+  void replaceByEvent(HttpException error, String lastEventId) {
+    if (lastWrite != null) {
+      channel.close();
+      return;
+    }
+    begin(HttpResponseStatus.OK.code(), EVENT_STREAM);
+    buffer.writeBytes(("event: error\nid: " + lastEventId + "\ndata: ").getBytes(UTF_8));
+    buffer.writeBytes(error.body());
+    buffer.writeBytes("\n\n".getBytes(UTF_8));
   }
 
   @Override

@@ -19,6 +19,17 @@ public final class Routes {
 
   record Route(HttpMethod method, String path, Access access, Handler handler) {
     /**
+     * Public GET routes also take HEAD, whose body Netty omits. On other routes, HEAD would use up
+     * a ticket or open an endless stream.
+     */
+    boolean takes(HttpMethod requested) {
+      return method.equals(requested)
+          || (requested.equals(HttpMethod.HEAD)
+              && method.equals(HttpMethod.GET)
+              && access == Access.PUBLIC);
+    }
+
+    /**
      * Scores how well this route matches a path: higher for a more specific match, and negative for
      * no match.
      */
@@ -73,7 +84,7 @@ public final class Routes {
       if (match >= 0) {
         allowed = route.method();
       }
-      if (match > bestMatch && route.method().equals(exchange.method())) {
+      if (match > bestMatch && route.takes(exchange.method())) {
         best = route;
         bestMatch = match;
       }

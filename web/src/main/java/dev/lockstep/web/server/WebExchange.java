@@ -171,7 +171,16 @@ public final class WebExchange {
   }
 
   void fail(HttpException error) {
-    response.replaceBy(error);
+    if (error.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code() && isFromEventSource()) {
+      response.replaceByEvent(error, header("Last-Event-ID").orElse(""));
+    } else {
+      response.replaceBy(error);
+    }
+  }
+
+  private boolean isFromEventSource() {
+    return method().equals(HttpMethod.GET)
+        && header("Accept").orElse("").contains(ResponseStream.EVENT_STREAM);
   }
 
   /** Releases what the request holds, and sends the rest of the response. */
