@@ -18,6 +18,7 @@ import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
 final class OpenTransaction {
@@ -122,17 +123,38 @@ final class OpenTransaction {
    */
   <T> T withLocks(Request request, Runnable interrupt, Locking<T> work)
       throws TransactionLostException, RefusedException, SQLException {
+    long waitedNanos = 0;
     while (true) {
       request.begun(System.nanoTime());
       request.enter(interrupt);
       try {
         return work.run();
       } catch (LockWaitException wait) {
-        try {
-          provisional.waited(request.await(wait.outcome()));
-        } catch (RowLockedException e) {
-          throw refusal(e);
-        }
+        long since = System.nanoTime();
+        await(request, wait, TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+        waitedNanos += System.nanoTime() - since;
+      }
+    }
+  }
+
+  /** Waits until the statement should try again to get its locks. */
+  private void await(Request request, LockWaitException wait, long waitedMillis)
+      throws TransactionLostException, RefusedException {
+    int timeoutMillis = wait.timeoutMillis();
+    if (timeoutMillis > 0
+        && !request.await(wait.outcome(), Math.max(1, timeoutMillis - waitedMillis))) {
+      throw new RefusedException(
+          new Failure(
+              FailureKind.STATEMENT,
+              SqlState.LOCK_NOT_AVAILABLE.code(),
+              "the rows could not be locked within " + timeoutMillis + " ms"));
+    }
+    try {
+      provisional.waited(request.await(wait.outcome()));
+    } catch (RowLockedException e) {
+      // A statement with a timeout is retried here. A retry by the driver would restart its time.
+      if (timeoutMillis == 0) {
+        throw refusal(e);
       }
     }
   }

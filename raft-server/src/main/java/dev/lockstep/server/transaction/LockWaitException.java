@@ -11,10 +11,25 @@ public final class LockWaitException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final transient LockRequest request;
+  private final int timeoutMillis;
 
   LockWaitException(LockRequest request) {
+    this(request, 0);
+  }
+
+  private LockWaitException(LockRequest request, int timeoutMillis) {
     super("another transaction has a lock", null, false, false);
     this.request = request;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  LockWaitException withTimeout(int millis) {
+    return new LockWaitException(request, millis);
+  }
+
+  /** Returns the limit for all of the statement's lock waits together, or 0 if it sets none. */
+  public int timeoutMillis() {
+    return timeoutMillis;
   }
 
   public CompletableFuture<LockRequest.Outcome> outcome() {

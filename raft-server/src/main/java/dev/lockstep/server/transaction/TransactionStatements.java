@@ -167,16 +167,21 @@ public final class TransactionStatements {
       throws TransactionLostException, LockWaitException, RowLockedException {
     priority.noteWrite();
     LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
-    StepResult result =
-        step(
-            List.of(query),
-            false,
-            step -> {
-              locking.loadTables();
-              NewStep small =
-                  new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
-              return router.onWriter(step, () -> locking.run(small, choice));
-            });
+    StepResult result;
+    try {
+      result =
+          step(
+              List.of(query),
+              false,
+              step -> {
+                locking.loadTables();
+                NewStep small =
+                    new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
+                return router.onWriter(step, () -> locking.run(small, choice));
+              });
+    } catch (LockWaitException wait) {
+      throw wait.withTimeout(lock.timeoutMillis());
+    }
     if (locking.conflict != null) {
       throw locking.conflict;
     }

@@ -23,10 +23,15 @@ import java.util.stream.Stream;
  * @param shared whether the clause is FOR SHARE, which needs no lock because a commit fails if its
  *     reads have changed
  * @param whenTaken how to treat rows locked by other transactions
+ * @param timeoutMillis the limit of {@code WAIT seconds}, or 0 if there is none
  * @param tables the tables, aliases or columns after OF; empty for all tables
  */
 record LockingQuery(
-    String query, boolean shared, RowLock.WhenTaken whenTaken, List<String> tables) {
+    String query,
+    boolean shared,
+    RowLock.WhenTaken whenTaken,
+    int timeoutMillis,
+    List<String> tables) {
   private static final Set<String> ENDS_OF_SOURCE =
       Set.of("WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
 
@@ -68,7 +73,12 @@ record LockingQuery(
       } while (shape.isSymbol(at, ','));
     }
     RowLock.WhenTaken whenTaken = RowLock.WhenTaken.WAIT;
-    if (shape.word(at).equals("NOWAIT")) {
+    int timeoutMillis = 0;
+    if (shape.word(at).equals("WAIT")) {
+      timeoutMillis = millis(shape.text(at + 1));
+      whenTaken = timeoutMillis == 0 ? RowLock.WhenTaken.FAIL : whenTaken;
+      at += 2;
+    } else if (shape.word(at).equals("NOWAIT")) {
       whenTaken = RowLock.WhenTaken.FAIL;
       at++;
     } else if (shape.word(at).equals("SKIP") && shape.word(at + 1).equals("LOCKED")) {
@@ -82,7 +92,15 @@ record LockingQuery(
     }
     String before = shape.sql().substring(0, shape.tokens().get(begin - 1).end());
     String query = at < size ? before + " " + text(shape, at, size) : before;
-    return new LockingQuery(query, shared, whenTaken, tables).after(of(StatementShape.of(query)));
+    return new LockingQuery(query, shared, whenTaken, timeoutMillis, tables)
+        .after(of(StatementShape.of(query)));
+  }
+
+  private static int millis(String seconds) throws StatementException {
+    if (!seconds.matches("\\d{1,9}(\\.\\d{1,3})?")) {
+      throw Refusal.unsupported("this WAIT of a locking clause; give seconds, as in WAIT 2.5");
+    }
+    return (int) Math.min(Math.round(Double.parseDouble(seconds) * 1000), Integer.MAX_VALUE);
   }
 
   /** Combines this clause with the query's preceding locking clause, which may be null. */
@@ -92,15 +110,15 @@ record LockingQuery(
     } else if (shared) {
       return earlier;
     } else if (earlier.shared) {
-      return new LockingQuery(earlier.query, false, whenTaken, tables);
-    } else if (earlier.whenTaken != whenTaken) {
-      throw Refusal.unsupported("FOR UPDATE clauses that differ in NOWAIT or SKIP LOCKED");
+      return new LockingQuery(earlier.query, false, whenTaken, timeoutMillis, tables);
+    } else if (earlier.whenTaken != whenTaken || earlier.timeoutMillis != timeoutMillis) {
+      throw Refusal.unsupported("FOR UPDATE clauses that differ in WAIT, NOWAIT or SKIP LOCKED");
     }
     List<String> both =
         tables.isEmpty() || earlier.tables.isEmpty()
             ? List.of()
             : Stream.concat(earlier.tables.stream(), tables.stream()).toList();
-    return new LockingQuery(earlier.query, false, whenTaken, both);
+    return new LockingQuery(earlier.query, false, whenTaken, timeoutMillis, both);
   }
 
   /**
@@ -144,6 +162,7 @@ record LockingQuery(
     RowLock lock =
         new RowLock(
             whenTaken,
+            timeoutMillis,
             keys,
             text(shape, 0, from),
             text(shape, from, sourceEnd),

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * columns and key filters can be spliced in.
  *
  * @param whenTaken how to treat rows locked by other transactions
+ * @param timeoutMillis how long to wait for locks, or 0 if the query sets no limit
  * @param keys the row keys of the tables to lock
  * @param items the query up to the end of its select list
  * @param source the FROM clause
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  */
 public record RowLock(
     WhenTaken whenTaken,
+    int timeoutMillis,
     List<Key> keys,
     String items,
     String source,
@@ -87,7 +89,7 @@ public record RowLock(
 
   /** Returns a copy of this lock for a query that is a subquery of the given UPDATE or DELETE. */
   public RowLock within(LockingWrite enclosing) {
-    return new RowLock(whenTaken, keys, items, source, condition, rest, enclosing);
+    return new RowLock(whenTaken, timeoutMillis, keys, items, source, condition, rest, enclosing);
   }
 
   /**
