@@ -59,6 +59,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
           Map.entry("BLOB", Types.BLOB),
           Map.entry("BINARY", Types.BINARY),
           Map.entry("VARBINARY", Types.VARBINARY),
+          Map.entry("BYTEA", Types.VARBINARY),
           Map.entry("CLOB", Types.CLOB),
           Map.entry("CHAR", Types.CHAR),
           Map.entry("CHARACTER", Types.CHAR),
