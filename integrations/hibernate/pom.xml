@@ -19,7 +19,8 @@
     <!-- The older of the versions that it serves; the application brings its own. -->
     <dependency>
       <groupId>org.hibernate.orm</groupId>
-      <artifactId>hibernate-community-dialects</artifactId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -49,6 +49,11 @@
       <artifactId>hibernate-community-dialects</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The libraries of SqlLibraryContract. -->
     <dependency>
       <groupId>org.jooq</groupId>

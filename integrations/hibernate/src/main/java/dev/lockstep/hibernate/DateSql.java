@@ -40,8 +40,7 @@ final class DateSql {
 
   /** Converts Hibernate's rendering of a date or time to a string literal in the stored format. */
   static String literal(String written) {
-    String text = written.substring(written.indexOf('(') + 1, written.length() - 1);
-    text = text.replace("'", "");
+    String text = written.substring(written.indexOf('\'') + 1, written.lastIndexOf('\''));
     while (text.indexOf('.') > 0 && text.endsWith("000")) {
       text = text.substring(0, text.length() - 3);
     }
@@ -174,7 +173,9 @@ final class DateSql {
   }
 
   private static String fraction(String value, TemporalType type) {
-    return type == TemporalType.DATE ? "0" : "(0||substr(" + value + "," + point(type) + "))";
+    return type == TemporalType.DATE
+        ? "0"
+        : "cast(0||substr(" + value + "," + point(type) + ") as double)";
   }
 
   /**

@@ -3,16 +3,18 @@ package dev.lockstep.hibernate;
 import jakarta.persistence.TemporalType;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TimeZone;
 import java.util.function.Consumer;
 import org.hibernate.JDBCException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
-import org.hibernate.community.dialect.SQLiteDialect;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
@@ -23,8 +25,6 @@ import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.mapping.ForeignKey;
 import org.hibernate.query.sqm.CastType;
-import org.hibernate.query.sqm.produce.function.FunctionParameterType;
-import org.hibernate.query.sqm.produce.function.StandardFunctionReturnTypeResolvers;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.sql.ast.SqlAstTranslator;
@@ -37,13 +37,14 @@ import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.tool.schema.spi.SchemaManagementTool;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
+import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 
 /**
- * The dialect for Hibernate 6.6 and 7. Extends the SQLite dialect with identity columns that work
- * in every entity, date functions for the driver's storage format, and schema updates that can add
- * any column.
+ * The dialect for Hibernate 6.6 and 7. It adapts Hibernate to the database's SQL mode and to the
+ * form in which the driver stores dates.
  */
-public class LockstepDialect extends SQLiteDialect {
+public class LockstepDialect extends BaseDialect {
   /**
    * The setting for how a {@link java.time.LocalDateTime} is stored. By default it is stored
    * unchanged. The value {@code instant} selects the behavior of plain Hibernate and of Lockstep
@@ -55,44 +56,57 @@ public class LockstepDialect extends SQLiteDialect {
 
   private final UniqueDelegate uniqueKeys = new UniqueIndexes(this);
 
+  // If Hibernate starts without a connection, the mode is unknown and both are false.
   private final boolean standardMode;
+  private final boolean sqliteMode;
+
+  /** The zone in which the driver stores a {@link java.sql.Timestamp}. */
+  private final ZoneId connectionZone;
 
   public LockstepDialect() {
     standardMode = false;
+    sqliteMode = false;
+    connectionZone = ZoneOffset.UTC;
   }
 
   /** Creates the dialect from the driver's database metadata. */
   public LockstepDialect(DialectResolutionInfo info) {
     super(info);
-    standardMode = isStandardMode(info.getDatabaseMetadata());
+    String mode = clientInfo(info, "sqlMode", "unknown");
+    standardMode = mode.equals("standard");
+    sqliteMode = mode.equals("sqlite");
+    connectionZone = ZoneId.of(clientInfo(info, "timeZone", "UTC"));
   }
 
-  /**
-   * Whether the database is in the standard SQL mode. Returns false if Hibernate starts without a
-   * connection.
-   */
-  private static boolean isStandardMode(DatabaseMetaData database) {
+  /** Returns a property of the connection, or the fallback if Hibernate starts without one. */
+  private static String clientInfo(DialectResolutionInfo info, String name, String fallback) {
+    DatabaseMetaData database = info.getDatabaseMetadata();
     try {
-      return database != null
-          && "standard".equals(database.getConnection().getClientInfo("sqlMode"));
+      return database == null
+          ? fallback
+          : Objects.toString(database.getConnection().getClientInfo(name), fallback);
     } catch (SQLException e) {
-      throw new JDBCException("cannot read the database's SQL mode", e);
+      throw new JDBCException("cannot read the connection's " + name, e);
     }
   }
 
   /**
    * Also treats BLOB as equivalent to UUID, so that schema validation accepts UUID columns created
-   * as BLOB before the database was switched to the standard mode.
+   * as BLOB before the database was switched to the standard mode. JSON and long texts are mapped
+   * to CLOB, and may be in JSON, JSONB or TEXT columns, which the driver reports as VARCHAR.
    */
   @Override
   public boolean equivalentTypes(int expected, int found) {
     return super.equivalentTypes(expected, found)
-        || (expected == SqlTypes.UUID && found == SqlTypes.BLOB);
+        || (expected == SqlTypes.UUID && found == SqlTypes.BLOB)
+        || (found == SqlTypes.VARCHAR && super.equivalentTypes(expected, SqlTypes.CLOB));
   }
 
   @Override
   public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
     super.contributeTypes(contributions, services);
+    contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
+    contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
     Uuids.contribute(contributions, this, standardMode);
     Map<String, Object> settings =
         services.requireService(ConfigurationService.class).getSettings();
@@ -107,7 +121,7 @@ public class LockstepDialect extends SQLiteDialect {
    */
   @Override
   public NullOrdering getNullOrdering() {
-    return standardMode ? NullOrdering.GREATEST : super.getNullOrdering();
+    return standardMode ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
   }
 
   @Override
@@ -182,7 +196,7 @@ public class LockstepDialect extends SQLiteDialect {
       @Override
       protected <T extends JdbcOperation> SqlAstTranslator<T> buildTranslator(
           SessionFactoryImplementor sessions, Statement statement) {
-        return new LockstepSqlAstTranslator<>(sessions, statement);
+        return new LockstepSqlAstTranslator<>(sessions, statement, connectionZone, sqliteMode);
       }
     };
   }
@@ -190,31 +204,25 @@ public class LockstepDialect extends SQLiteDialect {
   @Override
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
-    ExtractedTime.register(contributions.getFunctionRegistry());
-    // SQLite's dialect writes right() as substr(s, -n). The standard SQL mode accepts a negative
-    // start only inside likely().
-    contributions
-        .getFunctionRegistry()
-        .patternDescriptorBuilder("right", "substr(?1,likely(-(?2)),?2)")
-        .setInvariantType(
-            contributions.getTypeConfiguration().getBasicTypeForJavaType(String.class))
-        .setExactArgumentCount(2)
-        .setParameterTypes(FunctionParameterType.STRING, FunctionParameterType.INTEGER)
-        .register();
-    // Let HQL's trunc() truncate dates, as in trunc(d, month), as well as numbers.
-    // LockstepSqlAstTranslator generates the SQL for both.
-    new CommonFunctionFactory(contributions).trunc_dateTrunc();
-    contributions
-        .getFunctionRegistry()
-        .patternDescriptorBuilder("date_trunc", "date_trunc(?1,?2)")
-        .setReturnTypeResolver(StandardFunctionReturnTypeResolvers.useArgType(2))
-        .setExactArgumentCount(2)
-        .setArgumentListSignature("(STRING field, TEMPORAL datetime)")
-        .register();
+    HqlFunctions.register(contributions);
+    if (sqliteMode) {
+      new CommonFunctionFactory(contributions).leastGreatest_minMax();
+    }
+  }
+
+  /** Returns the time in UTC. In SQLite's mode, CURRENT_TIMESTAMP has only whole seconds. */
+  @Override
+  public String currentTimestamp() {
+    return standardMode
+        ? "current_timestamp"
+        : "replace(strftime('%Y-%m-%d %H:%M:%f','now'),'.000','')";
   }
 
   @Override
   public String castPattern(CastType from, CastType to) {
+    if (from == CastType.BOOLEAN && to == CastType.STRING) {
+      return "case ?1 when true then 'true' when false then 'false' end";
+    }
     String pattern = DateSql.cast(from, to);
     return pattern != null ? pattern : super.castPattern(from, to);
   }
@@ -237,10 +245,7 @@ public class LockstepDialect extends SQLiteDialect {
     appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
   }
 
-  /**
-   * Appends a date or time literal as a quoted string. Hibernate's SQLite dialect omits the quotes,
-   * and would write {@code datetime(2026-07-31 …)}.
-   */
+  /** Appends a date or time literal as a string, where Hibernate writes a JDBC escape. */
   private static void appendQuoted(SqlAppender appender, Consumer<SqlAppender> literal) {
     StringBuilderSqlAppender sql = new StringBuilderSqlAppender();
     literal.accept(sql);

@@ -1,135 +1,210 @@
 package dev.lockstep.hibernate;
 
-import jakarta.persistence.TemporalType;
-import java.lang.reflect.Method;
-import java.util.List;
-import org.hibernate.HibernateException;
-import org.hibernate.LockOptions;
-import org.hibernate.community.dialect.SQLiteSqlAstTranslator;
+import java.time.ZoneId;
+import org.hibernate.dialect.NullOrdering;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.query.sqm.function.SelfRenderingFunctionSqlAstExpression;
-import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
-import org.hibernate.sql.ast.tree.SqlAstNode;
+import org.hibernate.query.IllegalQueryOperationException;
+import org.hibernate.query.SortDirection;
 import org.hibernate.sql.ast.tree.Statement;
-import org.hibernate.sql.ast.tree.expression.DurationUnit;
+import org.hibernate.sql.ast.tree.cte.CteMaterialization;
 import org.hibernate.sql.ast.tree.expression.Expression;
-import org.hibernate.sql.ast.tree.expression.ExtractUnit;
-import org.hibernate.sql.ast.tree.expression.Format;
-import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
+import org.hibernate.sql.ast.tree.expression.Literal;
+import org.hibernate.sql.ast.tree.expression.SelfRenderingSqlFragmentExpression;
+import org.hibernate.sql.ast.tree.expression.UnparsedNumericLiteral;
+import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
+import org.hibernate.sql.ast.tree.insert.ConflictClause;
+import org.hibernate.sql.ast.tree.insert.InsertSelectStatement;
+import org.hibernate.sql.ast.tree.predicate.LikePredicate;
+import org.hibernate.sql.ast.tree.predicate.SelfRenderingPredicate;
+import org.hibernate.sql.ast.tree.select.QueryGroup;
+import org.hibernate.sql.ast.tree.select.QueryPart;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
+import org.hibernate.sql.ast.tree.select.SortSpecification;
+import org.hibernate.sql.exec.internal.JdbcOperationQueryInsertImpl;
 import org.hibernate.sql.exec.spi.JdbcOperation;
-import org.hibernate.type.spi.TypeConfiguration;
+import org.hibernate.sql.exec.spi.JdbcOperationQueryInsert;
 
-/**
- * Renders date functions and row locks. The date functions are not in the dialect because its
- * method signatures differ between Hibernate 6 and 7, so that one class cannot override both.
- */
-final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlAstTranslator<T> {
-  private static final Method EXTRACTED = unitOf(ExtractUnit.class);
-  private static final Method OF_DURATION = unitOf(DurationUnit.class);
+/** Renders the predicates and clauses whose SQL differs from Hibernate's default. */
+final class LockstepSqlAstTranslator<T extends JdbcOperation> extends TemporalTranslator<T> {
+  private static final EnumGetter<SortSpecification> NULLS =
+      new EnumGetter<>(SortSpecification.class, "getNullPrecedence");
 
-  LockstepSqlAstTranslator(SessionFactoryImplementor sessions, Statement statement) {
-    super(sessions, statement);
+  private final boolean sqliteMode;
+
+  /**
+   * @param sqliteMode whether the database is known to be in SQLite's mode
+   */
+  LockstepSqlAstTranslator(
+      SessionFactoryImplementor sessions,
+      Statement statement,
+      ZoneId connectionZone,
+      boolean sqliteMode) {
+    super(sessions, statement, connectionZone);
+    this.sqliteMode = sqliteMode;
   }
 
-  private static Method unitOf(Class<?> node) {
-    try {
-      return node.getMethod("getUnit");
-    } catch (NoSuchMethodException e) {
-      throw new HibernateException("This version of Hibernate is not supported", e);
+  /**
+   * Renders FOR UPDATE. Queries with DISTINCT or grouping cannot have that clause, so Hibernate
+   * locks their entities with further statements ("follow-on locking").
+   */
+  @Override
+  protected void visitForUpdateClause(QuerySpec query) {
+    String clause = query.isRoot() ? LockingClause.of(getLockOptions()) : "";
+    boolean mergesRows =
+        query.getSelectClause().isDistinct()
+            || !query.getGroupByClauseExpressions().isEmpty()
+            || query.getHavingClauseRestrictions() != null;
+    if (clause.isEmpty() || !mergesRows) {
+      appendSql(clause);
+    } else if (clause.equals(LockingClause.SKIP_LOCKED)) {
+      throw new IllegalQueryOperationException(
+          "Skipping locked rows is not supported with DISTINCT or GROUP BY");
+    } else {
+      super.visitForUpdateClause(query);
+    }
+  }
+
+  @Override
+  public void visitQueryGroup(QueryGroup group) {
+    if (group.isRoot() && !LockingClause.of(getLockOptions()).isEmpty()) {
+      throw new IllegalQueryOperationException(
+          "Locking is not supported with UNION, INTERSECT or EXCEPT");
+    }
+    withFetchClause(group, () -> super.visitQueryGroup(group));
+  }
+
+  @Override
+  public void visitQuerySpec(QuerySpec query) {
+    withFetchClause(query, () -> super.visitQuerySpec(query));
+  }
+
+  /** Numbers the rows for PERCENT and WITH TIES, which LIMIT cannot express. */
+  private void withFetchClause(QueryPart query, Runnable plain) {
+    if (isRowsOnlyFetchClauseType(query) || query.equals(getQueryPartForRowNumbering())) {
+      plain.run();
+    } else {
+      emulateFetchOffsetWithWindowFunctions(query, true);
+    }
+  }
+
+  @Override
+  public void visitOffsetFetchClause(QueryPart query) {
+    if (!isRowNumberingCurrentQueryPart()) {
+      renderLimitOffsetClause(query);
+    }
+  }
+
+  /** If the SQL mode is unknown, adds the NULLS clause that Hibernate omits as SQLite's default. */
+  @Override
+  public void visitSortSpecification(SortSpecification key) {
+    super.visitSortSpecification(key);
+    String omitted = key.getSortOrder() == SortDirection.DESCENDING ? "LAST" : "FIRST";
+    if (!sqliteMode
+        && getDialect().getNullOrdering() == NullOrdering.SMALLEST
+        && NULLS.nameIn(key).equals(omitted)) {
+      appendSql(" nulls " + omitted);
+    }
+  }
+
+  /** Names a derived table's columns in its select list, since SQLite has no {@code t(a, b)}. */
+  @Override
+  public void visitQueryPartTableReference(QueryPartTableReference table) {
+    emulateQueryPartTableReferenceColumnAliasing(table);
+  }
+
+  @Override
+  protected void renderMaterializationHint(CteMaterialization hint) {
+    appendSql(hint == CteMaterialization.NOT_MATERIALIZED ? "not materialized " : "materialized ");
+  }
+
+  @Override
+  public boolean supportsFilterClause() {
+    return true;
+  }
+
+  @Override
+  protected boolean supportsSimpleQueryGrouping() {
+    return false;
+  }
+
+  @Override
+  protected void renderPartitionItem(Expression item) {
+    if (item instanceof Literal) {
+      // A number would mean a position in the select list.
+      appendSql("'0'||'0'");
+    } else {
+      super.renderPartitionItem(item);
     }
   }
 
   /**
-   * Renders FOR UPDATE for pessimistic locks, which the SQLite dialect omits. Queries with DISTINCT
-   * or grouping take no locks.
+   * Keeps a backslash in the pattern an ordinary character. HQL has no default escape character,
+   * but the standard mode has. The SQL means the same in both modes.
    */
   @Override
-  protected void visitForUpdateClause(QuerySpec query) {
-    LockOptions options = getLockOptions();
-    boolean lockable =
-        options != null
-            && query.isRoot()
-            && !query.getSelectClause().isDistinct()
-            && query.getGroupByClauseExpressions().isEmpty()
-            && query.getHavingClauseRestrictions() == null;
-    if (!lockable) {
+  public void visitLikePredicate(LikePredicate like) {
+    if (sqliteMode || like.getEscapeCharacter() != null) {
+      super.visitLikePredicate(like);
       return;
     }
-    switch (options.getLockMode()) {
-      case PESSIMISTIC_WRITE, PESSIMISTIC_FORCE_INCREMENT ->
-          appendSql(
-              " for update"
-                  + switch (options.getTimeOut()) {
-                    case LockOptions.NO_WAIT -> " nowait";
-                    case LockOptions.SKIP_LOCKED -> " skip locked";
-                    default -> "";
-                  });
-      case UPGRADE_NOWAIT -> appendSql(" for update nowait");
-      case UPGRADE_SKIPLOCKED -> appendSql(" for update skip locked");
-      default -> {}
-    }
+    String open = like.isCaseSensitive() ? "" : "lower(";
+    String close = like.isCaseSensitive() ? "" : ")";
+    appendSql(open);
+    like.getMatchExpression().accept(this);
+    appendSql(close + (like.isNegated() ? " not like " : " like ") + open);
+    renderBackslashEscapedLikePattern(like.getPattern(), null, true);
+    appendSql(close + " escape '\\'");
   }
 
   @Override
-  public void visitSelfRenderingExpression(SelfRenderingExpression expression) {
-    String pattern =
-        expression instanceof SelfRenderingFunctionSqlAstExpression function
-            ? pattern(function.getFunctionName(), function.getArguments())
-            : null;
-    if (pattern == null) {
-      super.visitSelfRenderingExpression(expression);
+  protected void renderLiteral(Literal literal, boolean castParameter) {
+    widenFloat(literal, () -> super.renderLiteral(literal, castParameter));
+  }
+
+  @Override
+  public <N extends Number> void visitUnparsedNumericLiteral(UnparsedNumericLiteral<N> literal) {
+    widenFloat(literal, () -> super.visitUnparsedNumericLiteral(literal));
+  }
+
+  /** Widens a {@code float} as the driver does, so that {@code 0.1f} equals a stored 0.1f. */
+  private void widenFloat(Literal literal, Runnable otherwise) {
+    if (literal.getJdbcMapping().getJdbcJavaType().getJavaTypeClass() == Float.class
+        && literal.getLiteralValue() instanceof Float number) {
+      appendSql(Double.toString(number.doubleValue()));
     } else {
-      List<? extends SqlAstNode> arguments =
-          ((SelfRenderingFunctionSqlAstExpression) expression).getArguments();
-      new PatternRenderer(pattern).render(this, arguments, this);
+      otherwise.run();
     }
   }
 
-  /** Returns the SQL pattern for a function that this class translates, otherwise null. */
-  private static String pattern(String function, List<? extends SqlAstNode> arguments) {
-    SqlAstNode first = arguments.isEmpty() ? null : arguments.get(0);
-    SqlAstNode second = arguments.size() < 2 ? null : arguments.get(1);
-    if (second instanceof Format format) {
-      return DateFormatSql.of(format.getFormat(), type(first));
-    }
-    if (first instanceof ExtractUnit unit) {
-      return DateSql.extract(name(EXTRACTED, unit));
-    }
-    if (second instanceof ExtractUnit unit) {
-      return DateSql.truncate(name(EXTRACTED, unit), type(first));
-    }
-    if (first instanceof DurationUnit unit && arguments.size() == 3) {
-      String name = name(OF_DURATION, unit);
-      return function.equals("timestampadd")
-          ? DateSql.add(name, type(arguments.get(2)), isWhole(second))
-          : DateSql.difference(name, type(second), type(arguments.get(2)));
-    }
-    // Emulate trunc(number, digits), because SQLite's trunc() has no second argument.
-    return function.equals("trunc") && second != null
-        ? "(trunc(round((?1)*power(10,?2),9))/power(10,?2))"
-        : null;
+  /** SQLite's ON CONFLICT cannot name a constraint. Hibernate emulates that form. */
+  private static boolean isNative(ConflictClause conflict) {
+    return conflict != null && conflict.getConstraintName() == null;
   }
 
-  private static String name(Method getter, SqlAstNode unit) {
-    try {
-      return ((Enum<?>) getter.invoke(unit)).name();
-    } catch (ReflectiveOperationException e) {
-      throw new HibernateException("This version of Hibernate is not supported", e);
+  @Override
+  protected JdbcOperationQueryInsert translateInsert(InsertSelectStatement insert) {
+    if (!isNative(insert.getConflictClause())) {
+      return super.translateInsert(insert);
     }
+    if (insert.getSourceSelectStatement() != null) {
+      // Without a WHERE, SQLite takes the ON of ON CONFLICT for a join condition.
+      insert
+          .getSourceSelectStatement()
+          .getLastQuerySpec()
+          .applyPredicate(
+              new SelfRenderingPredicate(new SelfRenderingSqlFragmentExpression("true")));
+    }
+    visitInsertStatement(insert);
+    return new JdbcOperationQueryInsertImpl(
+        getSql(), getParameterBinders(), getAffectedTableNames(), null);
   }
 
-  private static TemporalType type(SqlAstNode value) {
-    TemporalType type =
-        TypeConfiguration.getSqlTemporalType(((Expression) value).getExpressionType());
-    return type == null ? TemporalType.TIMESTAMP : type;
-  }
-
-  private static boolean isWhole(SqlAstNode number) {
-    return ((Expression) number)
-        .getExpressionType()
-        .getSingleJdbcMapping()
-        .getJdbcType()
-        .isInteger();
+  @Override
+  protected void visitConflictClause(ConflictClause conflict) {
+    if (isNative(conflict)) {
+      visitStandardConflictClause(conflict);
+    } else {
+      super.visitConflictClause(conflict);
+    }
   }
 }

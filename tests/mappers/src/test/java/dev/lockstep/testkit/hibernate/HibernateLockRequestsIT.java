@@ -1,0 +1,221 @@
+package dev.lockstep.testkit.hibernate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.TestedMode;
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.Id;
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.LockTimeoutException;
+import jakarta.persistence.Query;
+import jakarta.persistence.Version;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.hibernate.LockMode;
+import org.hibernate.LockOptions;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.hibernate.dialect.lock.PessimisticEntityLockException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each way to ask for a pessimistic lock takes the lock, and obeys its timeout. */
+@Tag("hibernate")
+final class HibernateLockRequestsIT {
+  private static final String TIMEOUT = "jakarta.persistence.lock.timeout";
+
+  @TempDir private static Path directory;
+  @AutoClose private static LocalCluster node;
+  private static SessionFactory sessions;
+  @AutoClose private Connection other;
+
+  @Entity(name = "Seat")
+  static class Seat {
+    @Id long id;
+    @Version int version;
+    @ElementCollection Set<String> guests;
+  }
+
+  enum Way {
+    FIND,
+    FIND_LOADED,
+    LOCK,
+    REFRESH,
+    QUERY,
+    PAGE,
+    FETCH_JOIN,
+    DISTINCT,
+    TRANSLATED;
+
+    /** Unless JPA has started it, Hibernate 7 throws its own exceptions in lock() and refresh(). */
+    Class<?> timeoutException() {
+      return switch (org.hibernate.Version.getVersionString().startsWith("7") ? this : FIND) {
+        case LOCK -> PessimisticEntityLockException.class;
+        case REFRESH -> org.hibernate.exception.LockTimeoutException.class;
+        default -> LockTimeoutException.class;
+      };
+    }
+
+    void lock(EntityManager session, LockModeType mode, int timeoutMillis) {
+      Map<String, Object> hints = Map.of(TIMEOUT, timeoutMillis);
+      Function<String, Query> query =
+          hql ->
+              session
+                  .createQuery(hql, Seat.class)
+                  .setLockMode(mode)
+                  .setHint(TIMEOUT, timeoutMillis);
+      switch (this) {
+        case FIND -> session.find(Seat.class, 1L, mode, hints);
+        case FIND_LOADED -> session.find(Seat.class, session.find(Seat.class, 1L).id, mode, hints);
+        case LOCK -> session.lock(session.find(Seat.class, 1L), mode, hints);
+        case REFRESH -> session.refresh(session.find(Seat.class, 1L), mode, hints);
+        case QUERY -> query.apply("from Seat").getResultList();
+        case PAGE -> query.apply("from Seat order by id").setMaxResults(1).getResultList();
+        case FETCH_JOIN -> query.apply("from Seat s left join fetch s.guests").getResultList();
+        case DISTINCT -> query.apply("select distinct s from Seat s").getResultList();
+        case TRANSLATED ->
+            query.apply("from Seat s where s.id <= all (select t.id from Seat t)").getResultList();
+      }
+    }
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = LocalCluster.start(directory, 1);
+    TestedMode.selected().applyTo(node.jdbcUrl());
+    sessions =
+        new Configuration()
+            .addAnnotatedClass(Seat.class)
+            .setProperty("hibernate.connection.url", node.jdbcUrl())
+            .setProperty("hibernate.hbm2ddl.auto", "create-only")
+            .buildSessionFactory();
+    sessions.inTransaction(
+        session ->
+            session
+                .createNativeMutationQuery("INSERT INTO Seat (id, version) VALUES (1, 0)")
+                .executeUpdate());
+  }
+
+  @AfterAll
+  static void stop() {
+    sessions.close();
+  }
+
+  @BeforeEach
+  void connect() throws SQLException {
+    other = DriverManager.getConnection(node.jdbcUrl());
+    other.setAutoCommit(false);
+  }
+
+  @AfterEach
+  void unlock() throws SQLException {
+    other.rollback();
+  }
+
+  private void lockElsewhere(String waiting) throws SQLException {
+    try (Statement statement = other.createStatement()) {
+      statement.execute("SELECT id FROM Seat FOR UPDATE " + waiting);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void lockIsTaken(Way way) throws SQLException {
+    for (LockModeType mode :
+        List.of(
+            LockModeType.PESSIMISTIC_WRITE,
+            LockModeType.PESSIMISTIC_READ,
+            LockModeType.PESSIMISTIC_FORCE_INCREMENT)) {
+      sessions.inTransaction(
+          session -> {
+            way.lock(session, mode, -1);
+            assertThatThrownBy(() -> lockElsewhere("NOWAIT"), "%s", mode)
+                .hasFieldOrPropertyWithValue("SQLState", "55P03");
+          });
+      other.rollback();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void timeoutEndsTheWaitWithALockException(Way way) throws SQLException {
+    lockElsewhere("");
+    for (LockModeType mode :
+        List.of(LockModeType.PESSIMISTIC_WRITE, LockModeType.PESSIMISTIC_READ)) {
+      for (int millis : List.of(0, 30)) {
+        assertThatThrownBy(
+                () -> sessions.inTransaction(session -> way.lock(session, mode, millis)),
+                "%s %s",
+                mode,
+                millis)
+            .isInstanceOf(way.timeoutException())
+            .hasStackTraceContaining(millis == 0 ? "has locked" : "within 30 ms");
+      }
+    }
+  }
+
+  @Test
+  void transactionSurvivesALockTimeout() throws SQLException {
+    lockElsewhere("");
+    sessions.inTransaction(
+        session -> {
+          assertThatThrownBy(() -> Way.QUERY.lock(session, LockModeType.PESSIMISTIC_WRITE, 30))
+              .isInstanceOf(LockTimeoutException.class);
+          assertThat(session.getTransaction().getRollbackOnly()).isFalse();
+          assertThat(session.find(Seat.class, 1L)).isNotNull();
+        });
+  }
+
+  @Test
+  void nativeQueryTakesItsLock() {
+    sessions.inTransaction(
+        session -> {
+          session
+              .createNativeQuery("SELECT * FROM Seat", Seat.class)
+              .setHibernateLockMode(LockMode.PESSIMISTIC_WRITE)
+              .getResultList();
+          assertThatThrownBy(() -> lockElsewhere("NOWAIT"))
+              .hasFieldOrPropertyWithValue("SQLState", "55P03");
+        });
+  }
+
+  @Test
+  void locksThatCannotBeTakenAreRefused() {
+    assertThatThrownBy(
+            () ->
+                sessions.inTransaction(
+                    session ->
+                        Way.DISTINCT.lock(
+                            session, LockModeType.PESSIMISTIC_WRITE, LockOptions.SKIP_LOCKED)))
+        .hasMessageContaining("not supported with DISTINCT");
+    assertThatThrownBy(
+            () ->
+                sessions.inTransaction(
+                    session ->
+                        session
+                            .createQuery(
+                                "select s from Seat s union select t from Seat t", Seat.class)
+                            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                            .getResultList()))
+        .hasMessageContaining("not supported with UNION");
+  }
+}
