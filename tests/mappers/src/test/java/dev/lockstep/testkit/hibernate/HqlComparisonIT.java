@@ -7,6 +7,7 @@ import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.PostgresServer;
 import dev.lockstep.testkit.support.TestedMode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,8 +15,10 @@ import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.StringAssert;
+import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,6 +89,33 @@ final class HqlComparisonIT {
               softly.assertThat(hql.run(sqlite)).as("sqlite"),
               notes.getOrDefault("sqlite", expected));
         });
+  }
+
+  @Test
+  void comparisonsWithTheClockUseIndexes() {
+    for (SessionFactory sessions : List.of(standard, sqlite)) {
+      for (String condition :
+          List.of(
+              "current_timestamp > soon",
+              "soonInstant < instant - 30 day",
+              "soonInstant > current_date")) {
+        List<String> sent = new ArrayList<>();
+        StatementInspector recorder =
+            sql -> {
+              sent.add(sql);
+              return sql;
+            };
+        try (Session session = sessions.withOptions().statementInspector(recorder).openSession()) {
+          session.createQuery("select id from Item where " + condition, Long.class).list();
+          assertThat(
+                  session
+                      .createNativeQuery("EXPLAIN QUERY PLAN " + sent.get(0), Object[].class)
+                      .list())
+              .as(condition)
+              .anyMatch(step -> step[3].toString().startsWith("SEARCH"));
+        }
+      }
+    }
   }
 
   /** Quarkus creates the dialect without a connection. */

@@ -5,8 +5,10 @@ import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.Index;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OrderColumn;
+import jakarta.persistence.Table;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -26,6 +28,7 @@ import org.hibernate.annotations.CurrentTimestamp;
 
 /** The entity of {@link HqlComparisonIT}, with an attribute of each common type. */
 @Entity(name = "Item")
+@Table(indexes = {@Index(columnList = "soon"), @Index(columnList = "soonInstant")})
 class HqlItem {
   enum Grade {
     LOW,
