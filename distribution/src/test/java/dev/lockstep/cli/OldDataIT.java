@@ -69,6 +69,23 @@ final class OldDataIT {
     assertThat(startAndAsk(installation, data, CHECKSUM)).isEqualTo(CHECKSUM_OF_FORMAT_2);
   }
 
+  /**
+   * The log, in the standard mode, has a rebuild that loses children, {@code now()}, a feed's
+   * {@code tx}, and a view with {@code ||} on JSONB. The expected text is what version 0.2.0
+   * answered.
+   */
+  @Test
+  void theLogOfFormat3KeepsItsResults() throws Exception {
+    Installation installation =
+        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+    String query =
+        "SELECT concat_ws(' ', made, seen, shown, (SELECT count(*) FROM book), tx)"
+            + " FROM shelf, joined, feed_sum";
+
+    assertThat(startAndAsk(installation, unpack("data-of-format-3"), query))
+        .isEqualTo("2027-01-02 01:02:26 2027-01-02 01:02:26 {}! 1 -2990");
+  }
+
   /** The archive has no digests. Its manifest is changed to name another SQLite. */
   @Test
   @Tag("slow")
