@@ -15,7 +15,7 @@ import org.springframework.util.ClassUtils;
  *
  * <ul>
  *   <li>the driver class, which Spring Boot cannot derive from the URL
- *   <li>the Hibernate dialect, if it is on the class path
+ *   <li>the Hibernate dialect, if Hibernate is on the class path
  *   <li>schema scripts for libraries that have none for SQLite
  *   <li>with HikariCP, read-only transactions on followers, with read-your-writes consistency for
  *       this process
@@ -28,7 +28,7 @@ public final class LockstepEnvironmentPostProcessor
     implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
   static final String DEFAULTS = "lockstepDefaults";
 
-  private static final String HIBERNATES_DIALECT = "org.hibernate.community.dialect.SQLiteDialect";
+  private static final String HIBERNATES_DIALECT = "org.hibernate.dialect.Dialect";
   private static final String DRIVER_CLASS = "spring.datasource.driver-class-name";
   private static final String OF_POOL = "spring.datasource.hikari.data-source-properties.";
   private static final Map<String, String> DRIVER_PROPERTIES =
