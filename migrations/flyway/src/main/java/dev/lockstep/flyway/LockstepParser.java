@@ -80,6 +80,8 @@ final class LockstepParser extends SQLiteParser {
         foreignKeys = false;
         switchedOff = true;
       }
+      // A later drop may belong to another rebuild, whose children the transaction keeps.
+      case DROP_TABLE -> mayHaveCascaded |= !switchedOff;
       default -> mayHaveCascaded |= foreignKeys && kind.mayCascade();
     }
     boolean transactional = !(configuration.isMixed() && switchedOff && mayHaveCascaded);

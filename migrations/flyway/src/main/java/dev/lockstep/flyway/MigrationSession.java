@@ -35,6 +35,9 @@ final class MigrationSession implements DatabaseExecutionStrategy {
   private final boolean mixed;
   private Block block = Block.NONE;
 
+  /** Whether the running migration has created a table, as every rebuild does before its drop. */
+  private boolean mayRebuild;
+
   MigrationSession(JdbcTemplate jdbc, boolean mixed) throws SQLException {
     this.jdbc = jdbc;
     this.connection = jdbc.getConnection();
@@ -52,6 +55,7 @@ final class MigrationSession implements DatabaseExecutionStrategy {
       commit();
     }
     foreignKeys.beforeMigration();
+    mayRebuild = false;
     T result;
     try {
       result = migration.call();
@@ -84,6 +88,13 @@ final class MigrationSession implements DatabaseExecutionStrategy {
 
   Object executeUnchanged(String sql, SqlCallable<?> execution) throws SQLException {
     StatementKind kind = StatementKind.of(sql);
+    mayRebuild |= kind == StatementKind.CREATE_TABLE;
+    if (kind == StatementKind.DROP_TABLE
+        && mayRebuild
+        && block == Block.NONE
+        && connection.getAutoCommit()) {
+      AutocommitRebuild.checkDrop(connection, sql);
+    }
     foreignKeys.beforeStatement(kind, sql);
     Object result = execution.call();
     foreignKeys.afterStatement(kind);

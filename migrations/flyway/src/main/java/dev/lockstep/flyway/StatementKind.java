@@ -11,8 +11,10 @@ enum StatementKind {
   FOREIGN_KEYS_ON(foreignKeys("ON|YES|TRUE|1")),
   FOREIGN_KEYS_OFF(foreignKeys("OFF|NO|FALSE|0")),
   DELETE("DELETE|TRUNCATE"),
+  CREATE_TABLE("CREATE TABLE"),
+  DROP_TABLE("DROP TABLE"),
   /** Any other statement that can start a foreign key action, such as a cascade. */
-  OVERWRITE("UPDATE|REPLACE|MERGE|WITH|INSERT OR REPLACE|DROP TABLE"),
+  OVERWRITE("UPDATE|REPLACE|MERGE|WITH|INSERT OR REPLACE"),
   INSERT("INSERT"),
   OTHER("");
 
@@ -40,6 +42,6 @@ enum StatementKind {
   }
 
   boolean mayCascade() {
-    return this == DELETE || this == OVERWRITE;
+    return this == DELETE || this == DROP_TABLE || this == OVERWRITE;
   }
 }

@@ -85,13 +85,15 @@ final class ClockRules {
   }
 
   /**
-   * Returns the clock in whole seconds, and any other operand unchanged. Schemas written for SQLite
-   * keep the time in text columns, and their programs parse that form.
+   * Makes a time or timestamp read the clock in whole seconds. Schemas written for SQLite keep the
+   * time in text columns, and their programs parse that form.
    */
   static Operand forTextColumn(Operand operand) {
     for (Clock clock : Clock.values()) {
       if (operand.sql().equals(clock.precise)) {
         return operand.with(clock.name(), clock.type.withScale(0));
+      } else if (operand.type().isMoment() && operand.sql().contains(clock.precise)) {
+        return operand.with(operand.sql().replace(clock.precise, clock.name()), operand.type());
       }
     }
     return operand;

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.OperandType.Trait;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import java.util.List;
 
@@ -44,8 +45,21 @@ final class CollectionRules {
    *
    * @param output the result column that has the value
    */
-  static void checkSubscript(Operand value, Output output) throws StatementException {
-    if (output.hasBareBrackets() && (has(value, Trait.ARRAY) || has(value, Trait.JSONB))) {
+  static void checkSubscript(Operand value, Output output, NameScope scope)
+      throws StatementException {
+    if (!output.hasBareBrackets()) {
+      return;
+    }
+    Expression last = output.expression();
+    int end = last.span().end();
+    while (!last.operands().isEmpty()
+        && last.operand(last.operands().size() - 1).span().end() == end) {
+      last = last.operand(last.operands().size() - 1);
+    }
+    Relation.Column column =
+        last.form() == Expression.Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
+    Operand subscripted = column == null ? value : column.operand(last.name());
+    if (has(subscripted, Trait.ARRAY) || has(subscripted, Trait.JSONB)) {
       throw Refusal.unsupported("subscripts are not supported; for JSON, use -> or ->>");
     }
   }

@@ -288,7 +288,7 @@ final class SelectRewriter {
       } else {
         Operand value = expressions.rewriteChecked(node, scope);
         if (!context.isStored) {
-          CollectionRules.checkSubscript(value, output);
+          CollectionRules.checkSubscript(value, output, scope);
         }
         values.add(value);
         String name = isValues ? "column" + values.size() : label(output);

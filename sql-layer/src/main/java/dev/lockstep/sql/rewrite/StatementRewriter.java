@@ -4,10 +4,8 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
-import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.syntax.SqliteParser;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.types.CatalogTable;
@@ -111,32 +109,6 @@ public final class StatementRewriter {
   }
 
   /**
-   * Whether a CHECK that version 0.2.0 has stored compares fractions with the clock's whole
-   * seconds. Such a table would refuse a {@code now()} that has a fraction.
-   */
-  private boolean needsWholeSeconds(StatementTree.Target target)
-      throws StatementException, SQLException {
-    CatalogTable table = schema.table(target.table());
-    if (table.createTable() == null || !mayReadClock(table.createTable())) {
-      return false;
-    }
-    Words words = Words.of(table.createTable());
-    for (int i = 0; i < words.size(); i++) {
-      if (words.are(i, "CHECK") && words.isSymbol(i + 1, '(')) {
-        String check = words.text(i + 2, words.close(i + 1));
-        if (mayReadClock(check) && !rewriteCheck(check, table).sql().equals(check)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static boolean mayReadClock(String sql) {
-    return SqlNames.upper(sql).contains("CURRENT_TIME");
-  }
-
-  /**
    * Rewrites an expression over a table's columns, such as a default or a generated column.
    *
    * @param targetColumn the column that receives the expression's value, or null
@@ -176,10 +148,10 @@ public final class StatementRewriter {
       context.clockHasFraction = true;
       return queries.query(read.query(), scope);
     } else if (tree instanceof StatementTree.Insert insert) {
-      context.clockHasFraction = !needsWholeSeconds(insert.target());
+      context.clockHasFraction = !OldClockChecks.areIn(schema.table(insert.target().table()), this);
       return new ChangeRewriter(context, schema, insert.target(), scope).insert(insert);
     } else if (tree instanceof StatementTree.Update update) {
-      context.clockHasFraction = !needsWholeSeconds(update.target());
+      context.clockHasFraction = !OldClockChecks.areIn(schema.table(update.target().table()), this);
       return new ChangeRewriter(context, schema, update.target(), scope).update(update);
     } else if (tree instanceof StatementTree.CreateTableAs table) {
       return queries.query(table.query(), scope);

@@ -53,13 +53,29 @@ final class ClockRulesTest {
   }
 
   @Test
-  void definitionsOfVersionTwoKeepWholeSeconds() throws Exception {
+  void oldDefinitionsKeepWholeSeconds() throws Exception {
     writer.execute("CREATE TABLE plain (a TIMESTAMP DEFAULT CURRENT_TIMESTAMP)");
     writer.execute("CREATE TABLE checked (a TIMESTAMP CHECK (a <= CURRENT_TIMESTAMP))");
 
     assertThat(at(10_120, "INSERT INTO plain DEFAULT VALUES RETURNING a")).endsWith(":10");
     assertThat(at(10_120, "INSERT INTO plain VALUES (now()) RETURNING a")).endsWith(":10.120");
     assertThat(at(10_120, "INSERT INTO checked VALUES (now()) RETURNING a")).endsWith(":10");
+  }
+
+  @Test
+  void checkAgainstAnOldDefaultAcceptsThePresent() throws Exception {
+    writer.execute(
+        "CREATE TABLE t (a TIMESTAMP, b TIMESTAMP DEFAULT CURRENT_TIMESTAMP, CHECK (b >= a))");
+
+    assertThat(at(10_120, "INSERT INTO t (a) VALUES (now()) RETURNING a")).endsWith(":10");
+  }
+
+  @Test
+  void textColumnGetsWholeSeconds() throws Exception {
+    writer.execute("CREATE TABLE t (a VARCHAR(19))");
+
+    assertThat(at(10_120, "INSERT INTO t VALUES (coalesce(NULL, now())) RETURNING a"))
+        .endsWith(":10");
   }
 
   private String at(long millis, String sql) throws Exception {

@@ -95,6 +95,7 @@ final class PostgresIdiomsIT {
         "CREATE TABLE merged (a JSONB, b JSONB GENERATED ALWAYS AS (a || '{}') STORED)",
         "UPDATE device SET tags = tags || '{green}'",
         "SELECT tags[1] FROM device",
+        "SELECT name = tags[1] FROM device",
         "SELECT d.sizes [1:2] FROM shown d",
         "SELECT settings['a'] FROM device",
         "SELECT tags[1] AS first FROM device",

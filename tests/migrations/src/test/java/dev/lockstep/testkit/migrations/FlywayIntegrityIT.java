@@ -131,6 +131,18 @@ final class FlywayIntegrityIT {
   }
 
   @Test
+  void rebuildWithoutATransactionStopsBeforeItsCascade() throws Exception {
+    assertRolledBack(flyway(REBUILD).executeInTransaction(false), "foreign_keys");
+  }
+
+  @Test
+  void mixedMigrationKeepsTheChildrenOfARebuildAfterOn() throws Exception {
+    flyway(OFF + REBUILD + ON + REBUILD).mixed(true).load().migrate();
+
+    assertThat(purchases()).containsExactly("1", "2");
+  }
+
+  @Test
   void onlyATriggersBodyIsABlock() throws Exception {
     String script =
         """
