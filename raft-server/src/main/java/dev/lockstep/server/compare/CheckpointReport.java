@@ -8,7 +8,8 @@ import dev.lockstep.server.command.Digest;
  *
  * @param index the checkpoint's log index
  * @param results the cumulative hash of all command results up to the checkpoint
- * @param content the hash of the range of rows that the checkpoint names
+ * @param content the hash of the range of rows that the checkpoint names; null if this replica
+ *     could not read them
  * @param table the table in which the range ends
  * @param place where the range begins, encoded; empty at the beginning of the database
  * @param next where the next range begins, encoded; empty if this one reached the end
@@ -21,7 +22,12 @@ public record CheckpointReport(
    * replicas compare.
    */
   public String value() {
-    return results + "/" + content;
+    return results + "/" + (content == null ? "" : content);
+  }
+
+  /** Returns a {@link #value} as it would be if the content could not be read. */
+  public static String withoutContent(String value) {
+    return value.substring(0, value.indexOf('/') + 1);
   }
 
   /**

@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.RandomKey;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -31,7 +34,7 @@ import org.sqlite.core.DB;
 /**
  * Reads a database snapshot in a canonical order, for comparing replicas: the schema, then the
  * tables by name, each in key order. Storage classes matter: 1, 1.0 and '1' differ. Derived data is
- * skipped: indexes, virtual tables and the inverted indexes of FTS.
+ * skipped: indexes, virtual columns, virtual tables and the inverted indexes of FTS.
  *
  * <p>Not thread-safe, except for {@link #interrupt}.
  */
@@ -60,7 +63,21 @@ final class ContentReader implements AutoCloseable {
   private static final int ROW_CHARS_MAX = 4_000;
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
+  /**
+   * From this format on, virtual columns are not computed, and a slice passes over a table that
+   * cannot be read. Older nodes would get other digests.
+   */
+  private static final int STORED_COLUMNS_FORMAT = 4;
+
+  /** The value of {@code hidden} in {@code table_xinfo} for a virtual generated column. */
+  private static final int VIRTUAL = 2;
+
   private final SqliteReader reader;
+
+  /** The agreed format in this snapshot; 0 until needed. */
+  private int format;
+
+  private String unreadable = "";
 
   /** Whether each table is WITHOUT ROWID, by name in UTF-8, as SQLite sorts. Null until needed. */
   private NavigableMap<byte[], Boolean> tables;
@@ -101,7 +118,7 @@ final class ContentReader implements AutoCloseable {
     long bytes = 0;
     while (true) {
       Run run = new Run(Math.max(1, rowsMax - rows), Math.max(1, bytesMax - bytes), false);
-      ContentPart part = run.read(place);
+      ContentPart part = readOrSkip(run, place);
       rows += part.rows();
       // Count 100 extra bytes per table, so that a long series of empty tables also reaches
       // bytesMax and ends the loop.
@@ -112,6 +129,40 @@ final class ContentReader implements AutoCloseable {
       }
       place = ContentPosition.decode(part.next());
     }
+  }
+
+  /** An SQL error is the same on all replicas, and must not hide the following tables. */
+  private ContentPart readOrSkip(Run run, ContentPosition place) throws SQLException {
+    try {
+      return run.read(place);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError() || format() < STORED_COLUMNS_FORMAT) {
+        throw e;
+      }
+      String table = new String(tables().ceilingKey(place.table().getBytes(UTF_8)), UTF_8);
+      unreadable = "table " + table + ": " + SqlErrors.classify(e).error().message();
+      return new ContentPart(table, 0, Digest.ZERO, placeAfter(table), "");
+    }
+  }
+
+  /** Names the last table that a slice has passed over, and the cause; empty if there is none. */
+  String unreadable() {
+    return unreadable;
+  }
+
+  private int format() throws SQLException {
+    if (format == 0) {
+      boolean isState = tables().containsKey("sqlite_lockstep_state".getBytes(UTF_8));
+      format = isState ? StateConnection.readFormat(reader.connection()) : Command.FORMAT_VERSION;
+    }
+    return format;
+  }
+
+  private byte[] placeAfter(String table) throws SQLException {
+    byte[] following = tables().higherKey(table.getBytes(UTF_8));
+    return following == null
+        ? new byte[0]
+        : ContentPosition.beginningOf(new String(following, UTF_8)).encode();
   }
 
   /**
@@ -150,11 +201,7 @@ final class ContentReader implements AutoCloseable {
       boolean fromKey = table.name().equals(from.table()) && fits(table, from.key());
       byte[] next = readRows(table, fromKey ? from.key() : new Object[0]);
       if (next == null) {
-        byte[] following = tables().higherKey(table.name().getBytes(UTF_8));
-        next =
-            following == null
-                ? new byte[0]
-                : ContentPosition.beginningOf(new String(following, UTF_8)).encode();
+        next = placeAfter(table.name());
       }
       String name = table.name().equals(SCHEMA) ? "sqlite_schema" : table.name();
       return new ContentPart(name, rows, digestOf(hasher), next, lastRow);
@@ -272,6 +319,7 @@ final class ContentReader implements AutoCloseable {
     List<String> key = new ArrayList<>();
     List<String> names = new ArrayList<>();
     columns(found, key, names);
+    String values = format() < STORED_COLUMNS_FORMAT ? "*" : storedColumns(found);
     if (!withoutRowid) {
       key.clear();
       ROWID_NAMES.stream()
@@ -283,12 +331,12 @@ final class ContentReader implements AutoCloseable {
     if (key.isEmpty()) {
       // The rowid cannot be selected, because the table has columns named rowid, oid and _rowid_.
       // Use a plain table scan, which returns the rows in rowid order.
-      String scan = "SELECT * " + from;
+      String scan = "SELECT " + values + " " + from;
       return new Table(found, scan, numbered(scan), 0);
     }
     String columns =
         String.join(", ", key.stream().map(each -> withoutRowid ? quoted(each) : each).toList());
-    String select = "SELECT " + columns + ", * FROM " + quoted(found);
+    String select = "SELECT " + columns + ", " + values + " FROM " + quoted(found);
     String marks = String.join(", ", key.stream().map(each -> "?").toList());
     String order = " ORDER BY " + columns;
     return new Table(
@@ -313,6 +361,21 @@ final class ContentReader implements AutoCloseable {
         }
       }
     }
+  }
+
+  private String storedColumns(String table) throws SQLException {
+    List<String> stored = new ArrayList<>();
+    String sql =
+        "SELECT name FROM pragma_table_xinfo(?) WHERE hidden <> " + VIRTUAL + " ORDER BY cid";
+    try (PreparedStatement statement = reader.connection().prepareStatement(sql)) {
+      statement.setString(1, table);
+      try (ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          stored.add(quoted(row.getString(1)));
+        }
+      }
+    }
+    return String.join(", ", stored);
   }
 
   private static String numbered(String query) {

@@ -45,6 +45,10 @@ public final class ContentSnapshots implements AutoCloseable {
   private final Deque<CheckpointReport> reports = new ArrayDeque<>();
   private ContentReader digesting;
   private long passes;
+
+  // Why a part of the content was not compared in this pass and in the one before; else empty.
+  private String unread = "";
+  private String unreadBefore = "";
   private boolean closed;
 
   private record Waiting(AppliedState state, Checkpoint checkpoint, ContentReader reader) {}
@@ -254,39 +258,56 @@ public final class ContentSnapshots implements AutoCloseable {
               ContentPosition.decode(checkpoint.place()),
               checkpoint.rowsMax(),
               checkpoint.bytesMax());
-      AppliedState state = next.state();
-      synchronized (this) {
-        if (reports.size() == REPORTS_MAX) {
-          reports.poll();
-        }
-        if (slice.next().length == 0) {
-          passes++;
-        }
-        reports.add(
-            new CheckpointReport(
-                state.index(),
-                state.digest(),
-                slice.digest(),
-                slice.table(),
-                checkpoint.place(),
-                slice.next()));
-      }
+      report(next, slice, reader.unreadable());
     } catch (SQLException e) {
       if (SqlErrors.isDamage(e)) {
         damaged.accept("the database file is damaged: " + e.getMessage());
       } else if (!isClosed()) {
-        // Log the error only while still open: close() interrupts the hashing, which causes a
-        // harmless error.
-        LOG.warn("the content at index {} is not compared", next.state().index(), e);
+        // close() interrupts the hashing, which causes a harmless error.
+        report(next, null, String.valueOf(e.getMessage()));
       }
     } catch (ProtocolException e) {
       LOG.error("the checkpoint at index {} has no place", next.state().index(), e);
     } catch (OutOfMemoryError e) {
       // Keep this thread alive despite the error. It releases the open database snapshots, which
       // would otherwise make the WAL grow forever.
-      LOG.warn(
-          "the content at index {} is not compared, because memory ran out", next.state().index());
+      report(next, null, "memory ran out");
     }
+  }
+
+  /**
+   * Publishes a checkpoint's digests.
+   *
+   * @param slice null if the content could not be read; the results are compared nevertheless
+   * @param problem why content is missing, or the empty text
+   */
+  private synchronized void report(Waiting done, ContentPart slice, String problem) {
+    AppliedState state = done.state();
+    byte[] place = done.checkpoint().place();
+    if (!problem.isEmpty()) {
+      LOG.warn("a part of the content at index {} is not compared: {}", state.index(), problem);
+      unread = problem;
+    }
+    if (reports.size() == REPORTS_MAX) {
+      reports.poll();
+    }
+    if (slice == null) {
+      reports.add(new CheckpointReport(state.index(), state.digest(), null, "", place, place));
+      return;
+    }
+    reports.add(
+        new CheckpointReport(
+            state.index(), state.digest(), slice.digest(), slice.table(), place, slice.next()));
+    if (slice.next().length == 0) {
+      passes++;
+      unreadBefore = unread;
+      unread = "";
+    }
+  }
+
+  /** Says why the current or the last pass has left out content; empty if neither has. */
+  public synchronized String unread() {
+    return unread.isEmpty() ? unreadBefore : unread;
   }
 
   private synchronized boolean isClosed() {

@@ -13,6 +13,7 @@ import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.repair.Rebuild;
+import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.node.runtime.ComponentOptions;
 import dev.lockstep.server.node.runtime.Node;
@@ -82,7 +83,8 @@ public final class LockstepNode implements AutoCloseable {
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
                 ComponentOptions.state(config, directory),
-                quarantine),
+                quarantine,
+                new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
             this::replaceState);
   }

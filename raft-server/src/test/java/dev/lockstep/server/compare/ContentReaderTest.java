@@ -2,6 +2,7 @@ package dev.lockstep.server.compare;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.connection.SqliteWriter;
@@ -15,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -194,6 +196,36 @@ final class ContentReaderTest {
     }
     assertThat(digest()).isNotEqualTo(before);
     assertThat(Files.exists(file)).isTrue();
+  }
+
+  @Test
+  void virtualColumnsAreComputedOnlyBeforeFormatFour() throws SQLException {
+    execute(
+        "CREATE TABLE doc (body)",
+        "INSERT INTO doc VALUES ('')",
+        "ALTER TABLE doc ADD a AS (json_extract(body, '$.a'))",
+        "PRAGMA writable_schema = ON",
+        "CREATE TABLE sqlite_lockstep_state AS SELECT 3 AS format");
+    assertThatThrownBy(this::digest).hasMessageContaining("malformed JSON");
+
+    execute("UPDATE sqlite_lockstep_state SET format = 4");
+    Digest before = digest();
+    execute("INSERT INTO doc VALUES ('{}')");
+    assertThat(digest()).isNotEqualTo(before);
+  }
+
+  @Test
+  void unreadableTableIsNamedAndHidesNoOther() throws SQLException {
+    // With the rowid, a query would have more columns than SQLite allows.
+    List<String> columns = IntStream.range(0, 2_000).mapToObj(i -> "c" + i).toList();
+    execute("CREATE TABLE broad (" + String.join(", ", columns) + ")");
+    try (ContentReader reader = ContentReader.pin(file)) {
+      Digest before = reader.slice(ContentPosition.BEGINNING, 10_000, BYTES_MAX).digest();
+      execute("DELETE FROM plain");
+
+      assertThat(digest()).isNotEqualTo(before);
+      assertThat(reader.unreadable()).startsWith("table broad: too many columns");
+    }
   }
 
   private Digest digest() throws SQLException {

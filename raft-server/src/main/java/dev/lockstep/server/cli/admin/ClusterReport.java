@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
@@ -118,6 +119,15 @@ public record ClusterReport(List<Member> members) {
     return id
         + " joins"
         + (expected == 0 ? "" : ": %d of %d MB".formatted(received / MB, expected / MB));
+  }
+
+  /** Returns how long ago a member last finished comparing all its content with the majority. */
+  OptionalLong passAgeMillis() {
+    return members.stream()
+        .map(member -> member.text("checkpoint.passAgeMillis"))
+        .filter(age -> !age.isEmpty())
+        .mapToLong(Long::parseLong)
+        .min();
   }
 
   private int majority() {
@@ -259,6 +269,11 @@ public record ClusterReport(List<Member> members) {
       problems.add(
           "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again. Never rebuild all nodes."
               .formatted(id, member.text("fault")));
+    }
+    if (!member.text("checkpoint.unread").isEmpty()) {
+      problems.add(
+          "%s could not compare all of its content with the others: %s."
+              .formatted(id, member.text("checkpoint.unread")));
     }
     if (!member.text("divergence").isEmpty()) {
       String kept = member.text("condemned.directory");

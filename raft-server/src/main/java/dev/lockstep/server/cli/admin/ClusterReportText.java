@@ -32,6 +32,16 @@ public final class ClusterReportText {
       }
       lines.add(line.toString().stripTrailing());
     }
+    report
+        .passAgeMillis()
+        .ifPresent(
+            millis ->
+                lines.addAll(
+                    List.of(
+                        "",
+                        "The last complete comparison of the nodes ended "
+                            + duration(millis / 1_000)
+                            + " ago.")));
     List<String> problems = report.problems();
     if (!problems.isEmpty()) {
       lines.add("");

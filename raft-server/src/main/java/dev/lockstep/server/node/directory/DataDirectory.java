@@ -238,6 +238,11 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("rebuild");
   }
 
+  /** Returns the file that names the member of which the state is an unconfirmed copy. */
+  public Path originOf(String database) {
+    return path.resolve(database).resolve("origin");
+  }
+
   /** Releases the directory's lock, so that other processes can use it. Idempotent. */
   @Override
   public void close() throws IOException {

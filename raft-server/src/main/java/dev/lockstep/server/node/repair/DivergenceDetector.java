@@ -1,12 +1,7 @@
 package dev.lockstep.server.node.repair;
 
 import dev.lockstep.server.apply.Replica;
-import dev.lockstep.server.command.Checkpoint;
-import dev.lockstep.server.command.CommandProposal;
-import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.compare.CheckpointReport;
-import dev.lockstep.server.log.LogFailure;
-import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.CheckOptions;
 import dev.lockstep.server.node.NodeConfig;
@@ -18,10 +13,10 @@ import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,28 +43,33 @@ public final class DivergenceDetector implements AutoCloseable {
    */
   private static final long REPORT_TIMEOUT_NANOS = 10_000_000_000L;
 
-  /**
-   * The longest time that an otherwise idle leader postpones a comparison of the replicas because
-   * transactions are open.
-   */
-  static final long YIELDS_MILLIS_MAX = 600_000;
-
   private final NodeConfig config;
   private final Members members;
   private final CheckOptions options;
-  private final ReplicatedLog log;
   private final Replica replica;
-  private final IntSupplier openTransactions;
+  private final CheckpointProposer proposer;
   private final DivergenceSearch search;
   private final Thread thread;
 
   /**
    * This node's hashes for the current comparison of replicas, or null if none is in progress.
-   * {@link #heard} collects the hashes of all members.
+   * {@link #heard} collects the reports of the other members.
    */
   private CheckpointReport open;
 
-  private final Map<String, String> heard = new TreeMap<>();
+  private final Map<String, MemberReports> heard = new TreeMap<>();
+  private final StateOrigin storedOrigin;
+  private volatile String origin;
+
+  /** The slices that have matched the majority's. */
+  private final ContentPass compared = new ContentPass();
+
+  /** The slices that have matched those of a member of another origin, or of all members. */
+  private final ContentPass confirmed = new ContentPass();
+
+  /** When {@link #compared} was last complete, or null. */
+  private volatile Long passNanos;
+
   private long openSinceNanos;
 
   /**
@@ -82,31 +82,6 @@ public final class DivergenceDetector implements AutoCloseable {
 
   /** The number of checkpoints at which all members reported the same digests. */
   private final AtomicLong alike = new AtomicLong();
-
-  /**
-   * The log index of the last checkpoint that this node proposed as leader; 0 until that index is
-   * known.
-   */
-  private volatile long proposedIndex;
-
-  private volatile boolean proposalOpen;
-  private long proposedNanos;
-  private long proposedApplied;
-  private long proposedChange = -1;
-  private long proposedTerm = -1;
-  private byte[] proposedPlace = new byte[0];
-
-  /**
-   * The replicas' databases are compared in passes, one range of rows at a time. This is the log
-   * index of the last write before the current pass began.
-   */
-  private long passIndex = -1;
-
-  /**
-   * The replicas' entire databases have been compared at least once since the write with this log
-   * index; -1 before the first full comparison.
-   */
-  private long coveredIndex = -1;
 
   private final PollBackoff backoff =
       new PollBackoff(POLL_MILLIS) {
@@ -122,13 +97,16 @@ public final class DivergenceDetector implements AutoCloseable {
       ReplicatedLog log,
       Replica replica,
       IntSupplier openTransactions,
-      DivergenceSearch search) {
-    this.openTransactions = openTransactions;
+      DivergenceSearch search,
+      StateOrigin storedOrigin)
+      throws IOException {
+    this.storedOrigin = storedOrigin;
+    this.origin = storedOrigin.read();
+    this.proposer = new CheckpointProposer(config, log, replica, openTransactions);
     this.search = search;
     this.config = config;
     this.members = members;
     this.options = config.checks();
-    this.log = log;
     this.replica = replica;
     this.thread = DaemonThreads.create("lockstep-divergence-" + config.database(), this::run);
   }
@@ -150,13 +128,12 @@ public final class DivergenceDetector implements AutoCloseable {
     values.put("checkpoint.alike", String.valueOf(alike.get()));
     values.put("checkpoint.passes", String.valueOf(replica.contents().passes()));
     values.put("checkpoint.undecided", undecided);
-    values.put("checkpoint.reports", encode(replica.contents().reports()));
-  }
-
-  private static String encode(List<CheckpointReport> reports) {
-    return reports.stream()
-        .map(report -> report.index() + "=" + report.value())
-        .collect(Collectors.joining(" "));
+    values.put("checkpoint.unread", replica.contents().unread());
+    Long pass = passNanos;
+    values.put(
+        "checkpoint.passAgeMillis",
+        pass == null ? "" : String.valueOf((System.nanoTime() - pass) / 1_000_000));
+    MemberReports.describe(origin, replica.contents().reports(), values);
   }
 
   private void run() {
@@ -167,9 +144,9 @@ public final class DivergenceDetector implements AutoCloseable {
         }
         compare();
         if (!members.isAlone()) {
-          propose();
+          proposer.poll(settled);
         }
-      } catch (RuntimeException | OutOfMemoryError e) {
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
         LOG.error("the comparison of the replicas failed", e);
       }
     }
@@ -181,10 +158,11 @@ public final class DivergenceDetector implements AutoCloseable {
         : backoff.pause(POLL_MILLIS);
   }
 
-  private void compare() {
+  private void compare() throws IOException {
     List<CheckpointReport> reports = replica.contents().reports();
     if (open == null) {
-      // Compare only the newest checkpoint, and skip any older ones that are still uncompared.
+      // Wait only for the newest checkpoint. Older ones are judged by the reports that come with
+      // it.
       CheckpointReport newest = reports.isEmpty() ? null : reports.get(reports.size() - 1);
       if (newest == null || newest.index() <= settled) {
         return;
@@ -192,44 +170,96 @@ public final class DivergenceDetector implements AutoCloseable {
       open = newest;
       openSinceNanos = System.nanoTime();
       heard.clear();
-      heard.put(config.node(), newest.value());
     }
     List<Member> all = members.all();
     for (Member member : all) {
-      if (!heard.containsKey(member.id())) {
-        String value = ask(member, open.index());
-        if (value != null) {
-          heard.put(member.id(), value);
+      if (!valuesAt(open).containsKey(member.id())) {
+        ask(member);
+      }
+    }
+    for (CheckpointReport older : reports) {
+      if (older.index() > settled && older.index() < open.index()) {
+        judge(older, all);
+        if (replica.fault().isPresent()) {
+          return;
         }
       }
     }
-    DivergenceVerdict verdict =
-        DivergenceVerdict.of(open.index(), config.node(), heard, all.size());
+    DivergenceVerdict verdict = judge(open, all);
     boolean late = System.nanoTime() - openSinceNanos > REPORT_TIMEOUT_NANOS;
+    if (verdict.kind() == DivergenceVerdict.Kind.ALIKE) {
+      boolean whole = valuesAt(open).size() == all.size();
+      if (whole) {
+        alike.incrementAndGet();
+      }
+      settle(late || whole, "");
+    } else if (verdict.kind() == DivergenceVerdict.Kind.OPEN) {
+      settle(late, Set.copyOf(valuesAt(open).values()).size() > 1 ? verdict.reason() : "");
+    }
+  }
+
+  /** Compares one of this node's reports with those heard so far, and acts on the verdict. */
+  private DivergenceVerdict judge(CheckpointReport own, List<Member> all) throws IOException {
+    Map<String, String> values = valuesAt(own);
+    DivergenceVerdict verdict =
+        DivergenceVerdict.of(own.index(), config.node(), values, this::originOf, all.size());
+    List<Member> majority =
+        all.stream().filter(member -> verdict.digests().equals(values.get(member.id()))).toList();
     switch (verdict.kind()) {
       case ALIKE -> {
-        search.alike(open);
-        boolean whole = heard.size() == all.size();
-        if (whole) {
-          alike.incrementAndGet();
+        search.resultsAlike(own.index());
+        if (own.content() != null && verdict.digests().equals(own.value())) {
+          contentAlike(own, majority, all);
         }
-        settle(late || whole, "");
       }
       case DIVERGED -> {
         replica.condemn(verdict.reason());
         // Find the log entry at which this replica diverged. The incorrect database is still
         // available for that: condemn() has started its replacement, but the replacement waits for
         // this thread to end.
-        search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
+        search.diverged(own, verdict.digests(), majority);
       }
       case NO_MAJORITY -> replica.suspend(verdict.reason());
-      case OPEN ->
-          settle(late, heard.values().stream().distinct().count() > 1 ? verdict.reason() : "");
+      case OPEN -> {}
     }
+    return verdict;
   }
 
-  private List<Member> holders(List<Member> all, String digests) {
-    return all.stream().filter(member -> digests.equals(heard.get(member.id()))).toList();
+  /**
+   * Returns the members' digests at a checkpoint; only those of results if one lacks the content.
+   */
+  private Map<String, String> valuesAt(CheckpointReport own) {
+    Map<String, String> values = new TreeMap<>(Map.of(config.node(), own.value()));
+    heard.forEach(
+        (member, reports) ->
+            values.compute(member, (id, none) -> reports.values().get(own.index())));
+    if (values.values().stream().anyMatch(v -> v.equals(CheckpointReport.withoutContent(v)))) {
+      values.replaceAll((member, value) -> CheckpointReport.withoutContent(value));
+    }
+    return values;
+  }
+
+  private String originOf(String member) {
+    return member.equals(config.node()) ? origin : heard.get(member).origin();
+  }
+
+  private void contentAlike(CheckpointReport slice, List<Member> majority, List<Member> all)
+      throws IOException {
+    if (compared.add(slice)) {
+      search.contentAlike(compared.firstIndex());
+      passNanos = System.nanoTime();
+    }
+    boolean confirms =
+        majority.equals(all)
+            || majority.stream().anyMatch(member -> !originOf(member.id()).equals(origin));
+    // After a fault, the stored origin may already be that of the next copy.
+    if (!origin.equals(config.node())
+        && confirms
+        && confirmed.add(slice)
+        && replica.fault().isEmpty()) {
+      storedOrigin.confirm();
+      origin = config.node();
+    }
   }
 
   /**
@@ -251,125 +281,16 @@ public final class DivergenceDetector implements AutoCloseable {
     }
   }
 
-  /**
-   * Fetches a member's digests for the checkpoint at the index. Returns null if the member does not
-   * respond or does not have them.
-   */
-  private String ask(Member member, long index) {
+  /** Fetches a member's reports, unless it does not answer. */
+  private void ask(Member member) {
     try (AdminClient client =
         AdminClient.open(
                 config.security().login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
             .client()) {
-      String reports = client.status().getOrDefault("checkpoint.reports", "");
-      for (String report : reports.split(" ")) {
-        if (report.startsWith(index + "=")) {
-          return report.substring(report.indexOf('=') + 1);
-        }
-      }
+      heard.put(member.id(), MemberReports.of(member.id(), client.status()));
     } catch (IOException e) {
       LOG.debug("{} sent no digests", member.id(), e);
     }
-    return null;
-  }
-
-  private void propose() {
-    LogStatus status = log.status();
-    if (!status.leads() || proposalOpen) {
-      return;
-    }
-    long now = System.nanoTime();
-    if (proposedTerm != status.term()) {
-      proposedTerm = status.term();
-      proposedIndex = 0;
-      proposedNanos = now;
-      proposedApplied = replica.appliedIndex();
-      proposedPlace = new byte[0];
-      passIndex = -1;
-    }
-    long millis = (now - proposedNanos) / 1_000_000;
-    if (millis < options.millisMin()) {
-      return;
-    }
-    byte[] place = proposedPlace;
-    if (proposedIndex > 0) {
-      CheckpointReport last = reportAt(proposedIndex);
-      boolean late = now - proposedNanos > 2 * REPORT_TIMEOUT_NANOS;
-      if ((last == null || settled < proposedIndex) && !late) {
-        return;
-      }
-      if (last != null) {
-        place = last.next();
-        if (place.length == 0 && passIndex > coveredIndex) {
-          coveredIndex = passIndex;
-        }
-      }
-    }
-    long changed = replica.lastChangeIndex();
-    boolean enough = replica.appliedIndex() - proposedApplied >= options.commands();
-    boolean due = millis >= options.millis() && changed > coveredIndex;
-    if (enough || due && !yields(changed != proposedChange, openTransactions.getAsInt(), millis)) {
-      propose(status.term(), place, changed, now);
-    }
-  }
-
-  /**
-   * Returns whether to postpone the next checkpoint (a log entry at which replicas compare a range
-   * of rows) in favour of open transactions. Each log entry forces an open transaction to rerun its
-   * requests, which counts towards its time limit for blocking other writes. The many checkpoints
-   * of a large database could thus abort a long transaction even if no other client writes.
-   *
-   * @param changed whether anything was written since the last checkpoint
-   * @param millis the time since the last checkpoint
-   */
-  static boolean yields(boolean changed, int openTransactions, long millis) {
-    return !changed && openTransactions > 0 && millis < YIELDS_MILLIS_MAX;
-  }
-
-  private CheckpointReport reportAt(long index) {
-    return replica.contents().reports().stream()
-        .filter(report -> report.index() == index)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private void propose(long term, byte[] place, long changed, long now) {
-    if (place.length == 0) {
-      passIndex = changed;
-    }
-    proposedPlace = place;
-    proposedChange = changed;
-    proposedNanos = now;
-    proposedApplied = replica.appliedIndex();
-    proposedIndex = 0;
-    proposalOpen = true;
-    byte[] entry =
-        new Checkpoint(config.database(), place, options.rows(), options.bytes()).encode();
-    log.propose(
-        term,
-        new CommandProposal() {
-          @Override
-          public byte[] command() {
-            return entry;
-          }
-
-          @Override
-          public boolean isBackground() {
-            return true;
-          }
-
-          @Override
-          public void applied(long index, CommandResult result) {
-            proposedIndex = index;
-            proposalOpen = false;
-          }
-
-          @Override
-          public void failed(LogFailure failure) {
-            // A later poll proposes the checkpoint again, if this node is still the leader.
-            LOG.debug("a checkpoint did not enter the log: {}", failure);
-            proposalOpen = false;
-          }
-        });
   }
 
   /** Ends the thread. Idempotent. */

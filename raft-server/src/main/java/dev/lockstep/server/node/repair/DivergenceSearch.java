@@ -12,7 +12,6 @@ import dev.lockstep.server.node.repair.Divergence.Kind;
 import dev.lockstep.server.node.repair.Divergence.Led;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -47,18 +46,6 @@ public final class DivergenceSearch {
    */
   private long contentAlikeIndex;
 
-  /**
-   * Replicas compare the whole database in passes, one range of rows at a time. This is the log
-   * index at which the current pass began, or 0 if this node has missed one of its ranges.
-   */
-  private long passIndex;
-
-  /**
-   * Replicas compare the database one range of rows at a time. This is the encoded position at
-   * which the next range is expected to begin.
-   */
-  private byte[] passPlace = new byte[0];
-
   public DivergenceSearch(
       NodeConfig config, Replica replica, LeadershipHistory terms, StateQuarantine condemned) {
     this.config = config;
@@ -67,21 +54,14 @@ public final class DivergenceSearch {
     this.condemned = condemned;
   }
 
-  /** Records that this replica matches the majority at a checkpoint. Idempotent. */
-  void alike(CheckpointReport report) {
-    if (report.index() == resultsAlikeIndex) {
-      return;
-    }
-    resultsAlikeIndex = report.index();
-    if (report.place().length == 0) {
-      passIndex = report.index();
-    } else if (!Arrays.equals(report.place(), passPlace)) {
-      passIndex = 0;
-    }
-    passPlace = report.next();
-    if (passPlace.length == 0) {
-      contentAlikeIndex = Math.max(contentAlikeIndex, passIndex);
-    }
+  /** Records that this replica's results match the majority's up to a log index. */
+  void resultsAlike(long index) {
+    resultsAlikeIndex = Math.max(resultsAlikeIndex, index);
+  }
+
+  /** Records that all rows have matched the majority's in a pass that began at a log index. */
+  void contentAlike(long index) {
+    contentAlikeIndex = index;
   }
 
   /**

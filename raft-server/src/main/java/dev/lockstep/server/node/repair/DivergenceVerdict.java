@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The result of comparing hashes (digests) of the members' data at one log index. The majority is
@@ -28,9 +29,16 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
    *
    * @param self this node's id, which must be a key of {@code heard}
    * @param heard the reported digests, by member id
+   * @param originOf gives each member's {@link StateOrigin}. If digests differ, members of one
+   *     origin count once
    * @param members the total number of members
    */
-  static DivergenceVerdict of(long index, String self, Map<String, String> heard, int members) {
+  static DivergenceVerdict of(
+      long index,
+      String self,
+      Map<String, String> heard,
+      UnaryOperator<String> originOf,
+      int members) {
     String own = heard.get(self);
     Map<String, List<String>> holders = new TreeMap<>();
     new TreeMap<>(heard)
@@ -38,7 +46,11 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
             (member, value) -> holders.computeIfAbsent(value, v -> new ArrayList<>()).add(member));
     int majority = members / 2 + 1;
     for (Map.Entry<String, List<String>> entry : holders.entrySet()) {
-      if (entry.getValue().size() >= majority) {
+      long votes =
+          holders.size() == 1
+              ? heard.size()
+              : entry.getValue().stream().map(originOf).distinct().count();
+      if (votes >= majority) {
         return entry.getKey().equals(own)
             ? new DivergenceVerdict(Kind.ALIKE, "", own)
             : new DivergenceVerdict(
@@ -55,6 +67,12 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
       }
     }
     String text = "no majority of the replicas is alike at index " + index + ": " + holders;
+    for (String member : new TreeMap<>(heard).keySet()) {
+      if (!originOf.apply(member).equals(member)) {
+        text +=
+            "; " + member + " has an unconfirmed copy of the state of " + originOf.apply(member);
+      }
+    }
     return new DivergenceVerdict(heard.size() == members ? Kind.NO_MAJORITY : Kind.OPEN, text, "");
   }
 }

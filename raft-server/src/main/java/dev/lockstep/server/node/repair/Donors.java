@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the members whose database a rebuild may copy. A copy of a wrong database would form a
- * majority with its donor, and that majority would condemn the node that is right. Not thread-safe.
+ * Chooses the members whose database a rebuild may copy. It prefers two that agree, because a copy
+ * of a wrong database needs an operator later. Not thread-safe.
  *
  * @param <M> identifies a member
  */

@@ -41,6 +41,12 @@ public final class StateReceiver implements Rebuild.Source {
   private final Path directory;
   private final StateOptions options;
   private final RebuildSpaceCheck room;
+  private final StateOrigin origin;
+
+  /**
+   * The two members of different origins that agreed in this rebuild's last comparison, or none.
+   */
+  private List<Member> confirmed = List.of();
 
   /** Limits the download rate, to leave disk and network bandwidth for clients. */
   private final TransferThrottle throttle;
@@ -66,7 +72,9 @@ public final class StateReceiver implements Rebuild.Source {
       Path directory,
       Path log,
       StateOptions options,
-      StateQuarantine condemned) {
+      StateQuarantine condemned,
+      StateOrigin origin) {
+    this.origin = origin;
     this.config = config;
     this.members = members;
     this.directory = directory;
@@ -177,14 +185,19 @@ public final class StateReceiver implements Rebuild.Source {
 
   private boolean areAlike(Member one, Member other, Member leader) throws IOException {
     progress = "comparing the states of " + one.id() + " and " + other.id();
+    confirmed = List.of();
     try (AdminClient first = open(one).client();
         AdminClient second = open(other).client();
         AdminClient leading = open(leader).client()) {
       long index =
           leading.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
-      return new ContentVerification(Map.of(one.id(), first, other.id(), second), index)
-          .run()
-          .same();
+      boolean independent =
+          !StateOrigin.of(one.id(), first.status())
+              .equals(StateOrigin.of(other.id(), second.status()));
+      boolean same =
+          new ContentVerification(Map.of(one.id(), first, other.id(), second), index).run().same();
+      confirmed = same && independent ? List.of(one, other) : List.of();
+      return same;
     } finally {
       forgetConnections();
     }
@@ -199,6 +212,11 @@ public final class StateReceiver implements Rebuild.Source {
     Files.createDirectories(directory);
     progress = "waiting for a copy of the state of " + member.id();
     try (AdminClient client = open(member).client()) {
+      if (confirmed.contains(member)) {
+        origin.confirm();
+      } else {
+        origin.copiedFrom(StateOrigin.of(member.id(), client.status()));
+      }
       AppliedState state =
           new StateDownload(client, member.id(), throttle, progressOf(member))
               .run(StateCopy.fileIn(directory), indexMin);
@@ -254,6 +272,7 @@ public final class StateReceiver implements Rebuild.Source {
   @Override
   public void discard() {
     donors.forget();
+    confirmed = List.of();
     deleteDownload();
   }
 

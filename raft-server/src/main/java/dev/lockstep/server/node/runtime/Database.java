@@ -26,6 +26,7 @@ import dev.lockstep.server.node.repair.DivergenceDetector;
 import dev.lockstep.server.node.repair.DivergenceSearch;
 import dev.lockstep.server.node.repair.LeaderStepDown;
 import dev.lockstep.server.node.repair.LeadershipHistory;
+import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
@@ -158,7 +159,7 @@ public final class Database {
     skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
   }
 
-  private void openMonitors() {
+  private void openMonitors() throws IOException {
     replication.push(LeaderStepDown.watch(config.node(), replica, log, pools.timer()));
     DivergenceSearch search =
         new DivergenceSearch(
@@ -168,7 +169,14 @@ public final class Database {
             context.quarantine());
     divergence =
         replication.push(
-            new DivergenceDetector(config, members, log, replica, transactions::count, search));
+            new DivergenceDetector(
+                config,
+                members,
+                log,
+                replica,
+                transactions::count,
+                search,
+                new StateOrigin(directory.originOf(config.database()), config.node())));
     successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
     formats =

@@ -15,6 +15,15 @@ final class ClusterReportTest {
   private static final Member GONE = new Member("n3", "db3:7400", Map.of(), "Connection refused");
 
   @Test
+  void ageOfTheLastCompleteComparisonIsShown() {
+    Member restarted = member("n1", "role", "LEADER", "checkpoint.passAgeMillis", "");
+    Member other = member("n2", "role", "FOLLOWER", "checkpoint.passAgeMillis", "300000");
+
+    assertThat(ClusterReportText.forPeople(new ClusterReport(List.of(restarted, other))))
+        .contains("The last complete comparison of the nodes ended 5 min ago.");
+  }
+
+  @Test
   void healthyClusterHasNoProblems() {
     ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
 

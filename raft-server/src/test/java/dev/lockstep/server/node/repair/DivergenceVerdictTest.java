@@ -43,7 +43,18 @@ final class DivergenceVerdictTest {
             "this replica has diverged: its digests at index 7 are a, those of n2, n3 are b");
   }
 
+  @Test
+  void unconfirmedCopySharesTheVoteOfItsDonor() {
+    assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "b", "n3", "b"))).isEqualTo(Kind.NO_MAJORITY);
+    assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "b", "n3", "a"))).isEqualTo(Kind.ALIKE);
+    assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "a", "n3", "a"))).isEqualTo(Kind.ALIKE);
+  }
+
+  private static Kind withCopyOfN2(Map<String, String> heard) {
+    return DivergenceVerdict.of(7, "n1", heard, id -> id.equals("n3") ? "n2" : id, 3).kind();
+  }
+
   private static DivergenceVerdict of(int members, Map<String, String> heard) {
-    return DivergenceVerdict.of(7, "n1", heard, members);
+    return DivergenceVerdict.of(7, "n1", heard, member -> member, members);
   }
 }
