@@ -34,6 +34,7 @@ import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.state.snapshot.SnapshotInstall;
 import dev.lockstep.server.state.snapshot.SnapshotManifest;
 import dev.lockstep.server.state.snapshot.SnapshotStatus;
@@ -446,6 +447,29 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** Returns whether the WAL needs a reset that reader gaps have not achieved. */
   public boolean isResetOverdue() {
     return writer.checkpoints().isResetOverdue();
+  }
+
+  /**
+   * Limits the size of the WAL.
+   *
+   * @param bytesMax 0 for half of the room that the disk would have without the WAL
+   */
+  public void limitWal(long bytesMax) {
+    walLimit().set(() -> bytesMax > 0 ? bytesMax : (room.freeBytes() + walBytes()) / 2);
+  }
+
+  public WalLimit walLimit() {
+    return writer.checkpoints().limit();
+  }
+
+  /**
+   * Ends full comparisons and speeds up copies while they keep the WAL above its limit. SQLite's
+   * driver cannot abort a copy. Call periodically.
+   */
+  public void enforceWalLimit() {
+    boolean overdue = walLimit().isOverdue();
+    snapshotPace.lift(overdue);
+    contents().releaseKept(taken -> overdue && walLimit().isTooOld(taken));
   }
 
   public ReaderGaps readerGaps() {

@@ -455,7 +455,8 @@ final class Calls {
   /** Closes timed-out cursors and read-only transactions. */
   void sweep(long nanoTime) {
     long idleNanosMax = TimeUnit.MILLISECONDS.toNanos(database.limits().cursorIdleMillis());
-    closeLater(cursors.expire(nanoTime, idleNanosMax));
+    closeLater(cursors.expire(nanoTime, idleNanosMax, database.replica().walLimit()));
+    reads.sweep();
     transactions.sweep(nanoTime);
   }
 

@@ -302,6 +302,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     try {
       long now = System.nanoTime();
       readers.sweep(now);
+      database.replica().enforceWalLimit();
       writes.sweep(now);
       autoAnalyze.sweep(now);
       feeds.sweep(now);

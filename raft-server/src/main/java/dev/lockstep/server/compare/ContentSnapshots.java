@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,8 @@ public final class ContentSnapshots implements AutoCloseable {
   private static final class Kept {
     private final long index;
     private final ContentReader reader;
-    private long usedNanos = System.nanoTime();
+    private final long takenNanos = System.nanoTime();
+    private long usedNanos = takenNanos;
     private int users;
     private boolean unwanted;
 
@@ -129,6 +131,19 @@ public final class ContentSnapshots implements AutoCloseable {
     if (dropped != null) {
       close(dropped.reader);
     }
+  }
+
+  /** Releases the kept snapshots that are too old, judged by the time at which they were taken. */
+  public void releaseKept(LongPredicate tooOld) {
+    List<Kept> unused = new ArrayList<>();
+    synchronized (this) {
+      for (Kept content : List.copyOf(kept)) {
+        if (tooOld.test(content.takenNanos) && giveUp(content) != null) {
+          unused.add(content);
+        }
+      }
+    }
+    unused.forEach(each -> close(each.reader));
   }
 
   private ContentReader pin(Path file, AppliedState state) {

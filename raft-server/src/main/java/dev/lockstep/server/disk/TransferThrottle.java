@@ -19,6 +19,7 @@ public final class TransferThrottle {
   private long free = System.nanoTime();
 
   private volatile boolean ended;
+  private volatile boolean lifted;
 
   public TransferThrottle(long bytesPerSecond) {
     this.bytesPerSecond = bytesPerSecond;
@@ -32,7 +33,7 @@ public final class TransferThrottle {
    * @throws IOException if {@link #end} has been called
    */
   public void pass(long bytes) throws IOException {
-    long until = reserve(bytes);
+    long until = lifted ? System.nanoTime() : reserve(bytes);
     boolean interrupted = false;
     while (!ended) {
       long left = until - System.nanoTime();
@@ -65,5 +66,10 @@ public final class TransferThrottle {
   /** Makes all waiting and future calls of {@link #pass} fail. */
   public void end() {
     ended = true;
+  }
+
+  /** Sets whether bytes pass at full speed. */
+  public void lift(boolean now) {
+    lifted = now;
   }
 }

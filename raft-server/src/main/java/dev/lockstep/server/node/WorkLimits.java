@@ -14,6 +14,8 @@ import dev.lockstep.server.command.Command;
  *     logging
  * @param slowStatementParameters whether slow requests are logged with their literals and
  *     parameters
+ * @param walBytesMax the size of the WAL above which old snapshots are ended; 0 for half of the
+ *     free disk
  */
 public record WorkLimits(
     long statementMillisMax,
@@ -21,7 +23,8 @@ public record WorkLimits(
     long resultBytesMax,
     long databaseBytesMax,
     int slowStatementMillis,
-    boolean slowStatementParameters) {
+    boolean slowStatementParameters,
+    long walBytesMax) {
   /**
    * The default memory limit for query results that clients have not read yet, rounded down to
    * whole MiB.
@@ -37,6 +40,25 @@ public record WorkLimits(
     check("resultBytesMax", resultBytesMax, 1, Long.MAX_VALUE);
     check("databaseBytesMax", databaseBytesMax, 0, Long.MAX_VALUE);
     check("slowStatementMillis", slowStatementMillis, 0, Integer.MAX_VALUE);
+    check("walBytesMax", walBytesMax, 0, Long.MAX_VALUE);
+  }
+
+  /** Creates limits with the default size of the WAL. */
+  public WorkLimits(
+      long statementMillisMax,
+      int writeBytesMax,
+      long resultBytesMax,
+      long databaseBytesMax,
+      int slowStatementMillis,
+      boolean slowStatementParameters) {
+    this(
+        statementMillisMax,
+        writeBytesMax,
+        resultBytesMax,
+        databaseBytesMax,
+        slowStatementMillis,
+        slowStatementParameters,
+        0);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.state.WalLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -21,15 +22,21 @@ public final class Cursors {
    */
   private static final int EXPIRED_MAX = 256;
 
+  /** Why the node has closed a cursor. */
+  enum Expiry {
+    IDLE,
+    SNAPSHOT_TOO_OLD
+  }
+
   private final int cursorsMax;
   private final Map<Long, Entry> open = new HashMap<>();
 
-  private final Map<Long, Boolean> expired =
+  private final Map<Long, Expiry> expired =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Long, Expiry> eldest) {
           return size() > EXPIRED_MAX;
         }
       };
@@ -121,9 +128,9 @@ public final class Cursors {
     }
   }
 
-  /** Whether the cursor was closed because nobody fetched from it. */
-  synchronized boolean expired(long id) {
-    return expired.containsKey(id);
+  /** Returns why the node has closed the cursor, or null. */
+  synchronized Expiry expiry(long id) {
+    return expired.get(id);
   }
 
   /**
@@ -159,15 +166,18 @@ public final class Cursors {
     return ids.stream().map(this::remove).filter(Objects::nonNull).toList();
   }
 
-  /** Removes and returns the cursors that have been idle too long. The caller must close them. */
-  public synchronized List<OpenRows> expire(long nanoTime, long idleNanosMax) {
+  /**
+   * Removes and returns the cursors that are idle too long or too old. The caller must close them.
+   */
+  public synchronized List<OpenRows> expire(long nanoTime, long idleNanosMax, WalLimit wal) {
     List<OpenRows> removed = new ArrayList<>();
     for (Iterator<Map.Entry<Long, Entry>> each = open.entrySet().iterator(); each.hasNext(); ) {
       Map.Entry<Long, Entry> candidate = each.next();
       Entry entry = candidate.getValue();
-      if (!entry.taken && nanoTime - entry.idleSinceNanos > idleNanosMax) {
+      boolean tooOld = entry.cursor instanceof QueryCursor query && query.lease().isTooOld(wal);
+      if (!entry.taken && (tooOld || nanoTime - entry.idleSinceNanos > idleNanosMax)) {
         each.remove();
-        expired.put(candidate.getKey(), true);
+        expired.put(candidate.getKey(), tooOld ? Expiry.SNAPSHOT_TOO_OLD : Expiry.IDLE);
         removed.add(entry.cursor);
       }
     }

@@ -7,6 +7,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.sql.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -232,7 +233,14 @@ public final class ReaderPool implements AutoCloseable {
     private int cursors;
     private boolean healthy = true;
 
+    private final long takenNanos = System.nanoTime();
+
     private Lease() {}
+
+    /** Whether this lease must end because its snapshot keeps the WAL above its limit. */
+    public boolean isTooOld(WalLimit limit) {
+      return limit.isTooOld(takenNanos);
+    }
 
     /**
      * Returns the leased SQLite connection for a new request, after stopping any thread that is

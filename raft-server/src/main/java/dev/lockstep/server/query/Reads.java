@@ -12,6 +12,7 @@ import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
@@ -25,6 +26,8 @@ import org.sqlite.SQLiteErrorCode;
 /** Executes one connection's queries at the requested consistency, and returns rows in batches. */
 public final class Reads {
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
+  private static final Failure TOO_OLD =
+      Failures.statement(SqlState.SNAPSHOT_TOO_OLD, WalLimit.TOO_OLD);
 
   private final ServedDatabase database;
   private final Freshness freshness;
@@ -33,6 +36,11 @@ public final class Reads {
   private final StatementStatistics statistics;
   private final QueryRunner runner;
   private final Cursors cursors;
+
+  /** The request that is reading, or null. */
+  private volatile Running running;
+
+  private record Running(Request request, ReaderPool.Lease lease) {}
 
   public Reads(
       ServedDatabase database,
@@ -109,8 +117,10 @@ public final class Reads {
       throws RefusedException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
+      running = new Running(request, lease);
       return runNow(request, query, lease, work);
     } finally {
+      running = null;
       query.end();
     }
   }
@@ -175,6 +185,7 @@ public final class Reads {
     boolean keep = false;
     RowBatch ahead = null;
     try (RowsMemory rows = new RowsMemory(memory)) {
+      running = new Running(request, cursor.lease());
       request.await(cursor.ready());
       cursor.reader().resume();
       request.enter(() -> interrupt(cursor.reader()));
@@ -195,6 +206,7 @@ public final class Reads {
       keep = true;
       answer = Failures.TOO_MANY_RESULTS;
     } finally {
+      running = null;
       ended = request.leave();
       cursors.giveBack(fetch.cursor(), keep && ended == null);
     }
@@ -209,10 +221,22 @@ public final class Reads {
     return null;
   }
 
+  /** Ends the running read if its snapshot is too old. Any thread may call this periodically. */
+  public void sweep() {
+    Running now = running;
+    if (now != null && now.lease.isTooOld(database.replica().walLimit())) {
+      now.request.outcome().end(TOO_OLD);
+    }
+  }
+
   private Failure closed(long cursor) {
+    Cursors.Expiry expiry = cursors.expiry(cursor);
+    if (expiry == Cursors.Expiry.SNAPSHOT_TOO_OLD) {
+      return TOO_OLD;
+    }
     return Failures.statement(
         SqlState.INVALID_CURSOR_STATE,
-        cursors.expired(cursor)
+        expiry == Cursors.Expiry.IDLE
             ? "the result was closed because nothing was fetched from it for "
                 + database.limits().cursorIdleMillis() / 1_000
                 + " s"

@@ -14,11 +14,15 @@ import java.util.function.LongSupplier;
  * wait while the running ones finish.
  *
  * <p>A gap is useless beside a long read, such as a backup. So it begins only after checkpoints
- * have shown that the running reads end soon. Thread-safe.
+ * have shown that the running reads end soon. Above the {@link WalLimit}, a gap is forced.
+ * Thread-safe.
  */
 public final class ReaderGaps {
   /** The maximum length of a gap, and of the reads for which one is worthwhile. */
   static final long MILLIS_MAX = 1_000;
+
+  /** The maximum length of a forced gap, and the rest after one that has failed. */
+  static final long FORCED_MILLIS_MAX = 4_000;
 
   /** After a gap, reads run undisturbed for this many times its length. */
   private static final int REST_FACTOR = 19;
@@ -35,6 +39,7 @@ public final class ReaderGaps {
   private final AtomicLong count = new AtomicLong();
   private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
   private volatile long dueNanos;
+  private volatile long forceDueNanos;
 
   /** The gaps that have timed out since the WAL was last reset. */
   private final AtomicInteger failures = new AtomicInteger();
@@ -56,6 +61,7 @@ public final class ReaderGaps {
   ReaderGaps(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.dueNanos = nanoTime.getAsLong();
+    this.forceDueNanos = dueNanos;
   }
 
   /** Whether new reads should wait for the {@link #end} of a gap. */
@@ -121,27 +127,63 @@ public final class ReaderGaps {
 
   private void holdBackReads(Wal wal) throws SQLException {
     long began = nanoTime.getAsLong();
-    count.incrementAndGet();
-    // The timeout releases the reads even if this thread is stuck on a slow disk.
-    end = new CompletableFuture<Void>().completeOnTimeout(null, MILLIS_MAX, TimeUnit.MILLISECONDS);
     try {
-      long pages = wal.pages();
-      while (millisSince(began) < MILLIS_MAX && wal.pause(POLL_MILLIS)) {
-        // Under steady commits only the apply thread can catch up with the WAL. But commits may
-        // also stop, because their clients wait to read.
-        boolean quiet = wal.pages() == pages;
-        if ((quiet || !wal.isNearlyCopied()) && copiesAll(wal) && staysCopied(wal)) {
-          return;
-        }
-        pages = wal.pages();
-      }
+      awaitCheckpoint(wal, MILLIS_MAX);
     } finally {
-      end.complete(null);
       long millis = Math.min(millisSince(began), MILLIS_MAX);
       restFor((REST_FACTOR * millis) << Math.min(failures.get(), DOUBLINGS_MAX));
       if (millis == MILLIS_MAX) {
         failures.incrementAndGet();
       }
+    }
+  }
+
+  /** Whether the rest after a failed {@link #force} is over. */
+  boolean mayForce() {
+    return nanoTime.getAsLong() - forceDueNanos >= 0;
+  }
+
+  /**
+   * Makes a gap in which old snapshots are ended, and blocks until it ends. For one thread only.
+   */
+  void force(Wal wal, WalLimit limit) throws SQLException {
+    boolean freed = false;
+    limit.beginEviction();
+    try {
+      freed = awaitCheckpoint(wal, FORCED_MILLIS_MAX);
+    } finally {
+      limit.endEviction(freed);
+      if (!freed) {
+        forceDueNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(FORCED_MILLIS_MAX);
+      }
+    }
+  }
+
+  /**
+   * Holds back new reads until the whole WAL is checkpointed. Returns false if the time ran out.
+   */
+  private boolean awaitCheckpoint(Wal wal, long millisMax) throws SQLException {
+    long began = nanoTime.getAsLong();
+    count.incrementAndGet();
+    // The timeout releases the reads even if this thread is stuck on a slow disk.
+    end = new CompletableFuture<Void>().completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
+    try {
+      long pages = wal.pages();
+      while (millisSince(began) < millisMax) {
+        if (!wal.pause(POLL_MILLIS)) {
+          return true;
+        }
+        // Under steady commits only the apply thread can catch up with the WAL. But commits may
+        // also stop, because their clients wait to read.
+        boolean quiet = wal.pages() == pages;
+        if ((quiet || !wal.isNearlyCopied()) && copiesAll(wal) && staysCopied(wal)) {
+          return true;
+        }
+        pages = wal.pages();
+      }
+      return false;
+    } finally {
+      end.complete(null);
     }
   }
 

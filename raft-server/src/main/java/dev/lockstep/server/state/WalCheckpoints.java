@@ -33,6 +33,11 @@ public final class WalCheckpoints implements AutoCloseable {
   /** The number of commits between two checks of the WAL's size. */
   private static final int COMMITS_BETWEEN = 32;
 
+  /** Commits may be few but large, so the size is also checked after this time. */
+  private static final long NANOS_BETWEEN = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private static final long PAGE_BYTES = 4_096;
+
   /** The number of commits between retries of an incomplete background checkpoint. */
   private static final int COMMITS_BETWEEN_TRIES = 16 * COMMITS_BETWEEN;
 
@@ -49,7 +54,7 @@ public final class WalCheckpoints implements AutoCloseable {
   private static final int OVERSIZED_PAGES = 131_072;
 
   /** The size to which a larger WAL file is truncated after a reset. */
-  static final long FILE_BYTES_MAX = OVERSIZED_PAGES * 4_096L;
+  static final long FILE_BYTES_MAX = OVERSIZED_PAGES * PAGE_BYTES;
 
   /**
    * The maximum number of WAL pages (16 MiB) that are checkpointed on the thread that applies log
@@ -71,6 +76,8 @@ public final class WalCheckpoints implements AutoCloseable {
   private final Thread thread;
   private final Object monitor = new Object();
   private final ReaderGaps gaps = new ReaderGaps(System::nanoTime);
+  private final WalLimit limit = new WalLimit(System::nanoTime);
+  private long checkedNanos = System.nanoTime();
   private boolean requested;
   private boolean running;
   private boolean closed;
@@ -79,6 +86,9 @@ public final class WalCheckpoints implements AutoCloseable {
 
   /** Whether the WAL has kept growing although it already needed a reset at the previous check. */
   private volatile boolean starved;
+
+  /** Whether the WAL has kept growing although it exceeded its limit at the previous check. */
+  private volatile boolean overflows;
 
   /** The WAL's size in pages when the last background checkpoint was requested. */
   private long requestedAt;
@@ -138,8 +148,16 @@ public final class WalCheckpoints implements AutoCloseable {
     return gaps;
   }
 
+  public WalLimit limit() {
+    return limit;
+  }
+
+  private boolean needsForcedGap() {
+    return overflows && gaps.mayForce();
+  }
+
   private boolean needsGap() {
-    return starved && gaps.isDue();
+    return (starved && gaps.isDue()) || needsForcedGap();
   }
 
   /**
@@ -147,17 +165,25 @@ public final class WalCheckpoints implements AutoCloseable {
    * connection calls this method after each commit.
    */
   public void committed(StateConnection connection) throws SQLException {
-    if (++commits % COMMITS_BETWEEN != 0 && !gaps.isInGap()) {
+    long now = System.nanoTime();
+    if (++commits % COMMITS_BETWEEN != 0 && !gaps.isInGap() && now - checkedNanos < NANOS_BETWEEN) {
       return;
     }
+    checkedNanos = now;
     Progress progress = SqliteCheckpoint.progress(connection.writer());
     starved = isWalLong() && progress.walPages() > Math.max(latest.walPages(), STARVED_PAGES);
+    overflows =
+        isWalLong()
+            && progress.walPages() > latest.walPages()
+            && limit.isExceededBy(latest.walPages() * PAGE_BYTES);
     latest = progress;
     if (!isWalLong()) {
       gaps.noteReset();
+      limit.noteReset();
     }
     long left = progress.pagesLeft();
-    boolean finishes = isWalLong() && left > 0 && left <= LAST_PAGES;
+    // Above the limit, this thread copies any amount, because its commits could outrun the other.
+    boolean finishes = isWalLong() && left > 0 && (left <= LAST_PAGES || overflows);
     if (finishes) {
       try {
         SqliteCheckpoint.run(connection.writer());
@@ -176,7 +202,7 @@ public final class WalCheckpoints implements AutoCloseable {
         requestedAt = progress.walPages();
         requested = true;
         monitor.notifyAll();
-      } else if (left > BEHIND_PAGES && running) {
+      } else if ((left > BEHIND_PAGES || overflows) && running) {
         awaitWhile(() -> running, WAIT_MILLIS_MAX);
       }
     }
@@ -217,7 +243,10 @@ public final class WalCheckpoints implements AutoCloseable {
       Path file = currentFile.get();
       try (Connection connection = Connections.checkpointer(file)) {
         BackgroundWal wal = new BackgroundWal(connection);
-        if (needsGap()) {
+        if (needsForcedGap()) {
+          LOG.warn("the WAL of {} exceeds its limit, so old snapshots are ended", file);
+          gaps.force(wal, limit);
+        } else if (needsGap()) {
           gaps.attempt(wal);
         } else {
           wal.checkpoint();

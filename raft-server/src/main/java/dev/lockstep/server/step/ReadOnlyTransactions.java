@@ -361,7 +361,7 @@ public final class ReadOnlyTransactions {
   /** Ends the transaction if it has exceeded its idle or total timeout. Thread-safe. */
   public void sweep(long nanoTime) {
     SnapshotTransaction snapshot = latest;
-    if (snapshot != null && snapshot.expires(nanoTime)) {
+    if (snapshot != null && snapshot.expires(nanoTime, database.replica().walLimit())) {
       workers.release(snapshot::end);
     }
   }

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.query.ReaderPool;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlState;
@@ -172,11 +173,16 @@ final class SnapshotTransaction {
    * Marks the transaction as ended if it has timed out, and returns whether it did so. The caller
    * must then call {@link #end} to release its SQLite connection.
    */
-  synchronized boolean expires(long nanoTime) {
-    if (over || inUse) {
+  synchronized boolean expires(long nanoTime, WalLimit wal) {
+    boolean tooOld = lease != null && lease.isTooOld(wal);
+    if (over || (inUse && !tooOld)) {
       return false;
     }
-    if (nanoTime - idleSinceNanos > idleNanosMax) {
+    if (tooOld) {
+      expired =
+          new Failure(
+              FailureKind.TRANSACTION_LOST, SqlState.SNAPSHOT_TOO_OLD.code(), WalLimit.TOO_OLD);
+    } else if (nanoTime - idleSinceNanos > idleNanosMax) {
       expired = expired(SqlState.IDLE_IN_TRANSACTION_TIMEOUT.code(), "was idle for", idleNanosMax);
     } else if (nanoTime - beganNanos > totalNanosMax) {
       expired = expired(SqlState.TRANSACTION_TIMEOUT.code(), "took", totalNanosMax);

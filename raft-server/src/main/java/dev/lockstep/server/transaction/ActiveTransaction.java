@@ -7,6 +7,7 @@ import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.error.SqlState;
@@ -462,10 +463,14 @@ public final class ActiveTransaction {
       return;
     }
     state.endIfTimedOut(now, limits, context.locks.waitOf(locks.owner()));
+    boolean tooOld = view.isTooOld();
     if (!confinedToSnapshot
         && context.readers.areScarce()
-        && state.isInactiveFor(SNAPSHOT_IDLE_MILLIS, now)) {
+        && (tooOld || state.isInactiveFor(SNAPSHOT_IDLE_MILLIS, now))) {
       view.dropSnapshot();
+    }
+    if (tooOld && context.readers.areScarce() && view.isTooOld()) {
+      state.lose(SqlState.SNAPSHOT_TOO_OLD, WalLimit.TOO_OLD);
     }
     longWork.poll();
   }

@@ -10,6 +10,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.QueryMemory;
@@ -429,6 +430,13 @@ final class ReadView {
 
   boolean isFrozen() {
     return frozen;
+  }
+
+  /** Whether this view holds a snapshot that keeps the WAL above its limit. */
+  synchronized boolean isTooOld() {
+    WalLimit limit = context.replica.walLimit();
+    return (snapshot != null && limit.isTooOld(snapshot.pinnedNanos))
+        || (candidate != null && limit.isTooOld(candidate.pinnedNanos));
   }
 
   /**

@@ -43,6 +43,9 @@ final class SnapshotReader implements AutoCloseable {
   /** When this connection was returned to the pool. Guarded by the pool's lock. */
   long unusedSinceNanos;
 
+  /** When the snapshot was taken. */
+  long pinnedNanos;
+
   SnapshotReader(Path file) throws SQLException {
     this.file = file;
     this.reader = SqliteReader.open(file);
@@ -93,6 +96,7 @@ final class SnapshotReader implements AutoCloseable {
    * committed now.
    */
   void pin() throws SQLException {
+    pinnedNanos = System.nanoTime();
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
       // Create a new runner, because the old one has cached result columns for the previous schema.

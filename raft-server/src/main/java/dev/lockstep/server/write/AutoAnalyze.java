@@ -81,12 +81,21 @@ public final class AutoAnalyze implements AutoCloseable {
    */
   private SqliteReader measuring;
 
+  private long measuringSinceNanos;
+
   public AutoAnalyze(ServedDatabase database) {
     this.database = database;
   }
 
   /** Starts measuring the next tables if they are due. Call periodically; does not block. */
   public synchronized void sweep(long nanoTime) {
+    if (database.replica().walLimit().isTooOld(measuringSinceNanos)) {
+      try {
+        interrupt();
+      } catch (SQLException e) {
+        LOG.warn("the scan for statistics was not interrupted", e);
+      }
+    }
     if (thread.isShutdown() || !work.isDone() || nanoTime - restsUntilNanos < 0 || !isWanted()) {
       return;
     }
@@ -159,6 +168,7 @@ public final class AutoAnalyze implements AutoCloseable {
 
   private synchronized void setMeasuring(SqliteReader reader) {
     measuring = reader;
+    measuringSinceNanos = System.nanoTime();
   }
 
   /**

@@ -78,6 +78,31 @@ final class ReaderGapsTest {
   }
 
   @Test
+  void forcedGapEndsOldSnapshotsAndEscalatesIfThatFails() throws SQLException {
+    WalLimit limit = new WalLimit(() -> TimeUnit.MILLISECONDS.toNanos(now));
+    gaps.force(
+        new SimulatedWal(9_000) {
+          @Override
+          public boolean pause(long millis) {
+            assertThat(limit.isTooOld(0)).isTrue();
+            assertThat(limit.isTooOld(TimeUnit.MILLISECONDS.toNanos(now - 999))).isFalse();
+            return super.pause(millis);
+          }
+        },
+        limit);
+
+    assertThat(gapMillis).isEqualTo(ReaderGaps.FORCED_MILLIS_MAX);
+    assertThat(limit.isOverdue()).isTrue();
+    assertThat(limit.isTooOld(0)).isFalse();
+    assertThat(gaps.mayForce()).isFalse();
+
+    now += ReaderGaps.FORCED_MILLIS_MAX;
+    gaps.force(new SimulatedWal(200), limit);
+    assertThat(limit.isOverdue()).isFalse();
+    assertThat(gaps.mayForce()).isTrue();
+  }
+
+  @Test
   void nobodyWaitsForALongRead() throws SQLException {
     gaps.attempt(new SimulatedWal(5_000));
     assertThat(gaps.count()).isZero();

@@ -58,6 +58,7 @@ record HranaError(String message, String code, String sqlState) implements JsonC
           IDLE_IN_TRANSACTION_TIMEOUT,
           TRANSACTION_TIMEOUT,
           BLOCKING_LIMIT_EXCEEDED,
+          SNAPSHOT_TOO_OLD,
           ADMIN_SHUTDOWN ->
           "SQLITE_ABORT";
       case READ_ONLY_TRANSACTION -> "SQLITE_READONLY";

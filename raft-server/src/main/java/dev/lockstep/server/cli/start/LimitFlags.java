@@ -115,6 +115,14 @@ final class LimitFlags {
   private long databaseMibMax = WorkLimits.DEFAULT.databaseBytesMax() / MIB;
 
   @Option(
+      names = "--wal-mib-max",
+      paramLabel = "MIB",
+      description =
+          "Size of the WAL, at least 64, above which long reads end (72000). 0: half of the free"
+              + " disk. Default: ${DEFAULT-VALUE}.")
+  private long walMibMax;
+
+  @Option(
       names = "--slow-statement-millis",
       paramLabel = "MS",
       description =
@@ -151,7 +159,8 @@ final class LimitFlags {
             bytes("--result-mib-max", resultMibMax, 1),
             bytes("--database-mib-max", databaseMibMax, 0),
             Range.check("--slow-statement-millis", slowStatementMillis, 0, Integer.MAX_VALUE),
-            slowStatementParameters));
+            slowStatementParameters,
+            walMibMax == 0 ? 0 : bytes("--wal-mib-max", walMibMax, 64)));
   }
 
   private static long bytes(String name, long mib, long min) {

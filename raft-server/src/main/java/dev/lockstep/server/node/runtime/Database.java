@@ -116,6 +116,7 @@ public final class Database {
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
     replica = storage.push(Replica.open(ComponentOptions.state(config, directory)));
+    replica.limitWal(config.limits().work().walBytesMax());
     replica.room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
     events = new TopologyPush(config.node(), analyzer, pools.timer());

@@ -38,6 +38,7 @@ final class LimitFlagsTest {
                 "--statement-millis-max=12",
                 "--write-kib-max=13",
                 "--database-mib-max=14",
+                "--wal-mib-max=65",
                 "--slow-statement-millis=15",
                 "--slow-statement-parameters"))
         .isEqualTo(
@@ -52,7 +53,7 @@ final class LimitFlagsTest {
                 8,
                 9,
                 10,
-                new WorkLimits(12, 13 << 10, 11 << 20, 14 << 20, 15, true)));
+                new WorkLimits(12, 13 << 10, 11 << 20, 14 << 20, 15, true, 65 << 20)));
   }
 
   @ParameterizedTest
