@@ -37,6 +37,17 @@ final class Catalog {
           + " AND NOT EXISTS (SELECT 1 FROM pragma_index_list(t.name, 'main') i WHERE i.origin ="
           + " 'pk')";
 
+  /**
+   * The name of the column {@code x}. In a view, SQLite gives the sixth column of one name a random
+   * number, as in {@code id:2837465}. Replicas would then see another result, and reject the
+   * transaction that has asked. So the column's position replaces that number.
+   */
+  private static final String COLUMN_NAME =
+      ("CASE WHEN t.type = 'view' AND %1$s GLOB '*:' AND x.name NOT GLOB '*:[1-4]' AND NOT EXISTS"
+              + " (SELECT 1 FROM sqlite_schema s WHERE instr(s.sql, substr(x.name, length(%1$s))))"
+              + " THEN %1$s || x.cid ELSE x.name END")
+          .formatted("rtrim(x.name, '0123456789')");
+
   private final Connection connection;
 
   Catalog(Connection connection) {
@@ -184,12 +195,16 @@ final class Catalog {
   private List<TableColumn> columnsOfAll(String tablePattern, String columnPattern)
       throws SQLException {
     return query(
-        "SELECT t.name, x.name, x.cid + 1, x.type, x.\"notnull\", x.dflt_value, x.pk, x.hidden, "
+        "SELECT t.name, "
+            + COLUMN_NAME
+            + ", x.cid + 1, x.type, x.\"notnull\", x.dflt_value, x.pk, x.hidden, "
             + IS_ROWID
             + " "
             + TABLES.replace(
                 "pragma_table_list t", "pragma_table_list t, pragma_table_xinfo(t.name, 'main') x")
-            + " AND x.hidden <> 1 AND x.name LIKE ? ESCAPE '\\' ORDER BY t.name, x.cid",
+            + " AND x.hidden <> 1 AND "
+            + COLUMN_NAME
+            + " LIKE ? ESCAPE '\\' ORDER BY t.name, x.cid",
         row -> {
           boolean rowid = row.getInt(9) != 0;
           DeclaredType type = DeclaredType.of(text(row.getString(4)));

@@ -2,7 +2,10 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +20,26 @@ final class InventedValuesIT extends FreshNodeFixture {
         "INSERT INTO t VALUES (1)",
         "CREATE VIRTUAL TABLE post USING fts5 (a)",
         "INSERT INTO post VALUES ('one two'), ('two'), ('three')");
+  }
+
+  @Test
+  void metadataOfAWideViewHasNoRandomName() throws Exception {
+    sql.run("CREATE TABLE one (id)");
+    sql.run(
+        "CREATE VIEW wide AS SELECT *, 1 AS \"at 9:30\" FROM one a, one b, one c, one d, one e, one"
+            + " f");
+    // A definition makes the commit run all statements again, as replicas do.
+    sql.run("BEGIN", "CREATE TABLE kept (id)");
+
+    List<String> names = new ArrayList<>();
+    try (ResultSet column = sql.connection().getMetaData().getColumns(null, null, "wide", "%")) {
+      while (column.next()) {
+        names.add(column.getString("COLUMN_NAME"));
+      }
+    }
+    sql.run("COMMIT");
+
+    assertThat(names).containsExactly("id", "id:1", "id:2", "id:3", "id:4", "id:5", "at 9:30");
   }
 
   @Test
