@@ -1,7 +1,7 @@
 package dev.lockstep.server.apply;
 
 /**
- * Signals that the Raft log was closed while the apply thread was waiting for disk space or memory.
+ * Signals that the Raft log was closed while the apply thread was waiting for disk space, memory or other members.
  * This does not count as a failure of the replica.
  */
 final class ApplyAbandoned extends RuntimeException {

@@ -10,8 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries and delivers their results. Retries when disk space or memory runs out;
- * any other fault stops the replica. Confined to the apply thread.
+ * Applies committed entries and delivers their results. Leaves a failure that a write may have caused to {@link StuckEntries}. Otherwise retries when disk space or memory runs out, and takes the replica out of service after any other fault. Confined to the apply thread.
  */
 final class ApplyLoop {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -22,7 +21,7 @@ final class ApplyLoop {
   private final ResourceShortage shortage;
   private final AppliedWaiters waiters;
   private final ReplicaListeners listeners;
-  private final Set<Long> skipped;
+  private final StuckEntries stuck;
 
   ApplyLoop(
       StateOptions options,
@@ -31,14 +30,14 @@ final class ApplyLoop {
       ResourceShortage shortage,
       AppliedWaiters waiters,
       ReplicaListeners listeners,
-      Set<Long> skipped) {
+      StuckEntries stuck) {
     this.options = options;
     this.writer = writer;
     this.health = health;
     this.shortage = shortage;
     this.waiters = waiters;
     this.listeners = listeners;
-    this.skipped = skipped;
+    this.stuck = stuck;
   }
 
   /**
@@ -87,21 +86,8 @@ final class ApplyLoop {
   private void store(EntryBatch taken) {
     health.checkRunning();
     List<PendingCommand> commands = decode(taken);
-    if (!skipped.isEmpty()) {
-      commands.stream().filter(c -> skipped.contains(c.index())).forEach(PendingCommand::skip);
-    }
-    while (!commands.isEmpty() && health.distrust() == null) {
-      // After a shortage, apply one command at a time. That needs less memory, and an exhausted
-      // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
-      int count =
-          shortage.noMemory().isPresent() || shortage.diskFull().isPresent() ? 1 : commands.size();
-
-      try {
-        writer.apply(commands.subList(0, count));
-      } catch (ReplicaFault | OutOfMemoryError e) {
-        awaitMissing(e, firstUnapplied(commands));
-        commands.forEach(command -> command.setInPlace(null));
-      }
+while (!commands.isEmpty() && health.distrust() == null) {
+try { attempt(commands); } catch (ReplicaFault | OutOfMemoryError e) { awaitMissing(e, firstUnapplied(commands)); }
       // A failure can come just after a commit. Only the reopened file then tells what is applied.
       commands = taken.after(writer.applied());
       writer.tellChanges();
@@ -110,8 +96,22 @@ final class ApplyLoop {
         waiters.release();
       }
     }
-    shortage.end(writer.applied().index());
+    stuck.forgetSettled(); shortage.end(writer.applied().index());
   }
+
+/** Applies some of the commands, or none. Throws only failures that count as this node's own. */
+private void attempt(List<PendingCommand> commands) {
+  int count = stuck.admit(commands);
+  if (count == 0) { return; }
+  // After a shortage, apply one command at a time. That needs less memory, and an exhausted
+  // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
+  boolean isShort = shortage.noMemory().isPresent() || shortage.diskFull().isPresent();
+  List<PendingCommand> tried = commands.subList(0, isShort ? 1 : count);
+  try { writer.apply(tried); } catch (ReplicaFault | OutOfMemoryError e) {
+    tried.get(0).setInPlace(null);
+    if (!stuck.failed(e, tried)) { throw e; }
+  }
+}
 
   /** Returns the index of the command that has probably failed. Allocates no memory. */
   private long firstUnapplied(List<PendingCommand> commands) {

@@ -1,5 +1,7 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.state.StoredVoids;
+import com.google.common.collect.ImmutableSet;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Command;
@@ -63,6 +65,7 @@ final class BatchApplier {
   private final CommandApplier applier;
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
+private final LongConsumer inDoubt;
   private final ResultHistory history;
   private final FeedProgress feedProgress;
   private AppliedState state;
@@ -74,6 +77,7 @@ final class BatchApplier {
   private DatabaseSettings settings;
   private boolean hasFeeds;
   private MemberList members;
+private Set<Long> voided;
   private int format;
 
   /** The total size of the results committed so far in the current call of {@code apply}. */
@@ -85,6 +89,7 @@ final class BatchApplier {
    * @param contents called after committing a command that asks replicas to take a snapshot for
    *     comparing their data
    * @param applying receives the log index of each command before it runs
+   * @param inDoubt receives the index of a command that may have reached the file without being applied
    */
   BatchApplier(
       StateConnection connection,
@@ -92,7 +97,7 @@ final class BatchApplier {
       SessionTable sessions,
       CommitCounters counters,
       BiConsumer<Command, AppliedState> contents,
-      LongConsumer applying,
+      LongConsumer applying, LongConsumer inDoubt,
       ResultHistory history,
       FeedProgress feedProgress)
       throws SQLException {
@@ -101,7 +106,7 @@ final class BatchApplier {
     this.runner = runner;
     this.sessions = sessions;
     this.contents = contents;
-    this.applying = applying;
+    this.applying = applying; this.inDoubt = inDoubt; this.voided = StoredVoids.read(connection);
     this.state = connection.readApplied();
     this.history = history;
     history.continueAt(state);
@@ -186,6 +191,9 @@ final class BatchApplier {
     return members;
   }
 
+/** Returns the indexes of the voided entries as of the last commit. */
+Set<Long> voided() { return voided; }
+
   /** Returns the log format version that the cluster has agreed on, as of the last commit. */
   int format() {
     return format;
@@ -259,7 +267,10 @@ final class BatchApplier {
    * @return false if the transaction was rolled back because one command must be rerun alone
    */
   private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
-    AppliedState after;
+    if (commands.get(0).isVoided()) {
+// Do this first, so that no failure can publish the entry as applied but not voided.
+voided = ImmutableSet.<Long>builder().addAll(voided).add(commands.get(0).index()).build(); }
+AppliedState after;
     try {
       // The leader may have executed this entry before proposing it, and left the SQLite
       // transaction open. In that case, first try to finish that transaction instead of beginning a
@@ -352,7 +363,7 @@ final class BatchApplier {
     publishFeedProgress(commands.get(0), now.index());
     try {
       connection.commit();
-    } catch (SQLException e) {
+    } catch (SQLException e) { doubtAfter(e, now.index());
       SqlFailure failure = SqlErrors.classify(e);
       PendingCommand last = commands.get(commands.size() - 1);
       if (commands.size() > 1 || last.outcome() != null || !failure.isStatementError()) {
@@ -383,7 +394,9 @@ final class BatchApplier {
     }
   }
 
-  private void rollback(List<PendingCommand> commands) throws SQLException {
+  private void doubtAfter(SQLException failedCommit, long index) { if (!EntryFault.precedesCommit(failedCommit)) { inDoubt.accept(index); } }
+
+private void rollback(List<PendingCommand> commands) throws SQLException {
     for (PendingCommand command : commands) {
       command.setInPlace(null);
     }
@@ -410,9 +423,8 @@ final class BatchApplier {
     applying.accept(pending.index());
     try {
       connection.defining();
-      connection.writer().execute(command.statements().get(0).call().sql());
-      pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0))));
-    } catch (SQLException e) {
+      connection.writer().execute(command.statements().get(0).call().sql()); inDoubt.accept(pending.index());
+      pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0)))); } catch (OutOfMemoryError e) { inDoubt.accept(pending.index()); throw e; } catch (SQLException e) { doubtAfter(e, pending.index());
       SqlFailure failure = SqlErrors.classify(e);
       if (!failure.isStatementError()) {
         throw e;

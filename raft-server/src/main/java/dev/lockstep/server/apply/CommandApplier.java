@@ -1,5 +1,7 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -119,7 +121,8 @@ final class CommandApplier {
     encoded.reset();
     clockBefore = before.clockMillis();
     long index = pending.index();
-    CommandResult result = dispatch(pending, clock);
+    if (pending.isVoided()) { StoredVoids.add(connection, index); runner.schemaMayHaveChanged(); }
+CommandResult result = dispatch(pending, clock);
     if (encoded.size() == 0) {
       result.encode(encoded);
     }
@@ -148,7 +151,8 @@ final class CommandApplier {
         TransactionCommand transaction = (TransactionCommand) command;
         yield write(pending, transaction.session(), transaction.sequence(), clock);
       }
-      // These commands change no data. They mark the log position at which ContentSnapshots takes a
+      case VOIDED_WRITE -> { VoidedWrite voided = (VoidedWrite) command; yield write(pending, voided.session(), voided.sequence(), clock); }
+// These commands change no data. They mark the log position at which ContentSnapshots takes a
       // snapshot for comparing replicas.
       case CHECKPOINT, FIX_CONTENT -> Done.INSTANCE;
       case SET_MEMBERS -> {
@@ -325,8 +329,7 @@ final class CommandApplier {
     if (command instanceof ExecuteCommand execute) {
       return new ScriptContext(execute.clockMillis(), execute.seed(), session.values());
     }
-    TransactionCommand transaction = (TransactionCommand) command;
-    return new ScriptContext(transaction.clockMillis(), transaction.seed(), session.values());
+    long seed = command instanceof TransactionCommand transaction ? transaction.seed() : 0; return new ScriptContext(command.clockMillis(), seed, session.values());
   }
 
   private byte[] toKeep(Session session) {

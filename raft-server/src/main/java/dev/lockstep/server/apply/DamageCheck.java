@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.state.ReplicaFault;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * all replicas share a stale index: condemning their states would leave none to serve. So a thread
  * checks the file, and only other damage condemns the state.
  *
- * <p>Only for statements that are not in the log: the result of an entry must not depend on this
+ * <p>The result of an entry must not depend on this
  * node's verdict. Thread-safe.
  */
 final class DamageCheck implements AutoCloseable {
@@ -60,7 +61,7 @@ final class DamageCheck implements AutoCloseable {
       return false;
     }
     try {
-      if ((thread == null || (!thread.isAlive() && age().compareTo(INTERVAL) > 0)) && !begin()) {
+      if (isDue() && !begin(false)) {
         return false;
       }
     } catch (SQLException e) {
@@ -71,17 +72,25 @@ final class DamageCheck implements AutoCloseable {
     return health.fault().isEmpty();
   }
 
-  private Duration age() {
+  /** Checks the file unless that was just done, and waits briefly. Damage condemns the state. */
+synchronized void checkFile() {
+try { if (isDue()) { begin(true); } } catch (SQLException e) { throw ReplicaFault.of(e); }
+Uninterruptibles.joinUninterruptibly(thread, PATIENCE.minus(age()));
+}
+
+private boolean isDue() { return thread == null || (!thread.isAlive() && age().compareTo(INTERVAL) > 0); }
+
+private Duration age() {
     return Duration.ofNanos(System.nanoTime() - beganNanos);
   }
 
-  /** Begins a check, unless the database has no computed index. */
-  private boolean begin() throws SQLException {
+  /** Begins a check if the database has a computed index, or {@code always}. */
+private boolean begin(boolean always) throws SQLException {
     Path file = currentFile.get();
     SqliteReader opened = SqliteReader.open(file);
     boolean hasBegun = false;
     try {
-      if (!ComputedIndexes.names(opened.connection()).isEmpty()) {
+      if (always || !ComputedIndexes.names(opened.connection()).isEmpty()) {
         reader = opened;
         beganNanos = System.nanoTime();
         thread = DaemonThreads.create("lockstep-damage-check", () -> check(opened, file));

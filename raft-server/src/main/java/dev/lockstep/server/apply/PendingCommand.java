@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -26,10 +27,11 @@ final class PendingCommand {
   private CommandResult result;
   private ExecutedEntry inPlace;
   private boolean counted;
+private boolean voided;
 
   private PendingCommand(CommittedEntry entry, Command command) {
     this.entry = entry;
-    this.command = command;
+    this.command = command; if (command instanceof VoidedWrite) { markVoided(); }
   }
 
   /**
@@ -87,7 +89,7 @@ final class PendingCommand {
 
   /**
    * Gives the command an error result, so that it is not executed. Used when an operator has asked
-   * to skip this log entry.
+   * to skip a log entry from before {@link VoidedWrite#FORMAT}.
    */
   void skip() {
     outcome =
@@ -96,6 +98,13 @@ final class PendingCommand {
             SqlState.SYSTEM_ERROR.code(),
             "an operator has skipped the write: it was not applied");
   }
+
+/** Makes the write fail without being run, and has its index stored as voided. */
+void markVoided() { voided = true; outcome = VoidedWrite.RESULT; }
+
+boolean isVoided() { return voided; }
+
+boolean isClientWrite() { return command instanceof ExecuteCommand || command instanceof TransactionCommand; }
 
   /**
    * Returns the command's result and clears it. Call once, after the SQLite transaction has
@@ -168,7 +177,8 @@ final class PendingCommand {
    * constraint checking for the rest of the SQLite transaction.
    */
   boolean containsDefinition() {
-    return command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());
+    // The first voided write creates an internal table.
+return voided || command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.access.Users;
@@ -66,8 +67,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   /**
-   * How many times the process may die while applying one entry before the replica stops retrying.
-   * High enough that an operator's kills do not reach it by chance.
+   * How many times the process may die while applying one entry before the replica stops retrying, if {@link StuckEntries} cannot settle the entry: it is of an old format, or no client's write.
+ * High enough that an operator's kills do not reach it by chance.
    */
   private static final int DEATHS_MAX = 10;
 
@@ -95,7 +96,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ResourceShortage shortage;
   private final ReplicaHealth health;
   private final StateWriter writer;
-  private final ApplyLoop loop;
+  private final StuckEntries stuck;
+private final ApplyLoop loop;
   private final DamageCheck damageCheck;
 
   /**
@@ -114,31 +116,32 @@ public final class Replica implements StateMachine, AutoCloseable {
         StateDirectory.open(
             options.directory(),
             disk,
-            file -> {
-              try {
+            file -> { CommitDoubt.forget(options.directory()); try {
                 StateConnection.create(file, options.clusterId(), options.database());
               } catch (SQLException e) {
                 throw new IOException(e);
               }
             });
     this.skipped = SkippedEntries.read(options.directory());
-    this.applying = ApplyingMark.open(options.directory());
+    VoidAgreement agreement = StuckEntries.openAgreement(options.directory());
+CommitDoubt doubt = new CommitDoubt(options.directory(), ApplyingMark.bootId());
+this.applying = ApplyingMark.open(options.directory());
     this.room = new DiskSpace(disk, System::nanoTime, options.directory());
     this.shortage =
         new ResourceShortage(options.database(), System::nanoTime, ResourceShortage.RETRY_MILLIS);
     this.access = new WriterAccess(room, this::stepFailed);
     this.health = new ReplicaHealth(options.database(), waiters, listeners);
+listeners.add(new ReplicaListener() { @Override public void servingEnded(String reason) { if (health.fault().isPresent()) { doubt.stateFailed(); } } });
     try {
       this.writer =
           new StateWriter(
-              options, access, sessions, counters, applying, health, listeners, directory.file());
+              options, access, sessions, counters, applying, doubt, health, listeners, directory.file());
     } catch (SQLException | RuntimeException e) {
       applying.close();
       throw e;
     }
     applying.takeOver(writer.applied().index());
-    this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, skipped);
-    this.damageCheck = new DamageCheck(writer::currentFile, health);
+    this.damageCheck = new DamageCheck(writer::currentFile, health); this.stuck = new StuckEntries(writer, health, shortage, damageCheck, agreement, skipped, applying); this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck);
   }
 
   /**
@@ -333,7 +336,9 @@ public final class Replica implements StateMachine, AutoCloseable {
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
   }
 
-  /** Returns why the replica has stopped applying entries, or empty if it is running. */
+  public StuckEntries stuckEntries() { return stuck; }
+
+/** Returns why the replica has stopped applying entries, or empty if it is running. */
   public Optional<String> fault() {
     return health.fault();
   }
@@ -501,7 +506,8 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   @Override
   public boolean hasRoom() {
-    return shortage.diskFull().isEmpty() && !room.isLow();
+    // A verdict may need a new leader, whose first entry this member must accept.
+return (shortage.diskFull().isEmpty() || stuck.awaitsVerdict()) && !room.isLow();
   }
 
   @Override
@@ -524,7 +530,7 @@ public final class Replica implements StateMachine, AutoCloseable {
       return;
     }
     if (applying.deaths() < DEATHS_MAX) {
-      LOG.warn("this node ended while it applied the entry at index {}, and tries it again", index);
+      LOG.warn("this node ended while it applied the entry at index {}", index);
       return;
     }
     suspend(
@@ -599,7 +605,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     values.put("file.walBytes", String.valueOf(walBytes()));
     values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
     snapshotStatus.describe(values);
-    counters.describe(values);
+    counters.describe(values); stuck.describe(values);
   }
 
   @Override

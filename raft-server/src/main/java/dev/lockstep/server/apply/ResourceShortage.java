@@ -152,7 +152,7 @@ final class ResourceShortage {
   }
 
   /** Sleeps for the retry interval. Throws {@link ApplyAbandoned} as soon as the log is closing. */
-  private void pause() {
+  void pause() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(retryMillis);
     boolean interrupted = false;
     synchronized (this) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -39,6 +40,7 @@ final class StateWriter {
   private final SessionTable sessions;
   private final CommitCounters counters;
   private final ApplyingMark applying;
+private final CommitDoubt doubt;
   private final ReplicaHealth health;
   private final ReplicaListeners listeners;
   private final WalCheckpoints checkpoints;
@@ -61,6 +63,7 @@ final class StateWriter {
   private volatile Path currentFile;
 
   private volatile MemberList members = MemberList.NONE;
+private volatile Set<Long> voided = Set.of();
 
   /** The log format version that the cluster has agreed on. */
   private volatile int format;
@@ -88,7 +91,7 @@ final class StateWriter {
       WriterAccess access,
       SessionTable sessions,
       CommitCounters counters,
-      ApplyingMark applying,
+      ApplyingMark applying, CommitDoubt doubt,
       ReplicaHealth health,
       ReplicaListeners listeners,
       Path file)
@@ -97,7 +100,7 @@ final class StateWriter {
     this.access = access;
     this.sessions = sessions;
     this.counters = counters;
-    this.applying = applying;
+    this.applying = applying; this.doubt = doubt;
     this.health = health;
     this.listeners = listeners;
     this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
@@ -125,7 +128,12 @@ final class StateWriter {
     return members;
   }
 
-  int format() {
+  /** Returns the voided entries. It is complete up to an applied index that was read before. */
+Set<Long> voided() { return voided; }
+
+CommitDoubt doubt() { return doubt; }
+
+int format() {
     return format;
   }
 
@@ -168,7 +176,7 @@ final class StateWriter {
               sessions,
               counters,
               this::fixContent,
-              applying::set,
+              applying::set, doubt::extendTo,
               history,
               feedProgress);
       seeApplied();
@@ -189,7 +197,7 @@ final class StateWriter {
     users = applier.users();
     settings = applier.settings();
     hasFeeds = applier.hasFeeds();
-    members = applier.members();
+    members = applier.members(); voided = applier.voided();
     if (applied != null && applier.format() > format) {
       LOG.info("the cluster has agreed on format {}", applier.format());
     }
@@ -260,7 +268,7 @@ final class StateWriter {
    */
   private void takeOverWriter(PendingCommand next) throws SQLException {
     boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();
-    next.setInPlace(access.takeOver(commitMatters ? null : next.entry().command()));
+    next.setInPlace(access.takeOver(commitMatters || next.isVoided() ? null : next.entry().command()));
   }
 
   WalCheckpoints checkpoints() {
@@ -342,7 +350,13 @@ final class StateWriter {
     }
   }
 
-  /** Closes the old connection, which discards its open transaction. */
+  /** Like {@link #restart}, for a caller without the lock. */
+void reopen() { access.lock().lockForApply(); try { restart(); } finally { access.lock().unlock(); } }
+
+/** Gives back the disk space that a rolled back entry has taken in the WAL, if readers allow. */
+void releaseWal() { access.lock().lockForApply(); try { access.rollback(); WalCheckpoints.tryFinishLeftover(currentFile); } catch (SQLException e) { throw ReplicaFault.of(e); } finally { access.lock().unlock(); } }
+
+/** Closes the old connection, which discards its open transaction. */
   private void closeFormer(StateConnection former) {
     try {
       former.close();

@@ -1,5 +1,7 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
@@ -163,7 +165,8 @@ public final class Archive implements AutoCloseable {
               }
             });
       } finally {
-        archiveUpTo(Long.MAX_VALUE);
+        // An entry that is left unapplied may still be voided. The log delivers it again.
+archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE); applying.clear();
       }
     }
 
@@ -175,9 +178,17 @@ public final class Archive implements AutoCloseable {
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {
         CommittedEntry entry = applying.remove();
-        entries.offer(entry, replica.history().digestAt(entry.index()).orElse(Digest.ZERO));
-      }
-    }
+        if (replica.stuckEntries().isPromised(entry.index())) {
+// The state was given up before the verdict. A new base backup bridges the gap.
+entries.skipTo(entry.index()); } else {
+entries.offer(asApplied(entry), replica.history().digestAt(entry.index()).orElse(Digest.ZERO)); } } }
+
+/** Replaces a voided write, so that no restore runs it. */
+private CommittedEntry asApplied(CommittedEntry entry) {
+if (!replica.stuckEntries().isVoided(entry.index())) { return entry; }
+byte[] substitute = VoidedWrite.replacing(Command.decode(entry.command())).encode();
+return new CommittedEntry(entry.index(), entry.term(), substitute, null);
+}
 
     /**
      * Returns the index from which the Raft log must redeliver entries after a restart. This is the

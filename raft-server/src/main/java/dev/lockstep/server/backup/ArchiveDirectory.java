@@ -210,7 +210,7 @@ final class ArchiveDirectory {
           TRIM_FEED,
           RESTART_FEEDS ->
           false;
-      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION -> true;
+      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION, VOIDED_WRITE -> true;
     };
   }
 

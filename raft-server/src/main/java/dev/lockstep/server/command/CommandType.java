@@ -18,7 +18,8 @@ public enum CommandType {
   RAISE_FORMAT(9),
   SET_CLOCK(10),
   TRIM_FEED(11),
-  RESTART_FEEDS(12);
+  RESTART_FEEDS(12),
+VOIDED_WRITE(13);
 
   private static final CommandType[] VALUES = values();
 

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -182,6 +183,9 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   @Override
+public OptionalLong lastIndexAtOpening() { return current.lastIndexAtOpening(); }
+
+@Override
   public void describe(Map<String, String> values) {
     if (pause == null) {
       current.describe(values);

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * One member's interface to the replicated log. Proposed commands are delivered to {@link
@@ -68,6 +69,9 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /** Returns this member's current role, term and leader. This call is cheap. */
   LogStatus status();
+
+/** Returns the last index that was on this member's disk when the log was opened, if known. */
+default OptionalLong lastIndexAtOpening() { return OptionalLong.empty(); }
 
   /** Adds diagnostic values about the log to the map. This call is cheap. */
   default void describe(Map<String, String> values) {}

@@ -107,7 +107,7 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /** Returns the kernel's boot id, or 0 if unavailable, in which case reboots go unnoticed. */
-  private static long bootId() {
+  public static long bootId() {
     try {
       UUID id = UUID.fromString(Files.readString(BOOT_ID).strip());
       return id.getMostSignificantBits() ^ id.getLeastSignificantBits();

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps clients from waiting indefinitely while this node cannot apply log entries for lack of disk
- * space or memory. A leader rejects new writes and tries to transfer leadership. Pending writes
+ * space or memory, or because the members cannot agree to void an entry. A leader rejects new writes and tries to transfer leadership. Pending writes
  * fail with an unknown outcome, and reads that wait for unapplied entries are aborted. Thread-safe.
  */
 final class DiskFullGuard {
@@ -36,7 +36,9 @@ final class DiskFullGuard {
    */
   private static final long MEMORY_WAIT_MILLIS = 5_000;
 
-  private final String node;
+  private static final String STUCK = "cannot apply a log entry; see 'lockstep status'";
+
+private final String node;
   private final ServedDatabase database;
   private final ReplicatedLog log;
   private final Replica replica;
@@ -66,7 +68,8 @@ final class DiskFullGuard {
   Failure refusal() {
     String full = database.fullDisk();
     if (full.isEmpty()) {
-      return isStarved() ? Failures.NO_MEMORY : null;
+      if (isStuck()) { return Failures.busy("node " + node + " " + STUCK); }
+return isStarved() ? Failures.NO_MEMORY : null;
     }
     String message = "the disk of node " + node + " is full: " + full;
     // Report "busy", which makes the client retry, as long as another member may still become
@@ -78,14 +81,17 @@ final class DiskFullGuard {
     return database.membership().members().size() > 1;
   }
 
-  private boolean isStarved() {
+  private boolean isStuck() { return replica.stuckEntries().problem().isPresent(); }
+
+private boolean isStarved() {
     return replica.withoutMemoryMillis() > MEMORY_WAIT_MILLIS;
   }
 
   /** Describes the shortage of disk space or memory, or returns an empty string. */
   private String lack() {
     String full = database.fullDisk();
-    return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
+    if (full.isEmpty() && isStuck()) { return STUCK; }
+return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
   }
 
   /** Registers a write that is about to be proposed. */
@@ -123,7 +129,7 @@ final class DiskFullGuard {
     String lack = lack();
     if (!lack.isEmpty()) {
       LogStatus status = log.status();
-      boolean waits = replica.diskFull().isPresent() || isStarved();
+      boolean waits = replica.diskFull().isPresent() || isStarved() || isStuck();
       if (waits) {
         LogFailure unknown =
             new LogFailure(

@@ -48,6 +48,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -395,6 +396,9 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   @Override
+public OptionalLong lastIndexAtOpening() { return OptionalLong.of(storage.log().lastIndexAtOpening()); }
+
+@Override
   public void describe(Map<String, String> values) {
     try {
       values.put("log.last", String.valueOf(node.getLastLogIndex()));

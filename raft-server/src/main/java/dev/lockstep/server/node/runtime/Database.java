@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
+import dev.lockstep.server.node.repair.VoidingPeers;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.SpoolCleanup;
@@ -146,7 +147,8 @@ public final class Database {
     }
     Set<Long> skips = replica.skipsAhead();
     long acknowledged = members.acknowledgedIndex(statuses);
-    LogFactory logs = context.logs();
+    VoidingPeers peers = VoidingPeers.connect(members, statuses, replica);
+LogFactory logs = context.logs();
     log =
         replication.push(
             RecoveringLog.open(
@@ -157,7 +159,8 @@ public final class Database {
                             .withAcknowledged(acknowledged),
                         machine),
                 archive == null ? replica : archive.stateMachine()));
-    skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
+    peers.logOpened(log, acknowledged);
+skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
   }
 
   private void openMonitors() throws IOException {

@@ -42,6 +42,7 @@ public final class EntryStorage implements LogStorage {
   private final Path directory;
   private final Path snapshots;
   private final EngineStorage owner;
+private volatile long lastIndexAtOpening;
   private final Opening opening;
 
   /** The underlying log. This field and {@link #maintenance} are null until the log is opened. */
@@ -94,7 +95,7 @@ public final class EntryStorage implements LogStorage {
     configurations = options.getConfigurationManager();
     try {
       log = opening.open();
-      owner.checkLast(log.lastIndex());
+      owner.checkLast(log.lastIndex()); lastIndexAtOpening = log.lastIndex();
       for (long index : log.configurations()) {
         configurations.add(StoredEntries.toConfiguration(log.read(index)));
       }
@@ -309,7 +310,9 @@ public final class EntryStorage implements LogStorage {
         "log.appendMicros", String.valueOf(TimeUnit.NANOSECONDS.toMicros(appendNanos.get())));
   }
 
-  public long bytesBetween(long first, long next) {
+  public long lastIndexAtOpening() { return lastIndexAtOpening; }
+
+public long bytesBetween(long first, long next) {
     return log.bytesBetween(first, next);
   }
 

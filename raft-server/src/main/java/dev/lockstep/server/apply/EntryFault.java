@@ -1,0 +1,35 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.state.ReplicaFault;
+import java.sql.SQLException;
+import dev.lockstep.sql.error.SqlErrors;
+/** A failure of which one node cannot tell whether the entry or the node has caused it. */
+enum EntryFault {
+  FULL("SQLite reports a full database, disk or temporary directory"),
+  MEMORY("it runs out of memory"),
+  DAMAGE("SQLite reports damaged data"),
+  DEATH("the process ends while it runs"),
+  EARLIER("it failed on all members before this node restarted");
+
+  private static final int SQLITE_FULL = 13;
+
+  /** A fixed text, because SQLite's own messages can quote values. */
+  final String description;
+
+  EntryFault(String description) { this.description = description; }
+
+  /** Returns null for a failure that is surely the node's, such as an I/O error. */
+  static EntryFault of(Throwable failure) {
+    if (ResourceShortage.lacksMemory(failure)) { return MEMORY; }
+    if (((ReplicaFault) failure).isDiskFull()) { return FULL; }
+    return SqlErrors.isDamage(failure.getCause()) ? DAMAGE : null;
+  }
+
+  /**
+   * Whether a commit that failed like this has surely not been written. SQLite can also fail while
+   * it indexes a complete commit in the WAL, which the recovery after a crash would then find.
+   */
+  static boolean precedesCommit(SQLException failure) {
+    return SqlErrors.isDamage(failure) || failure.getErrorCode() == SQLITE_FULL || SqlErrors.classify(failure).isStatementError();
+  }
+}

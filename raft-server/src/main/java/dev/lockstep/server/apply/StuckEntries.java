@@ -1,0 +1,268 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.state.VoidLedger;
+import dev.lockstep.server.command.VoidedWrite;
+import org.slf4j.LoggerFactory;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.List;
+import java.io.IOException;
+import java.util.Map;
+import org.slf4j.Logger;
+import java.util.Set;
+import dev.lockstep.server.state.CommitDoubt;
+import dev.lockstep.server.state.ApplyingMark;
+import java.util.Optional;
+import dev.lockstep.protocol.ClusterMember;
+import java.nio.file.Path;
+/**
+ * Handles a client's write that this replica cannot apply: isolates it from its batch, and holds
+ * the apply thread until {@link VoidAgreement} has a verdict or a retry is due. The thread that
+ * runs entries is thus also the one that promises not to. Other threads may call the public
+ * methods, {@link #describe} and {@link #awaitsVerdict}.
+ */
+public final class StuckEntries {
+  private static final Logger LOG = LoggerFactory.getLogger(StuckEntries.class);
+
+  /** The log keeps two snapshots' worth of entries, whose voided ones must fit into a report. */
+  private static final int VOIDS_PER_SNAPSHOT = VoidReport.VOIDED_MAX / 4;
+
+  private final StateWriter writer;
+  private final ReplicaHealth health;
+  private final ResourceShortage shortage;
+  private final DamageCheck damageCheck;
+  private final CommitDoubt doubt;
+  private final VoidAgreement agreement;
+  private final NavigableSet<Long> skipped;
+  private final StuckStatus status = new StuckStatus();
+
+  // The entry that earlier processes have left unfinished, and how many of them died in it.
+  private final long unfinished;
+  private final long deaths;
+
+  /** Null outside a node, as in a restore. Every fault then counts as local. */
+  private volatile ReplicaPeers peers;
+
+  /** Entries up to this index are applied one at a time, to find the one that fails. */
+  private long aloneUpTo;
+
+  private FailingEntry failing;
+
+  /** The version of the last member list that was found to need no {@link #catchUp}. */
+private long checkedMembers = -1;
+
+  StuckEntries(StateWriter writer, ReplicaHealth health, ResourceShortage shortage, DamageCheck damageCheck, VoidAgreement agreement, Set<Long> skipped, ApplyingMark mark) {
+    this.writer = writer;
+    this.health = health;
+    this.shortage = shortage;
+    this.damageCheck = damageCheck;
+    this.doubt = writer.doubt();
+    this.agreement = agreement;
+    this.skipped = new TreeSet<>(skipped);
+    this.unfinished = mark.unfinished();
+    this.deaths = mark.deaths();
+    this.aloneUpTo = deaths > 0 ? unfinished : 0;
+  }
+
+  /** Returns the agreement whose ledger lies beside a state directory. */
+  static VoidAgreement openAgreement(Path state) throws IOException {
+    return new VoidAgreement(VoidLedger.read(state), ledger -> {
+      try {
+        ledger.write(state);
+        return true;
+      } catch (IOException e) {
+        LOG.debug("the ledger of voided entries was not written", e);
+        return false;
+      }
+    });
+  }
+
+  /** Call before the log is opened. */
+  public void connect(ReplicaPeers newPeers) { peers = newPeers; }
+
+  /** See {@link CommitDoubt#logOpened}. Until then, this member promises nothing. */
+  public void logOpened(long lastIndex, long acknowledged) { doubt.logOpened(lastIndex, acknowledged); }
+
+  /** Describes an entry that has been without a verdict for some seconds, and the remedy. */
+  public Optional<String> problem() { return status.lasting(); }
+
+  /** Whether the entry is known to be voided. */
+  public boolean isVoided(long index) {
+    Set<Long> voided = index <= writer.applied().index() ? writer.voided() : agreement.ledger().voided();
+    return !voided.isEmpty() && voided.contains(index);
+  }
+
+  /** Whether the others may void this unapplied entry without asking this member again. */
+  public boolean isPromised(long index) {
+    return index == agreement.ledger().promised() && index > writer.applied().index();
+  }
+
+  boolean awaitsVerdict() { return status.isOpen(); }
+
+  /** Adds to a status that already has the applied index. */
+  void describe(Map<String, String> values) {
+    NavigableSet<Long> voided = new TreeSet<>(agreement.ledger().voided());
+    voided.addAll(writer.voided());
+    VoidReport.describe(status.offered(), agreement.durablePromise(), voided, values);
+    problem().ifPresent(problem -> values.put("stuck", problem));
+  }
+
+  /**
+   * Returns how many of the unapplied commands may be applied together now, perhaps none. Marks
+   * the first command if it must not run. Blocks while its fate is open.
+   */
+  int admit(List<PendingCommand> commands) {
+    forgetSettled();
+PendingCommand first = commands.get(0);
+    long known = catchUp(first.index());
+    if (known < first.index()) { return 0; }
+    long special = nextSpecial(first.index());
+    if (special == first.index()) {
+      settle(first);
+      return health.distrust() == null ? 1 : 0;
+    }
+    int count = commands.size();
+    while (commands.get(count - 1).index() > Math.min(known, special - 1)) { count--; }
+    return count;
+  }
+
+  /** Returns the index up to which nothing can have been voided without this member's knowledge. */
+  private long catchUp(long index) {
+    long members = writer.members().version(); if (members == checkedMembers) { return Long.MAX_VALUE; }
+    if (peers == null || !peers.hasJoined() || isListed()) {
+      checkedMembers = members;
+      return Long.MAX_VALUE;
+    }
+    if (agreement.ledger().knownUpTo() < index) { agreement.catchUp(index, peers.ask()); }
+    if (agreement.ledger().knownUpTo() < index) {
+      status.joining(index);
+      shortage.pause();
+    }
+    return agreement.ledger().knownUpTo();
+  }
+
+  /** Returns the first entry from this index on that must not simply run in a batch. */
+  private long nextSpecial(long index) {
+    if (index <= aloneUpTo) { return index; }
+    VoidLedger ledger = agreement.ledger();
+    long next = Math.min(ceiling(skipped, index), ceiling(ledger.voided(), index));
+    next = ledger.promised() >= index ? Math.min(next, ledger.promised()) : next;
+    return unfinished >= index ? Math.min(next, unfinished) : next;
+  }
+
+  private static long ceiling(NavigableSet<Long> indexes, long index) {
+    Long next = indexes.isEmpty() ? null : indexes.ceiling(index);
+    return next == null ? Long.MAX_VALUE : next;
+  }
+
+  private void settle(PendingCommand command) {
+    long index = command.index();
+    if (command.isVoided()) { return; }
+    if (!isVoidable(command)) {
+      if (skipped.contains(index)) { command.skip(); }
+    } else if (skipped.contains(index) || isVoided(index)) {
+      command.markVoided();
+    } else if (peers != null) {
+      recall(command);
+      if (failing != null && (failing.needsVerdict() || isPromised(index))) { awaitVerdict(command); }
+      if (failing != null && failing.needsCopy()) {
+        health.condemn("another member has applied " + StuckStatus.name(command, peers) + ", but here " + failing.fault().description);
+      }
+    }
+  }
+
+  /** Takes over what earlier processes have found out about the entry. */
+  private void recall(PendingCommand command) {
+    long index = command.index();
+    if (index == unfinished && command.isVacuum()) {
+      // VACUUM commits before its index is stored.
+      doubt.extendTo(index);
+    }
+    if (failing == null && index == unfinished && deaths >= FailingEntry.DEATHS_TO_FAIL) {
+      failing = new FailingEntry(index, EntryFault.DEATH, deaths, System.nanoTime());
+    } else if (failing == null && isPromised(index)) {
+      failing = new FailingEntry(index, EntryFault.EARLIER, 0, System.nanoTime());
+    }
+  }
+
+  private void awaitVerdict(PendingCommand command) {
+    long index = command.index();
+    String name = StuckStatus.name(command, peers);
+    List<ClusterMember> others = others();
+    while (health.distrust() == null) {
+      health.checkRunning();
+      List<VoidReport> reports = peers.ask();
+      boolean offers = isPromised(index) || (isListed() && !doubt.covers(index));
+      VoidAgreement.Verdict verdict = agreement.decide(index, offers, others, reports);
+      if (verdict != VoidAgreement.Verdict.OPEN) {
+        status.clear();
+        accept(verdict, command, name);
+        return;
+      }
+      status.waiting(failing, name, offers, VoidAgreement.unready(index, others, reports));
+      shortage.pause();
+      if (!isPromised(index) && failing.isRetryDue(System.nanoTime())) { return; }
+    }
+  }
+
+  private void accept(VoidAgreement.Verdict verdict, PendingCommand command, String name) {
+    if (verdict == VoidAgreement.Verdict.STANDS) {
+      failing.markLocal();
+      LOG.warn("another member has applied {}, but here {}; if that lasts, stop this node and run 'lockstep rebuild --data DIR'", name, failing.fault().description);
+      return;
+    }
+    command.markVoided();
+    LOG.warn("{} is voided, because no member can apply it: {}", name, failing.fault().description);
+    if (agreement.ledger().voided().size() % VOIDS_PER_SNAPSHOT == 0) { peers.compactLog(); }
+  }
+
+  /**
+   * Takes note that applying has failed.
+   *
+   * @param tried the commands that were applied together
+   * @return false if the caller must handle the failure as this node's own
+   */
+  boolean failed(Throwable failure, List<PendingCommand> tried) {
+    EntryFault fault = EntryFault.of(failure);
+    if (fault == null || peers == null || writer.format() < VoidedWrite.FORMAT) { return false; }
+    // Only the reopened file tells whether the failure came after a commit.
+    if (fault == EntryFault.DAMAGE) { writer.reopen(); }
+    PendingCommand last = tried.get(tried.size() - 1);
+    if (!writer.readAgain() || last.index() <= writer.applied().index()) { return false; }
+    if (last.index() > aloneUpTo) {
+      aloneUpTo = last.index();
+      return fault != EntryFault.MEMORY;
+    }
+    if (!isVoidable(last) || last.isVoided()) { return false; }
+    if (failing == null) {
+      failing = new FailingEntry(last.index(), fault, 0, System.nanoTime());
+    } else {
+      failing.failedAgain(fault, System.nanoTime());
+    }
+    if (fault == EntryFault.FULL && failing.needsVerdict()) {
+      writer.releaseWal();
+    } else if (fault == EntryFault.DAMAGE && others().isEmpty()) {
+      // No other member can show that it is the file that is damaged.
+      damageCheck.checkFile();
+    }
+    return failing.needsVerdict() || failing.needsCopy();
+  }
+
+  /** Forgets a failing entry once it is applied, or the state is given up. */
+void forgetSettled() {
+    if (failing != null && (failing.index() <= writer.applied().index() || health.distrust() != null)) {
+      failing = null;
+      status.clear();
+    }
+  }
+
+  private boolean isVoidable(PendingCommand command) {
+    return writer.format() >= VoidedWrite.FORMAT && command.isClientWrite();
+  }
+
+  private boolean isListed() { return writer.members().members().stream().anyMatch(peers::isSelf); }
+
+  private List<ClusterMember> others() {
+    return writer.members().members().stream().filter(member -> !peers.isSelf(member)).toList();
+  }
+}

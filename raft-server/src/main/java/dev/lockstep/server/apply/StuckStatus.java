@@ -1,0 +1,83 @@
+package dev.lockstep.server.apply;
+
+import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.List;
+import org.slf4j.Logger;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import dev.lockstep.server.command.StatementCommand;
+import com.google.common.base.Ascii;
+import java.util.Comparator;
+
+/**
+ * Tells the status and the log about an entry whose fate is open. The apply thread writes; any
+ * thread may read.
+ */
+final class StuckStatus {
+  private static final Logger LOG = LoggerFactory.getLogger(StuckStatus.class);
+
+  /** Members that are all present agree within this time, and nobody needs to be alarmed. */
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int STATEMENTS_MAX = 5;
+  private static final int CHARACTERS_MAX = 300;
+
+  private record Open(long offered, long sinceNanos, String text) {}
+
+  private volatile Open open;
+  private String logged = "";
+
+  /** Names an entry by its index and its first writing statements, without any values. */
+  static String name(PendingCommand command, ReplicaPeers peers) {
+    return command.statements().stream()
+        .sorted(Comparator.comparing(statement -> statement.kind() == StatementCommand.Kind.QUERY))
+        .map(statement -> peers.withoutLiterals(statement.call().sql()))
+        .map(text -> Ascii.truncate(text, CHARACTERS_MAX, "..."))
+        .distinct().limit(STATEMENTS_MAX)
+        .collect(Collectors.joining("; ", "the entry at index " + command.index() + " (", ")"));
+  }
+
+  /**
+   * Publishes that this node waits for a verdict.
+   *
+   * @param offers whether this node can promise not to run the entry
+   * @param unready the other members that are not ready to promise
+   */
+  void waiting(FailingEntry entry, String name, boolean offers, List<String> unready) {
+    String obstacle;
+    if (!offers) {
+      obstacle = "This node cannot agree to fail the write, because it may have applied it before a reboot or fault";
+    } else if (unready.isEmpty()) {
+      obstacle = "The write fails as soon as all members have stored their agreement on disk";
+    } else {
+      obstacle = "The write fails as soon as these members run and agree: " + String.join(", ", unready);
+    }
+    String text = "%s cannot be applied: %s. %s. If that lasts and no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
+        .formatted(name, entry.fault().description, obstacle, entry.index());
+    open = new Open(offers ? entry.index() : 0, entry.firstNanos(), text);
+    if (lasting().isPresent()) { logOnce(text); } }
+
+/** Logs that a new member cannot find out yet whether it may run an entry. */
+void joining(long index) {
+ logOnce("this new member waits for the status of a member that has applied index " + index);
+}
+
+private void logOnce(String text) { if (!text.equals(logged)) { logged = text; LOG.warn("{}", text); } }
+
+  void clear() { open = null; }
+
+  boolean isOpen() { return open != null; }
+
+  /** Returns the entry for which this node is ready to promise, or 0. */
+  long offered() {
+    Open now = open;
+    return now == null ? 0 : now.offered();
+  }
+
+  /** Returns the problem and its remedy if the members have not agreed promptly. */
+  Optional<String> lasting() {
+    Open now = open;
+    return now == null || System.nanoTime() - now.sinceNanos() < QUIET_NANOS ? Optional.empty() : Optional.of(now.text());
+  }
+}
