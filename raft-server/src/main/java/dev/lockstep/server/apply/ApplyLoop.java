@@ -5,12 +5,13 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.error.SqlErrors;
 import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries and delivers their results. Leaves a failure that a write may have caused to {@link StuckEntries}. Otherwise retries when disk space or memory runs out, and takes the replica out of service after any other fault. Confined to the apply thread.
+ * Applies committed entries and delivers their results. Leaves a failure that a write may have
+ * caused to {@link StuckEntries}. Otherwise retries when disk space or memory runs out, and takes
+ * the replica out of service after any other fault. Confined to the apply thread.
  */
 final class ApplyLoop {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -86,8 +87,12 @@ final class ApplyLoop {
   private void store(EntryBatch taken) {
     health.checkRunning();
     List<PendingCommand> commands = decode(taken);
-while (!commands.isEmpty() && health.distrust() == null) {
-try { attempt(commands); } catch (ReplicaFault | OutOfMemoryError e) { awaitMissing(e, firstUnapplied(commands)); }
+    while (!commands.isEmpty() && health.distrust() == null) {
+      try {
+        attempt(commands);
+      } catch (ReplicaFault | OutOfMemoryError e) {
+        awaitMissing(e, firstUnapplied(commands));
+      }
       // A failure can come just after a commit. Only the reopened file then tells what is applied.
       commands = taken.after(writer.applied());
       writer.tellChanges();
@@ -96,22 +101,29 @@ try { attempt(commands); } catch (ReplicaFault | OutOfMemoryError e) { awaitMiss
         waiters.release();
       }
     }
-    stuck.forgetSettled(); shortage.end(writer.applied().index());
+    stuck.forgetSettled();
+    shortage.end(writer.applied().index());
   }
 
-/** Applies some of the commands, or none. Throws only failures that count as this node's own. */
-private void attempt(List<PendingCommand> commands) {
-  int count = stuck.admit(commands);
-  if (count == 0) { return; }
-  // After a shortage, apply one command at a time. That needs less memory, and an exhausted
-  // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
-  boolean isShort = shortage.noMemory().isPresent() || shortage.diskFull().isPresent();
-  List<PendingCommand> tried = commands.subList(0, isShort ? 1 : count);
-  try { writer.apply(tried); } catch (ReplicaFault | OutOfMemoryError e) {
-    tried.get(0).setInPlace(null);
-    if (!stuck.failed(e, tried)) { throw e; }
+  /** Applies some of the commands, or none. Throws only failures that count as this node's own. */
+  private void attempt(List<PendingCommand> commands) {
+    int count = stuck.admit(commands);
+    if (count == 0) {
+      return;
+    }
+    // After a shortage, apply one command at a time. That needs less memory, and an exhausted
+    // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
+    boolean isShort = shortage.noMemory().isPresent() || shortage.diskFull().isPresent();
+    List<PendingCommand> tried = commands.subList(0, isShort ? 1 : count);
+    try {
+      writer.apply(tried);
+    } catch (ReplicaFault | OutOfMemoryError e) {
+      tried.get(0).setInPlace(null);
+      if (!stuck.failed(e, tried)) {
+        throw e;
+      }
+    }
   }
-}
 
   /** Returns the index of the command that has probably failed. Allocates no memory. */
   private long firstUnapplied(List<PendingCommand> commands) {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.StoredVoids;
 import com.google.common.collect.ImmutableSet;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.access.Users;
@@ -21,6 +20,7 @@ import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
@@ -65,7 +65,7 @@ final class BatchApplier {
   private final CommandApplier applier;
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
-private final LongConsumer inDoubt;
+  private final LongConsumer inDoubt;
   private final ResultHistory history;
   private final FeedProgress feedProgress;
   private AppliedState state;
@@ -77,7 +77,7 @@ private final LongConsumer inDoubt;
   private DatabaseSettings settings;
   private boolean hasFeeds;
   private MemberList members;
-private Set<Long> voided;
+  private Set<Long> voided;
   private int format;
 
   /** The total size of the results committed so far in the current call of {@code apply}. */
@@ -89,7 +89,8 @@ private Set<Long> voided;
    * @param contents called after committing a command that asks replicas to take a snapshot for
    *     comparing their data
    * @param applying receives the log index of each command before it runs
-   * @param inDoubt receives the index of a command that may have reached the file without being applied
+   * @param inDoubt receives the index of a command that may have reached the file without being
+   *     applied
    */
   BatchApplier(
       StateConnection connection,
@@ -97,7 +98,8 @@ private Set<Long> voided;
       SessionTable sessions,
       CommitCounters counters,
       BiConsumer<Command, AppliedState> contents,
-      LongConsumer applying, LongConsumer inDoubt,
+      LongConsumer applying,
+      LongConsumer inDoubt,
       ResultHistory history,
       FeedProgress feedProgress)
       throws SQLException {
@@ -106,7 +108,9 @@ private Set<Long> voided;
     this.runner = runner;
     this.sessions = sessions;
     this.contents = contents;
-    this.applying = applying; this.inDoubt = inDoubt; this.voided = StoredVoids.read(connection);
+    this.applying = applying;
+    this.inDoubt = inDoubt;
+    this.voided = StoredVoids.read(connection);
     this.state = connection.readApplied();
     this.history = history;
     history.continueAt(state);
@@ -191,8 +195,10 @@ private Set<Long> voided;
     return members;
   }
 
-/** Returns the indexes of the voided entries as of the last commit. */
-Set<Long> voided() { return voided; }
+  /** Returns the indexes of the voided entries as of the last commit. */
+  Set<Long> voided() {
+    return voided;
+  }
 
   /** Returns the log format version that the cluster has agreed on, as of the last commit. */
   int format() {
@@ -268,9 +274,10 @@ Set<Long> voided() { return voided; }
    */
   private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
     if (commands.get(0).isVoided()) {
-// Do this first, so that no failure can publish the entry as applied but not voided.
-voided = ImmutableSet.<Long>builder().addAll(voided).add(commands.get(0).index()).build(); }
-AppliedState after;
+      // Do this first, so that no failure can publish the entry as applied but not voided.
+      voided = ImmutableSet.<Long>builder().addAll(voided).add(commands.get(0).index()).build();
+    }
+    AppliedState after;
     try {
       // The leader may have executed this entry before proposing it, and left the SQLite
       // transaction open. In that case, first try to finish that transaction instead of beginning a
@@ -363,7 +370,8 @@ AppliedState after;
     publishFeedProgress(commands.get(0), now.index());
     try {
       connection.commit();
-    } catch (SQLException e) { doubtAfter(e, now.index());
+    } catch (SQLException e) {
+      doubtAfter(e, now.index());
       SqlFailure failure = SqlErrors.classify(e);
       PendingCommand last = commands.get(commands.size() - 1);
       if (commands.size() > 1 || last.outcome() != null || !failure.isStatementError()) {
@@ -394,9 +402,13 @@ AppliedState after;
     }
   }
 
-  private void doubtAfter(SQLException failedCommit, long index) { if (!EntryFault.precedesCommit(failedCommit)) { inDoubt.accept(index); } }
+  private void doubtAfter(SQLException failedCommit, long index) {
+    if (!EntryFault.precedesCommit(failedCommit)) {
+      inDoubt.accept(index);
+    }
+  }
 
-private void rollback(List<PendingCommand> commands) throws SQLException {
+  private void rollback(List<PendingCommand> commands) throws SQLException {
     for (PendingCommand command : commands) {
       command.setInPlace(null);
     }
@@ -423,8 +435,14 @@ private void rollback(List<PendingCommand> commands) throws SQLException {
     applying.accept(pending.index());
     try {
       connection.defining();
-      connection.writer().execute(command.statements().get(0).call().sql()); inDoubt.accept(pending.index());
-      pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0)))); } catch (OutOfMemoryError e) { inDoubt.accept(pending.index()); throw e; } catch (SQLException e) { doubtAfter(e, pending.index());
+      connection.writer().execute(command.statements().get(0).call().sql());
+      inDoubt.accept(pending.index());
+      pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0))));
+    } catch (OutOfMemoryError e) {
+      inDoubt.accept(pending.index());
+      throw e;
+    } catch (SQLException e) {
+      doubtAfter(e, pending.index());
       SqlFailure failure = SqlErrors.classify(e);
       if (!failure.isStatementError()) {
         throw e;

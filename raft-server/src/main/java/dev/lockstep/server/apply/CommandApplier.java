@@ -1,7 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.command.VoidedWrite;
-import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -23,6 +21,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
+import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
@@ -37,6 +36,7 @@ import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.feed.FeedStorage;
@@ -121,8 +121,11 @@ final class CommandApplier {
     encoded.reset();
     clockBefore = before.clockMillis();
     long index = pending.index();
-    if (pending.isVoided()) { StoredVoids.add(connection, index); runner.schemaMayHaveChanged(); }
-CommandResult result = dispatch(pending, clock);
+    if (pending.isVoided()) {
+      StoredVoids.add(connection, index);
+      runner.schemaMayHaveChanged();
+    }
+    CommandResult result = dispatch(pending, clock);
     if (encoded.size() == 0) {
       result.encode(encoded);
     }
@@ -151,8 +154,11 @@ CommandResult result = dispatch(pending, clock);
         TransactionCommand transaction = (TransactionCommand) command;
         yield write(pending, transaction.session(), transaction.sequence(), clock);
       }
-      case VOIDED_WRITE -> { VoidedWrite voided = (VoidedWrite) command; yield write(pending, voided.session(), voided.sequence(), clock); }
-// These commands change no data. They mark the log position at which ContentSnapshots takes a
+      case VOIDED_WRITE -> {
+        VoidedWrite voided = (VoidedWrite) command;
+        yield write(pending, voided.session(), voided.sequence(), clock);
+      }
+      // These commands change no data. They mark the log position at which ContentSnapshots takes a
       // snapshot for comparing replicas.
       case CHECKPOINT, FIX_CONTENT -> Done.INSTANCE;
       case SET_MEMBERS -> {
@@ -329,7 +335,8 @@ CommandResult result = dispatch(pending, clock);
     if (command instanceof ExecuteCommand execute) {
       return new ScriptContext(execute.clockMillis(), execute.seed(), session.values());
     }
-    long seed = command instanceof TransactionCommand transaction ? transaction.seed() : 0; return new ScriptContext(command.clockMillis(), seed, session.values());
+    long seed = command instanceof TransactionCommand transaction ? transaction.seed() : 0;
+    return new ScriptContext(command.clockMillis(), seed, session.values());
   }
 
   private byte[] toKeep(Session session) {

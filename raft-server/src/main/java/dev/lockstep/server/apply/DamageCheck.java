@@ -1,7 +1,7 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.ReplicaFault;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlErrors;
@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
  * all replicas share a stale index: condemning their states would leave none to serve. So a thread
  * checks the file, and only other damage condemns the state.
  *
- * <p>The result of an entry must not depend on this
- * node's verdict. Thread-safe.
+ * <p>The result of an entry must not depend on this node's verdict. Thread-safe.
  */
 final class DamageCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DamageCheck.class);
@@ -73,19 +72,27 @@ final class DamageCheck implements AutoCloseable {
   }
 
   /** Checks the file unless that was just done, and waits briefly. Damage condemns the state. */
-synchronized void checkFile() {
-try { if (isDue()) { begin(true); } } catch (SQLException e) { throw ReplicaFault.of(e); }
-Uninterruptibles.joinUninterruptibly(thread, PATIENCE.minus(age()));
-}
+  synchronized void checkFile() {
+    try {
+      if (isDue()) {
+        begin(true);
+      }
+    } catch (SQLException e) {
+      throw ReplicaFault.of(e);
+    }
+    Uninterruptibles.joinUninterruptibly(thread, PATIENCE.minus(age()));
+  }
 
-private boolean isDue() { return thread == null || (!thread.isAlive() && age().compareTo(INTERVAL) > 0); }
+  private boolean isDue() {
+    return thread == null || (!thread.isAlive() && age().compareTo(INTERVAL) > 0);
+  }
 
-private Duration age() {
+  private Duration age() {
     return Duration.ofNanos(System.nanoTime() - beganNanos);
   }
 
   /** Begins a check if the database has a computed index, or {@code always}. */
-private boolean begin(boolean always) throws SQLException {
+  private boolean begin(boolean always) throws SQLException {
     Path file = currentFile.get();
     SqliteReader opened = SqliteReader.open(file);
     boolean hasBegun = false;

@@ -1,8 +1,9 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.server.state.ReplicaFault;
-import java.sql.SQLException;
 import dev.lockstep.sql.error.SqlErrors;
+import java.sql.SQLException;
+
 /** A failure of which one node cannot tell whether the entry or the node has caused it. */
 enum EntryFault {
   FULL("SQLite reports a full database, disk or temporary directory"),
@@ -16,12 +17,18 @@ enum EntryFault {
   /** A fixed text, because SQLite's own messages can quote values. */
   final String description;
 
-  EntryFault(String description) { this.description = description; }
+  EntryFault(String description) {
+    this.description = description;
+  }
 
   /** Returns null for a failure that is surely the node's, such as an I/O error. */
   static EntryFault of(Throwable failure) {
-    if (ResourceShortage.lacksMemory(failure)) { return MEMORY; }
-    if (((ReplicaFault) failure).isDiskFull()) { return FULL; }
+    if (ResourceShortage.lacksMemory(failure)) {
+      return MEMORY;
+    }
+    if (((ReplicaFault) failure).isDiskFull()) {
+      return FULL;
+    }
     return SqlErrors.isDamage(failure.getCause()) ? DAMAGE : null;
   }
 
@@ -30,6 +37,8 @@ enum EntryFault {
    * it indexes a complete commit in the WAL, which the recovery after a crash would then find.
    */
   static boolean precedesCommit(SQLException failure) {
-    return SqlErrors.isDamage(failure) || failure.getErrorCode() == SQLITE_FULL || SqlErrors.classify(failure).isStatementError();
+    return SqlErrors.isDamage(failure)
+        || failure.getErrorCode() == SQLITE_FULL
+        || SqlErrors.classify(failure).isStatementError();
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.apply;
 
 import java.util.concurrent.TimeUnit;
+
 /**
  * An entry that has failed alone on this node, and the timing of what the node does about it.
  * Confined to the apply thread. Times are readings of {@link System#nanoTime}.
@@ -37,11 +38,17 @@ final class FailingEntry {
     this.lastNanos = now;
   }
 
-  long index() { return index; }
+  long index() {
+    return index;
+  }
 
-  EntryFault fault() { return fault; }
+  EntryFault fault() {
+    return fault;
+  }
 
-  long firstNanos() { return firstNanos; }
+  long firstNanos() {
+    return firstNanos;
+  }
 
   void failedAgain(EntryFault newFault, long now) {
     fault = newFault;
@@ -49,7 +56,9 @@ final class FailingEntry {
   }
 
   /** Notes that another member has applied the entry, so the fault is this node's. */
-  void markLocal() { local = true; }
+  void markLocal() {
+    local = true;
+  }
 
   /** Whether the other members must be asked before the entry is run again. */
   boolean needsVerdict() {
@@ -61,11 +70,16 @@ final class FailingEntry {
     if (fault == EntryFault.DEATH) {
       return deaths < DEATHS_MAX && now - lastNanos >= BACKOFF_AFTER_DEATH_NANOS;
     }
-    return now - lastNanos >= Math.min(BACKOFF_NANOS_MAX, Math.max(BACKOFF_NANOS_MIN, lastNanos - firstNanos));
+    return now - lastNanos
+        >= Math.min(BACKOFF_NANOS_MAX, Math.max(BACKOFF_NANOS_MIN, lastNanos - firstNanos));
   }
 
-  /** Whether this node should give up, and copy the state of a member that has applied the entry. */
+  /**
+   * Whether this node should give up, and copy the state of a member that has applied the entry.
+   */
   boolean needsCopy() {
-    return local && (deaths >= DEATHS_MAX || (fault == EntryFault.MEMORY && lastNanos - firstNanos >= MEMORY_NANOS_MAX));
+    return local
+        && (deaths >= DEATHS_MAX
+            || (fault == EntryFault.MEMORY && lastNanos - firstNanos >= MEMORY_NANOS_MAX));
   }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -10,6 +9,7 @@ import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
@@ -27,11 +27,14 @@ final class PendingCommand {
   private CommandResult result;
   private ExecutedEntry inPlace;
   private boolean counted;
-private boolean voided;
+  private boolean voided;
 
   private PendingCommand(CommittedEntry entry, Command command) {
     this.entry = entry;
-    this.command = command; if (command instanceof VoidedWrite) { markVoided(); }
+    this.command = command;
+    if (command instanceof VoidedWrite) {
+      markVoided();
+    }
   }
 
   /**
@@ -99,12 +102,19 @@ private boolean voided;
             "an operator has skipped the write: it was not applied");
   }
 
-/** Makes the write fail without being run, and has its index stored as voided. */
-void markVoided() { voided = true; outcome = VoidedWrite.RESULT; }
+  /** Makes the write fail without being run, and has its index stored as voided. */
+  void markVoided() {
+    voided = true;
+    outcome = VoidedWrite.RESULT;
+  }
 
-boolean isVoided() { return voided; }
+  boolean isVoided() {
+    return voided;
+  }
 
-boolean isClientWrite() { return command instanceof ExecuteCommand || command instanceof TransactionCommand; }
+  boolean isClientWrite() {
+    return command instanceof ExecuteCommand || command instanceof TransactionCommand;
+  }
 
   /**
    * Returns the command's result and clears it. Call once, after the SQLite transaction has
@@ -178,7 +188,9 @@ boolean isClientWrite() { return command instanceof ExecuteCommand || command in
    */
   boolean containsDefinition() {
     // The first voided write creates an internal table.
-return voided || command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());
+    return voided
+        || command instanceof RaiseFormat
+        || ScriptContext.containsDefinition(statements());
   }
 
   /**

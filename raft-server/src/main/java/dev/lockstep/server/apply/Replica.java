@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.access.Users;
@@ -21,6 +20,7 @@ import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReaderGaps;
 import dev.lockstep.server.state.ReplicaFault;
@@ -67,8 +67,9 @@ public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   /**
-   * How many times the process may die while applying one entry before the replica stops retrying, if {@link StuckEntries} cannot settle the entry: it is of an old format, or no client's write.
- * High enough that an operator's kills do not reach it by chance.
+   * How many times the process may die while applying one entry before the replica stops retrying,
+   * if {@link StuckEntries} cannot settle the entry: it is of an old format, or no client's write.
+   * High enough that an operator's kills do not reach it by chance.
    */
   private static final int DEATHS_MAX = 10;
 
@@ -97,7 +98,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ReplicaHealth health;
   private final StateWriter writer;
   private final StuckEntries stuck;
-private final ApplyLoop loop;
+  private final ApplyLoop loop;
   private final DamageCheck damageCheck;
 
   /**
@@ -116,7 +117,9 @@ private final ApplyLoop loop;
         StateDirectory.open(
             options.directory(),
             disk,
-            file -> { CommitDoubt.forget(options.directory()); try {
+            file -> {
+              CommitDoubt.forget(options.directory());
+              try {
                 StateConnection.create(file, options.clusterId(), options.database());
               } catch (SQLException e) {
                 throw new IOException(e);
@@ -124,24 +127,43 @@ private final ApplyLoop loop;
             });
     this.skipped = SkippedEntries.read(options.directory());
     VoidAgreement agreement = StuckEntries.openAgreement(options.directory());
-CommitDoubt doubt = new CommitDoubt(options.directory(), ApplyingMark.bootId());
-this.applying = ApplyingMark.open(options.directory());
+    CommitDoubt doubt = new CommitDoubt(options.directory(), ApplyingMark.bootId());
+    this.applying = ApplyingMark.open(options.directory());
     this.room = new DiskSpace(disk, System::nanoTime, options.directory());
     this.shortage =
         new ResourceShortage(options.database(), System::nanoTime, ResourceShortage.RETRY_MILLIS);
     this.access = new WriterAccess(room, this::stepFailed);
     this.health = new ReplicaHealth(options.database(), waiters, listeners);
-listeners.add(new ReplicaListener() { @Override public void servingEnded(String reason) { if (health.fault().isPresent()) { doubt.stateFailed(); } } });
+    listeners.add(
+        new ReplicaListener() {
+          @Override
+          public void servingEnded(String reason) {
+            if (health.fault().isPresent()) {
+              doubt.stateFailed();
+            }
+          }
+        });
     try {
       this.writer =
           new StateWriter(
-              options, access, sessions, counters, applying, doubt, health, listeners, directory.file());
+              options,
+              access,
+              sessions,
+              counters,
+              applying,
+              doubt,
+              health,
+              listeners,
+              directory.file());
     } catch (SQLException | RuntimeException e) {
       applying.close();
       throw e;
     }
     applying.takeOver(writer.applied().index());
-    this.damageCheck = new DamageCheck(writer::currentFile, health); this.stuck = new StuckEntries(writer, health, shortage, damageCheck, agreement, skipped, applying); this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck);
+    this.damageCheck = new DamageCheck(writer::currentFile, health);
+    this.stuck =
+        new StuckEntries(writer, health, shortage, damageCheck, agreement, skipped, applying);
+    this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck);
   }
 
   /**
@@ -336,9 +358,11 @@ listeners.add(new ReplicaListener() { @Override public void servingEnded(String 
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
   }
 
-  public StuckEntries stuckEntries() { return stuck; }
+  public StuckEntries stuckEntries() {
+    return stuck;
+  }
 
-/** Returns why the replica has stopped applying entries, or empty if it is running. */
+  /** Returns why the replica has stopped applying entries, or empty if it is running. */
   public Optional<String> fault() {
     return health.fault();
   }
@@ -507,7 +531,7 @@ listeners.add(new ReplicaListener() { @Override public void servingEnded(String 
   @Override
   public boolean hasRoom() {
     // A verdict may need a new leader, whose first entry this member must accept.
-return (shortage.diskFull().isEmpty() || stuck.awaitsVerdict()) && !room.isLow();
+    return (shortage.diskFull().isEmpty() || stuck.awaitsVerdict()) && !room.isLow();
   }
 
   @Override
@@ -605,7 +629,8 @@ return (shortage.diskFull().isEmpty() || stuck.awaitsVerdict()) && !room.isLow()
     values.put("file.walBytes", String.valueOf(walBytes()));
     values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
     snapshotStatus.describe(values);
-    counters.describe(values); stuck.describe(values);
+    counters.describe(values);
+    stuck.describe(values);
   }
 
   @Override

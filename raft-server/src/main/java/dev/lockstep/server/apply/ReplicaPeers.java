@@ -2,6 +2,7 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.ClusterMember;
 import java.util.List;
+
 /** What a replica needs from its node to settle an entry that it cannot apply. Thread-safe. */
 public interface ReplicaPeers {
   boolean isSelf(ClusterMember member);

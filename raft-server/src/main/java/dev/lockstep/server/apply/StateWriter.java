@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -8,6 +7,7 @@ import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
@@ -40,7 +40,7 @@ final class StateWriter {
   private final SessionTable sessions;
   private final CommitCounters counters;
   private final ApplyingMark applying;
-private final CommitDoubt doubt;
+  private final CommitDoubt doubt;
   private final ReplicaHealth health;
   private final ReplicaListeners listeners;
   private final WalCheckpoints checkpoints;
@@ -63,7 +63,7 @@ private final CommitDoubt doubt;
   private volatile Path currentFile;
 
   private volatile MemberList members = MemberList.NONE;
-private volatile Set<Long> voided = Set.of();
+  private volatile Set<Long> voided = Set.of();
 
   /** The log format version that the cluster has agreed on. */
   private volatile int format;
@@ -91,7 +91,8 @@ private volatile Set<Long> voided = Set.of();
       WriterAccess access,
       SessionTable sessions,
       CommitCounters counters,
-      ApplyingMark applying, CommitDoubt doubt,
+      ApplyingMark applying,
+      CommitDoubt doubt,
       ReplicaHealth health,
       ReplicaListeners listeners,
       Path file)
@@ -100,7 +101,8 @@ private volatile Set<Long> voided = Set.of();
     this.access = access;
     this.sessions = sessions;
     this.counters = counters;
-    this.applying = applying; this.doubt = doubt;
+    this.applying = applying;
+    this.doubt = doubt;
     this.health = health;
     this.listeners = listeners;
     this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
@@ -129,11 +131,15 @@ private volatile Set<Long> voided = Set.of();
   }
 
   /** Returns the voided entries. It is complete up to an applied index that was read before. */
-Set<Long> voided() { return voided; }
+  Set<Long> voided() {
+    return voided;
+  }
 
-CommitDoubt doubt() { return doubt; }
+  CommitDoubt doubt() {
+    return doubt;
+  }
 
-int format() {
+  int format() {
     return format;
   }
 
@@ -176,7 +182,8 @@ int format() {
               sessions,
               counters,
               this::fixContent,
-              applying::set, doubt::extendTo,
+              applying::set,
+              doubt::extendTo,
               history,
               feedProgress);
       seeApplied();
@@ -197,7 +204,8 @@ int format() {
     users = applier.users();
     settings = applier.settings();
     hasFeeds = applier.hasFeeds();
-    members = applier.members(); voided = applier.voided();
+    members = applier.members();
+    voided = applier.voided();
     if (applied != null && applier.format() > format) {
       LOG.info("the cluster has agreed on format {}", applier.format());
     }
@@ -268,7 +276,8 @@ int format() {
    */
   private void takeOverWriter(PendingCommand next) throws SQLException {
     boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();
-    next.setInPlace(access.takeOver(commitMatters || next.isVoided() ? null : next.entry().command()));
+    next.setInPlace(
+        access.takeOver(commitMatters || next.isVoided() ? null : next.entry().command()));
   }
 
   WalCheckpoints checkpoints() {
@@ -351,12 +360,29 @@ int format() {
   }
 
   /** Like {@link #restart}, for a caller without the lock. */
-void reopen() { access.lock().lockForApply(); try { restart(); } finally { access.lock().unlock(); } }
+  void reopen() {
+    access.lock().lockForApply();
+    try {
+      restart();
+    } finally {
+      access.lock().unlock();
+    }
+  }
 
-/** Gives back the disk space that a rolled back entry has taken in the WAL, if readers allow. */
-void releaseWal() { access.lock().lockForApply(); try { access.rollback(); WalCheckpoints.tryFinishLeftover(currentFile); } catch (SQLException e) { throw ReplicaFault.of(e); } finally { access.lock().unlock(); } }
+  /** Gives back the disk space that a rolled back entry has taken in the WAL, if readers allow. */
+  void releaseWal() {
+    access.lock().lockForApply();
+    try {
+      access.rollback();
+      WalCheckpoints.tryFinishLeftover(currentFile);
+    } catch (SQLException e) {
+      throw ReplicaFault.of(e);
+    } finally {
+      access.lock().unlock();
+    }
+  }
 
-/** Closes the old connection, which discards its open transaction. */
+  /** Closes the old connection, which discards its open transaction. */
   private void closeFormer(StateConnection former) {
     try {
       former.close();

@@ -1,20 +1,21 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.VoidLedger;
-import dev.lockstep.server.command.VoidedWrite;
-import org.slf4j.LoggerFactory;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.List;
-import java.io.IOException;
-import java.util.Map;
-import org.slf4j.Logger;
-import java.util.Set;
-import dev.lockstep.server.state.CommitDoubt;
-import dev.lockstep.server.state.ApplyingMark;
-import java.util.Optional;
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.CommitDoubt;
+import dev.lockstep.server.state.VoidLedger;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Handles a client's write that this replica cannot apply: isolates it from its batch, and holds
  * the apply thread until {@link VoidAgreement} has a verdict or a retry is due. The thread that
@@ -49,9 +50,16 @@ public final class StuckEntries {
   private FailingEntry failing;
 
   /** The version of the last member list that was found to need no {@link #catchUp}. */
-private long checkedMembers = -1;
+  private long checkedMembers = -1;
 
-  StuckEntries(StateWriter writer, ReplicaHealth health, ResourceShortage shortage, DamageCheck damageCheck, VoidAgreement agreement, Set<Long> skipped, ApplyingMark mark) {
+  StuckEntries(
+      StateWriter writer,
+      ReplicaHealth health,
+      ResourceShortage shortage,
+      DamageCheck damageCheck,
+      VoidAgreement agreement,
+      Set<Long> skipped,
+      ApplyingMark mark) {
     this.writer = writer;
     this.health = health;
     this.shortage = shortage;
@@ -66,29 +74,38 @@ private long checkedMembers = -1;
 
   /** Returns the agreement whose ledger lies beside a state directory. */
   static VoidAgreement openAgreement(Path state) throws IOException {
-    return new VoidAgreement(VoidLedger.read(state), ledger -> {
-      try {
-        ledger.write(state);
-        return true;
-      } catch (IOException e) {
-        LOG.debug("the ledger of voided entries was not written", e);
-        return false;
-      }
-    });
+    return new VoidAgreement(
+        VoidLedger.read(state),
+        ledger -> {
+          try {
+            ledger.write(state);
+            return true;
+          } catch (IOException e) {
+            LOG.debug("the ledger of voided entries was not written", e);
+            return false;
+          }
+        });
   }
 
   /** Call before the log is opened. */
-  public void connect(ReplicaPeers newPeers) { peers = newPeers; }
+  public void connect(ReplicaPeers newPeers) {
+    peers = newPeers;
+  }
 
   /** See {@link CommitDoubt#logOpened}. Until then, this member promises nothing. */
-  public void logOpened(long lastIndex, long acknowledged) { doubt.logOpened(lastIndex, acknowledged); }
+  public void logOpened(long lastIndex, long acknowledged) {
+    doubt.logOpened(lastIndex, acknowledged);
+  }
 
   /** Describes an entry that has been without a verdict for some seconds, and the remedy. */
-  public Optional<String> problem() { return status.lasting(); }
+  public Optional<String> problem() {
+    return status.lasting();
+  }
 
   /** Whether the entry is known to be voided. */
   public boolean isVoided(long index) {
-    Set<Long> voided = index <= writer.applied().index() ? writer.voided() : agreement.ledger().voided();
+    Set<Long> voided =
+        index <= writer.applied().index() ? writer.voided() : agreement.ledger().voided();
     return !voided.isEmpty() && voided.contains(index);
   }
 
@@ -97,7 +114,9 @@ private long checkedMembers = -1;
     return index == agreement.ledger().promised() && index > writer.applied().index();
   }
 
-  boolean awaitsVerdict() { return status.isOpen(); }
+  boolean awaitsVerdict() {
+    return status.isOpen();
+  }
 
   /** Adds to a status that already has the applied index. */
   void describe(Map<String, String> values) {
@@ -108,32 +127,41 @@ private long checkedMembers = -1;
   }
 
   /**
-   * Returns how many of the unapplied commands may be applied together now, perhaps none. Marks
-   * the first command if it must not run. Blocks while its fate is open.
+   * Returns how many of the unapplied commands may be applied together now, perhaps none. Marks the
+   * first command if it must not run. Blocks while its fate is open.
    */
   int admit(List<PendingCommand> commands) {
     forgetSettled();
-PendingCommand first = commands.get(0);
+    PendingCommand first = commands.get(0);
     long known = catchUp(first.index());
-    if (known < first.index()) { return 0; }
+    if (known < first.index()) {
+      return 0;
+    }
     long special = nextSpecial(first.index());
     if (special == first.index()) {
       settle(first);
       return health.distrust() == null ? 1 : 0;
     }
     int count = commands.size();
-    while (commands.get(count - 1).index() > Math.min(known, special - 1)) { count--; }
+    while (commands.get(count - 1).index() > Math.min(known, special - 1)) {
+      count--;
+    }
     return count;
   }
 
   /** Returns the index up to which nothing can have been voided without this member's knowledge. */
   private long catchUp(long index) {
-    long members = writer.members().version(); if (members == checkedMembers) { return Long.MAX_VALUE; }
+    long members = writer.members().version();
+    if (members == checkedMembers) {
+      return Long.MAX_VALUE;
+    }
     if (peers == null || !peers.hasJoined() || isListed()) {
       checkedMembers = members;
       return Long.MAX_VALUE;
     }
-    if (agreement.ledger().knownUpTo() < index) { agreement.catchUp(index, peers.ask()); }
+    if (agreement.ledger().knownUpTo() < index) {
+      agreement.catchUp(index, peers.ask());
+    }
     if (agreement.ledger().knownUpTo() < index) {
       status.joining(index);
       shortage.pause();
@@ -143,7 +171,9 @@ PendingCommand first = commands.get(0);
 
   /** Returns the first entry from this index on that must not simply run in a batch. */
   private long nextSpecial(long index) {
-    if (index <= aloneUpTo) { return index; }
+    if (index <= aloneUpTo) {
+      return index;
+    }
     VoidLedger ledger = agreement.ledger();
     long next = Math.min(ceiling(skipped, index), ceiling(ledger.voided(), index));
     next = ledger.promised() >= index ? Math.min(next, ledger.promised()) : next;
@@ -157,16 +187,26 @@ PendingCommand first = commands.get(0);
 
   private void settle(PendingCommand command) {
     long index = command.index();
-    if (command.isVoided()) { return; }
+    if (command.isVoided()) {
+      return;
+    }
     if (!isVoidable(command)) {
-      if (skipped.contains(index)) { command.skip(); }
+      if (skipped.contains(index)) {
+        command.skip();
+      }
     } else if (skipped.contains(index) || isVoided(index)) {
       command.markVoided();
     } else if (peers != null) {
       recall(command);
-      if (failing != null && (failing.needsVerdict() || isPromised(index))) { awaitVerdict(command); }
+      if (failing != null && (failing.needsVerdict() || isPromised(index))) {
+        awaitVerdict(command);
+      }
       if (failing != null && failing.needsCopy()) {
-        health.condemn("another member has applied " + StuckStatus.name(command, peers) + ", but here " + failing.fault().description);
+        health.condemn(
+            "another member has applied "
+                + StuckStatus.name(command, peers)
+                + ", but here "
+                + failing.fault().description);
       }
     }
   }
@@ -201,19 +241,27 @@ PendingCommand first = commands.get(0);
       }
       status.waiting(failing, name, offers, VoidAgreement.unready(index, others, reports));
       shortage.pause();
-      if (!isPromised(index) && failing.isRetryDue(System.nanoTime())) { return; }
+      if (!isPromised(index) && failing.isRetryDue(System.nanoTime())) {
+        return;
+      }
     }
   }
 
   private void accept(VoidAgreement.Verdict verdict, PendingCommand command, String name) {
     if (verdict == VoidAgreement.Verdict.STANDS) {
       failing.markLocal();
-      LOG.warn("another member has applied {}, but here {}; if that lasts, stop this node and run 'lockstep rebuild --data DIR'", name, failing.fault().description);
+      LOG.warn(
+          "another member has applied {}, but here {}; if that lasts, stop this node and run"
+              + " 'lockstep rebuild --data DIR'",
+          name,
+          failing.fault().description);
       return;
     }
     command.markVoided();
     LOG.warn("{} is voided, because no member can apply it: {}", name, failing.fault().description);
-    if (agreement.ledger().voided().size() % VOIDS_PER_SNAPSHOT == 0) { peers.compactLog(); }
+    if (agreement.ledger().voided().size() % VOIDS_PER_SNAPSHOT == 0) {
+      peers.compactLog();
+    }
   }
 
   /**
@@ -224,16 +272,24 @@ PendingCommand first = commands.get(0);
    */
   boolean failed(Throwable failure, List<PendingCommand> tried) {
     EntryFault fault = EntryFault.of(failure);
-    if (fault == null || peers == null || writer.format() < VoidedWrite.FORMAT) { return false; }
+    if (fault == null || peers == null || writer.format() < VoidedWrite.FORMAT) {
+      return false;
+    }
     // Only the reopened file tells whether the failure came after a commit.
-    if (fault == EntryFault.DAMAGE) { writer.reopen(); }
+    if (fault == EntryFault.DAMAGE) {
+      writer.reopen();
+    }
     PendingCommand last = tried.get(tried.size() - 1);
-    if (!writer.readAgain() || last.index() <= writer.applied().index()) { return false; }
+    if (!writer.readAgain() || last.index() <= writer.applied().index()) {
+      return false;
+    }
     if (last.index() > aloneUpTo) {
       aloneUpTo = last.index();
       return fault != EntryFault.MEMORY;
     }
-    if (!isVoidable(last) || last.isVoided()) { return false; }
+    if (!isVoidable(last) || last.isVoided()) {
+      return false;
+    }
     if (failing == null) {
       failing = new FailingEntry(last.index(), fault, 0, System.nanoTime());
     } else {
@@ -249,8 +305,9 @@ PendingCommand first = commands.get(0);
   }
 
   /** Forgets a failing entry once it is applied, or the state is given up. */
-void forgetSettled() {
-    if (failing != null && (failing.index() <= writer.applied().index() || health.distrust() != null)) {
+  void forgetSettled() {
+    if (failing != null
+        && (failing.index() <= writer.applied().index() || health.distrust() != null)) {
       failing = null;
       status.clear();
     }
@@ -260,7 +317,9 @@ void forgetSettled() {
     return writer.format() >= VoidedWrite.FORMAT && command.isClientWrite();
   }
 
-  private boolean isListed() { return writer.members().members().stream().anyMatch(peers::isSelf); }
+  private boolean isListed() {
+    return writer.members().members().stream().anyMatch(peers::isSelf);
+  }
 
   private List<ClusterMember> others() {
     return writer.members().members().stream().filter(member -> !peers.isSelf(member)).toList();

@@ -1,14 +1,14 @@
 package dev.lockstep.server.apply;
 
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
+import com.google.common.base.Ascii;
+import dev.lockstep.server.command.StatementCommand;
+import java.util.Comparator;
 import java.util.List;
-import org.slf4j.Logger;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import dev.lockstep.server.command.StatementCommand;
-import com.google.common.base.Ascii;
-import java.util.Comparator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells the status and the log about an entry whose fate is open. The apply thread writes; any
@@ -34,7 +34,8 @@ final class StuckStatus {
         .sorted(Comparator.comparing(statement -> statement.kind() == StatementCommand.Kind.QUERY))
         .map(statement -> peers.withoutLiterals(statement.call().sql()))
         .map(text -> Ascii.truncate(text, CHARACTERS_MAX, "..."))
-        .distinct().limit(STATEMENTS_MAX)
+        .distinct()
+        .limit(STATEMENTS_MAX)
         .collect(Collectors.joining("; ", "the entry at index " + command.index() + " (", ")"));
   }
 
@@ -47,27 +48,43 @@ final class StuckStatus {
   void waiting(FailingEntry entry, String name, boolean offers, List<String> unready) {
     String obstacle;
     if (!offers) {
-      obstacle = "This node cannot agree to fail the write, because it may have applied it before a reboot or fault";
+      obstacle =
+          "This node cannot agree to fail the write, because it may have applied it before a reboot"
+              + " or fault";
     } else if (unready.isEmpty()) {
       obstacle = "The write fails as soon as all members have stored their agreement on disk";
     } else {
-      obstacle = "The write fails as soon as these members run and agree: " + String.join(", ", unready);
+      obstacle =
+          "The write fails as soon as these members run and agree: " + String.join(", ", unready);
     }
-    String text = "%s cannot be applied: %s. %s. If that lasts and no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
-        .formatted(name, entry.fault().description, obstacle, entry.index());
+    String text =
+        "%s cannot be applied: %s. %s. If that lasts and no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
+            .formatted(name, entry.fault().description, obstacle, entry.index());
     open = new Open(offers ? entry.index() : 0, entry.firstNanos(), text);
-    if (lasting().isPresent()) { logOnce(text); } }
+    if (lasting().isPresent()) {
+      logOnce(text);
+    }
+  }
 
-/** Logs that a new member cannot find out yet whether it may run an entry. */
-void joining(long index) {
- logOnce("this new member waits for the status of a member that has applied index " + index);
-}
+  /** Logs that a new member cannot find out yet whether it may run an entry. */
+  void joining(long index) {
+    logOnce("this new member waits for the status of a member that has applied index " + index);
+  }
 
-private void logOnce(String text) { if (!text.equals(logged)) { logged = text; LOG.warn("{}", text); } }
+  private void logOnce(String text) {
+    if (!text.equals(logged)) {
+      logged = text;
+      LOG.warn("{}", text);
+    }
+  }
 
-  void clear() { open = null; }
+  void clear() {
+    open = null;
+  }
 
-  boolean isOpen() { return open != null; }
+  boolean isOpen() {
+    return open != null;
+  }
 
   /** Returns the entry for which this node is ready to promise, or 0. */
   long offered() {
@@ -78,6 +95,8 @@ private void logOnce(String text) { if (!text.equals(logged)) { logged = text; L
   /** Returns the problem and its remedy if the members have not agreed promptly. */
   Optional<String> lasting() {
     Open now = open;
-    return now == null || System.nanoTime() - now.sinceNanos() < QUIET_NANOS ? Optional.empty() : Optional.of(now.text());
+    return now == null || System.nanoTime() - now.sinceNanos() < QUIET_NANOS
+        ? Optional.empty()
+        : Optional.of(now.text());
   }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.VoidLedger;
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.state.VoidLedger;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
+
 /**
  * One member's part in deciding that a committed entry is <em>voided</em>: recorded as failed
  * without being run. That is safe only if no member has ever committed the entry to SQLite, and
@@ -40,9 +41,13 @@ final class VoidAgreement {
     this.durablePromise = stored.promised();
   }
 
-  VoidLedger ledger() { return ledger; }
+  VoidLedger ledger() {
+    return ledger;
+  }
 
-  long durablePromise() { return durablePromise; }
+  long durablePromise() {
+    return durablePromise;
+  }
 
   /**
    * Takes the next step for this member's first unapplied entry.
@@ -55,26 +60,43 @@ final class VoidAgreement {
       return voided(index);
     }
     if (reports.stream().anyMatch(report -> report.covers(index))) {
-      if (ledger.promised() == index) { change(ledger.withPromised(0)); }
+      if (ledger.promised() == index) {
+        // If the write fails, the promise comes back after a restart, and is released again.
+        ledger = ledger.withPromised(0);
+        change(ledger);
+      }
       return Verdict.STANDS;
     }
     // Promising only when all are ready leaves the members free to retry while one is absent.
     if (durablePromise != index && offers && unready(index, others, reports).isEmpty()) {
-      change(ledger.withPromised(index));
+      ledger = ledger.withPromised(index);
+      change(ledger);
     }
-    return durablePromise == index && without(report -> report.promised() == index, others, reports).isEmpty() ? voided(index) : Verdict.OPEN;
+    return durablePromise == index
+            && without(report -> report.promised() == index, others, reports).isEmpty()
+        ? voided(index)
+        : Verdict.OPEN;
   }
 
   /** Returns the ids of the members that have neither offered nor given their promise. */
   static List<String> unready(long index, List<ClusterMember> members, List<VoidReport> reports) {
-    return without(report -> report.offered() == index || report.promised() == index, members, reports);
+    return without(
+        report -> report.offered() == index || report.promised() == index, members, reports);
   }
 
-  private static List<String> without(Predicate<VoidReport> wanted, List<ClusterMember> members, List<VoidReport> reports) {
-    return members.stream().filter(member -> reports.stream().filter(wanted).noneMatch(report -> report.isFrom(member))).map(ClusterMember::id).toList();
+  private static List<String> without(
+      Predicate<VoidReport> wanted, List<ClusterMember> members, List<VoidReport> reports) {
+    return members.stream()
+        .filter(
+            member -> reports.stream().filter(wanted).noneMatch(report -> report.isFrom(member)))
+        .map(ClusterMember::id)
+        .toList();
   }
 
-  /** Learns what was voided from this index on. A member was not asked about entries before it joined. */
+  /**
+   * Learns what was voided from this index on. A member was not asked about entries before it
+   * joined.
+   */
   void catchUp(long index, List<VoidReport> reports) {
     for (VoidReport report : reports) {
       if (report.covers(index) && report.applied() > ledger.knownUpTo()) {
@@ -83,14 +105,21 @@ final class VoidAgreement {
     }
   }
 
+  /**
+   * A verdict counts only once it is durable. Otherwise a later promise could replace the only
+   * trace of it on disk, and a replay would run the entry.
+   */
   private Verdict voided(long index) {
-    change(ledger.withVoided(Set.of(index)));
-    return Verdict.VOIDED;
+    return change(ledger.withVoided(Set.of(index))) ? Verdict.VOIDED : Verdict.OPEN;
   }
 
-  /** Only a promise depends on the write. Anything else can be learnt again after a restart. */
-  private void change(VoidLedger next) {
+  /** Adopts a ledger if it can be made durable. */
+  private boolean change(VoidLedger next) {
+    if (!store.save(next)) {
+      return false;
+    }
     ledger = next;
-    if (store.save(next)) { durablePromise = next.promised(); }
+    durablePromise = next.promised();
+    return true;
   }
 }

@@ -1,9 +1,9 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.command.VoidedWrite;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.ForwardingStateMachine;
 import dev.lockstep.server.log.StateMachine;
@@ -166,7 +166,8 @@ public final class Archive implements AutoCloseable {
             });
       } finally {
         // An entry that is left unapplied may still be voided. The log delivers it again.
-archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE); applying.clear();
+        archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
+        applying.clear();
       }
     }
 
@@ -179,16 +180,23 @@ archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE); appl
       while (!applying.isEmpty() && applying.element().index() <= index) {
         CommittedEntry entry = applying.remove();
         if (replica.stuckEntries().isPromised(entry.index())) {
-// The state was given up before the verdict. A new base backup bridges the gap.
-entries.skipTo(entry.index()); } else {
-entries.offer(asApplied(entry), replica.history().digestAt(entry.index()).orElse(Digest.ZERO)); } } }
+          // The state was given up before the verdict. A new base backup bridges the gap.
+          entries.skipTo(entry.index());
+        } else {
+          entries.offer(
+              asApplied(entry), replica.history().digestAt(entry.index()).orElse(Digest.ZERO));
+        }
+      }
+    }
 
-/** Replaces a voided write, so that no restore runs it. */
-private CommittedEntry asApplied(CommittedEntry entry) {
-if (!replica.stuckEntries().isVoided(entry.index())) { return entry; }
-byte[] substitute = VoidedWrite.replacing(Command.decode(entry.command())).encode();
-return new CommittedEntry(entry.index(), entry.term(), substitute, null);
-}
+    /** Replaces a voided write, so that no restore runs it. */
+    private CommittedEntry asApplied(CommittedEntry entry) {
+      if (!replica.stuckEntries().isVoided(entry.index())) {
+        return entry;
+      }
+      byte[] substitute = VoidedWrite.replacing(Command.decode(entry.command())).encode();
+      return new CommittedEntry(entry.index(), entry.term(), substitute, null);
+    }
 
     /**
      * Returns the index from which the Raft log must redeliver entries after a restart. This is the

@@ -21,7 +21,8 @@ public sealed interface Command
         RaiseFormat,
         SetClock,
         TrimFeed,
-        RestartFeeds, VoidedWrite {
+        RestartFeeds,
+        VoidedWrite {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -137,7 +138,8 @@ public sealed interface Command
           case RAISE_FORMAT -> RaiseFormat.decode(database, in);
           case SET_CLOCK -> SetClock.decode(database, in);
           case TRIM_FEED -> TrimFeed.decode(database, in);
-          case RESTART_FEEDS -> RestartFeeds.decode(database, in); case VOIDED_WRITE -> VoidedWrite.decode(database, in);
+          case RESTART_FEEDS -> RestartFeeds.decode(database, in);
+          case VOIDED_WRITE -> VoidedWrite.decode(database, in);
         };
     in.expectEnd();
     return command;

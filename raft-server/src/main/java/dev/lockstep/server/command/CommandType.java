@@ -19,7 +19,7 @@ public enum CommandType {
   SET_CLOCK(10),
   TRIM_FEED(11),
   RESTART_FEEDS(12),
-VOIDED_WRITE(13);
+  VOIDED_WRITE(13);
 
   private static final CommandType[] VALUES = values();
 

@@ -183,9 +183,11 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   @Override
-public OptionalLong lastIndexAtOpening() { return current.lastIndexAtOpening(); }
+  public OptionalLong lastIndexAtOpening() {
+    return current.lastIndexAtOpening();
+  }
 
-@Override
+  @Override
   public void describe(Map<String, String> values) {
     if (pause == null) {
       current.describe(values);

@@ -70,8 +70,10 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Returns this member's current role, term and leader. This call is cheap. */
   LogStatus status();
 
-/** Returns the last index that was on this member's disk when the log was opened, if known. */
-default OptionalLong lastIndexAtOpening() { return OptionalLong.empty(); }
+  /** Returns the last index that was on this member's disk when the log was opened, if known. */
+  default OptionalLong lastIndexAtOpening() {
+    return OptionalLong.empty();
+  }
 
   /** Adds diagnostic values about the log to the map. This call is cheap. */
   default void describe(Map<String, String> values) {}

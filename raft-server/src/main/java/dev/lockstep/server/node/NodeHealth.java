@@ -43,7 +43,9 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
     }
     replica.diskFull().ifPresent(full -> reasons.add("the disk is full: " + full));
     replica.noMemory().ifPresent(reasons::add);
-if (replica.stuckEntries().problem().isPresent()) { reasons.add("a log entry cannot be applied; see 'lockstep status'"); }
+    if (replica.stuckEntries().problem().isPresent()) {
+      reasons.add("a log entry cannot be applied; see 'lockstep status'");
+    }
     String shortage = replica.room().shortage();
     if (!shortage.isEmpty()) {
       reasons.add("writes are refused, reads are served: " + shortage);

@@ -1,11 +1,11 @@
 package dev.lockstep.server.state;
 
-import java.nio.file.Files;
-import org.slf4j.LoggerFactory;
-import java.nio.file.Path;
 import java.io.IOException;
-import org.slf4j.Logger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows up to which log index this member may have committed entries that its state does not show.
@@ -46,12 +46,18 @@ public final class CommitDoubt {
   }
 
   /** Call before an empty state is created, which may replace one that had applied entries. */
-public static void forget(Path state) throws IOException { Files.deleteIfExists(fileOf(state)); }
+  public static void forget(Path state) throws IOException {
+    Files.deleteIfExists(fileOf(state));
+  }
 
-private static Path fileOf(Path state) { return state.resolveSibling(state.getFileName() + SUFFIX); }
+  private static Path fileOf(Path state) {
+    return state.resolveSibling(state.getFileName() + SUFFIX);
+  }
 
-/** Whether this member may have committed the entry before. */
-  public synchronized boolean covers(long index) { return !logOpen || faulty || index <= upTo; }
+  /** Whether this member may have committed the entry before. */
+  public synchronized boolean covers(long index) {
+    return !logOpen || faulty || index <= upTo;
+  }
 
   /**
    * Limits the doubt. Only entries in the log on disk can have been applied.
@@ -68,7 +74,9 @@ private static Path fileOf(Path state) { return state.resolveSibling(state.getFi
     store();
   }
 
-  /** Notes that entries up to this index may have reached the file although they are not applied. */
+  /**
+   * Notes that entries up to this index may have reached the file although they are not applied.
+   */
   public synchronized void extendTo(long index) {
     if (index > upTo) {
       upTo = index;
@@ -87,7 +95,9 @@ private static Path fileOf(Path state) { return state.resolveSibling(state.getFi
   private void store() {
     try {
       Files.deleteIfExists(file);
-      if (known && !faulty) { Files.writeString(file, boot + " " + upTo + "\n"); }
+      if (known && !faulty) {
+        Files.writeString(file, boot + " " + upTo + "\n");
+      }
     } catch (IOException e) {
       LOG.warn("{} was not written: {}", file, e.toString());
     }

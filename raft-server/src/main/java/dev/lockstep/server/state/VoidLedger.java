@@ -1,15 +1,16 @@
 package dev.lockstep.server.state;
 
-import java.nio.file.Files;
-import dev.lockstep.server.disk.Fsync;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.List;
-import java.io.IOException;
-import java.util.Set;
-import java.util.Collections;
-import java.nio.file.Path;
 import dev.lockstep.server.disk.AtomicFile;
+import dev.lockstep.server.disk.Fsync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
 /**
  * What a member has promised and learnt about voided log entries. Its file lies beside the state
  * directory, and so outlives a lost commit or a replaced state.
@@ -28,9 +29,13 @@ public record VoidLedger(long promised, long knownUpTo, NavigableSet<Long> voide
     voided = Collections.unmodifiableNavigableSet(new TreeSet<>(voided));
   }
 
-  public VoidLedger withPromised(long index) { return new VoidLedger(index, knownUpTo, voided); }
+  public VoidLedger withPromised(long index) {
+    return new VoidLedger(index, knownUpTo, voided);
+  }
 
-  public VoidLedger withKnownUpTo(long index) { return new VoidLedger(promised, index, voided); }
+  public VoidLedger withKnownUpTo(long index) {
+    return new VoidLedger(promised, index, voided);
+  }
 
   /** Adds voided entries, which settles a promise for one of them. */
   public VoidLedger withVoided(Set<Long> indexes) {
@@ -50,16 +55,23 @@ public record VoidLedger(long promised, long knownUpTo, NavigableSet<Long> voide
   /** Reads the ledger beside a state directory. What it returns survives a power failure. */
   public static VoidLedger read(Path state) throws IOException {
     Path file = fileOf(state);
-    if (Files.notExists(file)) { return EMPTY; }
+    if (Files.notExists(file)) {
+      return EMPTY;
+    }
     // The previous process may have died between renaming the file and forcing its directory.
     Fsync.force(file.toAbsolutePath().getParent());
     List<String> lines = Files.readAllLines(file);
-    if (lines.size() < 3 || !lines.get(0).equals(VERSION) || !lines.stream().allMatch(line -> line.matches("[0-9]{1,18}"))) {
+    if (lines.size() < 3
+        || !lines.get(0).equals(VERSION)
+        || !lines.stream().allMatch(line -> line.matches("[0-9]{1,18}"))) {
       throw new IOException(file + " is damaged, or of a newer version");
     }
     List<Long> numbers = lines.stream().map(Long::valueOf).toList();
-    return new VoidLedger(numbers.get(1), numbers.get(2), new TreeSet<>(numbers.subList(3, numbers.size())));
+    return new VoidLedger(
+        numbers.get(1), numbers.get(2), new TreeSet<>(numbers.subList(3, numbers.size())));
   }
 
-  private static Path fileOf(Path state) { return state.resolveSibling(state.getFileName() + SUFFIX); }
+  private static Path fileOf(Path state) {
+    return state.resolveSibling(state.getFileName() + SUFFIX);
+  }
 }

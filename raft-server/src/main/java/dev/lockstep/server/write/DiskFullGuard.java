@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps clients from waiting indefinitely while this node cannot apply log entries for lack of disk
- * space or memory, or because the members cannot agree to void an entry. A leader rejects new writes and tries to transfer leadership. Pending writes
- * fail with an unknown outcome, and reads that wait for unapplied entries are aborted. Thread-safe.
+ * space or memory, or because the members cannot agree to void an entry. A leader rejects new
+ * writes and tries to transfer leadership. Pending writes fail with an unknown outcome, and reads
+ * that wait for unapplied entries are aborted. Thread-safe.
  */
 final class DiskFullGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
@@ -38,7 +39,7 @@ final class DiskFullGuard {
 
   private static final String STUCK = "cannot apply a log entry; see 'lockstep status'";
 
-private final String node;
+  private final String node;
   private final ServedDatabase database;
   private final ReplicatedLog log;
   private final Replica replica;
@@ -68,8 +69,10 @@ private final String node;
   Failure refusal() {
     String full = database.fullDisk();
     if (full.isEmpty()) {
-      if (isStuck()) { return Failures.busy("node " + node + " " + STUCK); }
-return isStarved() ? Failures.NO_MEMORY : null;
+      if (isStuck()) {
+        return Failures.busy("node " + node + " " + STUCK);
+      }
+      return isStarved() ? Failures.NO_MEMORY : null;
     }
     String message = "the disk of node " + node + " is full: " + full;
     // Report "busy", which makes the client retry, as long as another member may still become
@@ -81,17 +84,21 @@ return isStarved() ? Failures.NO_MEMORY : null;
     return database.membership().members().size() > 1;
   }
 
-  private boolean isStuck() { return replica.stuckEntries().problem().isPresent(); }
+  private boolean isStuck() {
+    return replica.stuckEntries().problem().isPresent();
+  }
 
-private boolean isStarved() {
+  private boolean isStarved() {
     return replica.withoutMemoryMillis() > MEMORY_WAIT_MILLIS;
   }
 
   /** Describes the shortage of disk space or memory, or returns an empty string. */
   private String lack() {
     String full = database.fullDisk();
-    if (full.isEmpty() && isStuck()) { return STUCK; }
-return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
+    if (full.isEmpty() && isStuck()) {
+      return STUCK;
+    }
+    return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
   }
 
   /** Registers a write that is about to be proposed. */

@@ -120,6 +120,9 @@ final class CommandTest {
     check(new TrimFeed("shop", "f", 1_000), "03 0b 04 73686f70 01 66 e807");
     check(new RestartFeeds("shop", 1_000), "03 0c 04 73686f70 e807");
     check(
+        new VoidedWrite("shop", new SessionId(1, 2), 3, 1_000),
+        "04 0d 04 73686f70 0000000000000001 0000000000000002 03 e807");
+    check(
         EXECUTE.withOperationsMax(300),
         "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 05 ac02 01 " + INSERT_HEX);
     check(
@@ -238,11 +241,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 4;
+    entry[0] = 5;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 4; this node reads up to version 3: it needs a newer"
+            "command of format version 5; this node reads up to version 4: it needs a newer"
                 + " Lockstep");
   }
 

@@ -2,7 +2,6 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -11,13 +10,10 @@ import java.sql.SQLException;
 import java.util.stream.IntStream;
 
 /**
- * Refuses uses of FTS5 after which a write reports a damaged file or a full disk. Every node would
- * take that for a fault of its own, and stop.
+ * Refuses uses of FTS5 after which a write reports a damaged file. The leader runs such a write
+ * before it enters the log, and would give up its own state.
  */
 public final class FullTextRules {
-  /** The most segments of one level. FTS5 has room for 2,000 in all. */
-  private static final int CRISIS_MERGE_MAX = 500;
-
   private FullTextRules() {}
 
   public static void check(StatementShape shape, Connection connection)
@@ -27,10 +23,6 @@ public final class FullTextRules {
     }
     if (shape.word(0).equals("ALTER") && !TextRules.definedName(shape).isEmpty()) {
       checkRename(shape.text(shape.isSymbol(3, '.') ? 4 : 2), connection);
-    }
-    if (raisesCrisisMerge(shape)) {
-      throw Refusal.unsupported(
-          "crisismerge may be " + CRISIS_MERGE_MAX + " at most, or FTS5 can run out of segments");
     }
   }
 
@@ -60,15 +52,5 @@ public final class FullTextRules {
     return IntStream.range(0, create.tokens().size())
         .filter(i -> create.word(i).startsWith(shortest) && option.startsWith(create.word(i)))
         .anyMatch(i -> create.isSymbol(i + 1, '=') && create.text(i + 2).equals("1"));
-  }
-
-  /** Recognizes only the usual form: {@code … rank) VALUES ('crisismerge', 2000)}. */
-  private static boolean raisesCrisisMerge(StatementShape insert) {
-    int value = insert.tokens().size() - 2;
-    return value > 6
-        && SqlNames.same(insert.text(value - 6), "rank")
-        && SqlNames.same(insert.text(value - 2), "crisismerge")
-        && insert.text(value).matches("\\d+")
-        && Double.parseDouble(insert.text(value)) > CRISIS_MERGE_MAX;
   }
 }

@@ -187,7 +187,7 @@ final class FullDiskIT {
   }
 
   @Test
-  void aWriteThatIsInTheLogIsAppliedOnceWhenTheStateHasRoomForIt() throws Exception {
+  void aWriteForWhichNoStateHasRoomFailsAndCanBeRepeatedLater() throws Exception {
     cluster = LocalCluster.start(directory, 1);
     SmallDisk disk = moveToDisk("state", 64);
     try (Connection connection = connect("");
@@ -196,24 +196,16 @@ final class FullDiskIT {
       insert(connection, 1_000);
       // More than is kept free, but less than the next write takes.
       disk.fill(4 * MIB);
-      CompletableFuture<Void> write =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  insert(connection, 8 * MIB);
-                } catch (SQLException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
-      await()
-          .atMost(PATIENCE)
-          .until(() -> full(cluster.status("n1")).startsWith("the disk is full"));
+      assertThatThrownBy(() -> insert(connection, 8 * MIB))
+          .hasMessageContaining("the write was not applied")
+          .extracting(e -> ((SQLException) e).getSQLState())
+          .isEqualTo("58000");
       assertThat(cluster.status("n1").healthy()).isTrue();
       assertThat(count(reader)).isEqualTo(1);
-      assertThat(write).isNotDone();
 
       disk.empty();
-      write.get();
+      await().atMost(PATIENCE).until(() -> full(cluster.status("n1")).isEmpty());
+      insert(connection, 8 * MIB);
       assertThat(count(connection)).isEqualTo(2);
       insert(connection, 1_000);
       assertThat(count(connection)).isEqualTo(3);

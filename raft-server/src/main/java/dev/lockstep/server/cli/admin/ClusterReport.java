@@ -284,8 +284,10 @@ public record ClusterReport(List<Member> members) {
                   member.text("divergence"),
                   kept.isEmpty() ? "" : " Then delete " + kept + "."));
     }
-    if (!member.text("stuck").isEmpty()) { problems.add("%s is stuck: %s.".formatted(id, member.text("stuck"))); }
-if (!member.text("disk.full").isEmpty()) {
+    if (!member.text("stuck").isEmpty()) {
+      problems.add("%s is stuck: %s.".formatted(id, member.text("stuck")));
+    }
+    if (!member.text("disk.full").isEmpty()) {
       problems.add(
           "The disk of %s is full: %s. Free some space; it continues automatically."
               .formatted(id, member.text("disk.full")));

@@ -396,9 +396,11 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   @Override
-public OptionalLong lastIndexAtOpening() { return OptionalLong.of(storage.log().lastIndexAtOpening()); }
+  public OptionalLong lastIndexAtOpening() {
+    return OptionalLong.of(storage.log().lastIndexAtOpening());
+  }
 
-@Override
+  @Override
   public void describe(Map<String, String> values) {
     try {
       values.put("log.last", String.valueOf(node.getLastLogIndex()));

@@ -1,14 +1,15 @@
 package dev.lockstep.server.node.repair;
 
-import dev.lockstep.server.apply.VoidReport;
-import dev.lockstep.server.apply.ReplicaPeers;
 import dev.lockstep.protocol.ClusterMember;
-import java.util.List;
 import dev.lockstep.server.apply.Replica;
-import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.apply.ReplicaPeers;
+import dev.lockstep.server.apply.VoidReport;
 import dev.lockstep.server.log.ReplicatedLog;
-import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.query.StatementStatistics;
+import java.util.List;
+
 /** Connects a replica to the other members through their statuses. Thread-safe. */
 public final class VoidingPeers implements ReplicaPeers {
   private final Members members;
@@ -38,22 +39,33 @@ public final class VoidingPeers implements ReplicaPeers {
    */
   public void logOpened(ReplicatedLog opened, long acknowledged) {
     log = opened;
-    opened.lastIndexAtOpening().ifPresent(last -> replica.stuckEntries().logOpened(last, acknowledged));
+    opened
+        .lastIndexAtOpening()
+        .ifPresent(last -> replica.stuckEntries().logOpened(last, acknowledged));
   }
 
   @Override
-  public boolean isSelf(ClusterMember member) { return members.identity().is(member.id(), member.incarnation()); }
+  public boolean isSelf(ClusterMember member) {
+    return members.identity().is(member.id(), member.incarnation());
+  }
 
   @Override
-  public boolean hasJoined() { return members.identity().joined() && !members.identity().alone() && !members.isAlone(); }
+  public boolean hasJoined() {
+    return members.identity().joined() && !members.identity().alone() && !members.isAlone();
+  }
 
   @Override
   public List<VoidReport> ask() {
-    return statuses.ask().values().stream().filter(status -> status.belongsTo(members.identity().clusterId())).flatMap(status -> VoidReport.parse(status.values()).stream()).toList();
+    return statuses.ask().values().stream()
+        .filter(status -> status.belongsTo(members.identity().clusterId()))
+        .flatMap(status -> VoidReport.parse(status.values()).stream())
+        .toList();
   }
 
   @Override
-  public String withoutLiterals(String sql) { return StatementStatistics.withoutLiterals(sql); }
+  public String withoutLiterals(String sql) {
+    return StatementStatistics.withoutLiterals(sql);
+  }
 
   @Override
   public void compactLog() {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.node.runtime;
 
-import dev.lockstep.server.node.repair.VoidingPeers;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.SpoolCleanup;
@@ -28,6 +27,7 @@ import dev.lockstep.server.node.repair.DivergenceSearch;
 import dev.lockstep.server.node.repair.LeaderStepDown;
 import dev.lockstep.server.node.repair.LeadershipHistory;
 import dev.lockstep.server.node.repair.StateOrigin;
+import dev.lockstep.server.node.repair.VoidingPeers;
 import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
@@ -148,7 +148,7 @@ public final class Database {
     Set<Long> skips = replica.skipsAhead();
     long acknowledged = members.acknowledgedIndex(statuses);
     VoidingPeers peers = VoidingPeers.connect(members, statuses, replica);
-LogFactory logs = context.logs();
+    LogFactory logs = context.logs();
     log =
         replication.push(
             RecoveringLog.open(
@@ -160,7 +160,7 @@ LogFactory logs = context.logs();
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     peers.logOpened(log, acknowledged);
-skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
+    skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
   }
 
   private void openMonitors() throws IOException {

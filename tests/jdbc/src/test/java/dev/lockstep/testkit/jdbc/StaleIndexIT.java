@@ -75,6 +75,15 @@ final class StaleIndexIT extends FreshNodeFixture {
   }
 
   @Test
+  void entryThatMeetsAStaleIndexFailsAlone() throws SQLException {
+    sql.run(
+        "CREATE UNIQUE INDEX i ON t (b)" + INDEXED,
+        "INSERT INTO t VALUES (1, json('[1]'), 7)",
+        "DELETE FROM t WHERE id = 1");
+    assertFailsAlone("INSERT INTO t (a) VALUES ((SELECT a FROM t" + INDEXED + " AND b = 7))");
+  }
+
+  @Test
   void fullTextOptionsThatBreakLaterWritesAreRefused() throws SQLException {
     String create =
         "CREATE VIRTUAL TABLE f USING fts5 (a UNINDEXED, b, content = '', contentless_unindexed ="
@@ -82,10 +91,28 @@ final class StaleIndexIT extends FreshNodeFixture {
     String rename = "ALTER TABLE main.F RENAME TO g";
     sql.assertRefused(create + ", locale = 1)", "0AL01", "locale");
     sql.assertRefused(create + "); " + rename, "0AL01", "rename");
-    sql.run(create + ")", "INSERT INTO f (f, rank) VALUES ('crisismerge', 500)");
+    sql.run(create + ")");
 
     sql.assertRefused(rename, "0AL01", "rename");
-    sql.assertRefused("INSERT INTO f (f, rank) VALUES ('crisismerge', 2000);", "0AL01", "500");
+  }
+
+  @Test
+  void writeThatRunsOutOfFullTextSegmentsFailsAlone() throws SQLException {
+    sql.run(
+        "CREATE VIRTUAL TABLE f USING fts5 (a)",
+        "INSERT INTO f (f, rank) VALUES ('automerge', 0)",
+        "INSERT INTO f (f, rank) VALUES ('crisismerge', 2000)");
+    // Each descending rowid begins a segment.
+    String insert =
+        "INSERT INTO f (rowid, a) WITH RECURSIVE n(i) AS (SELECT %d UNION ALL SELECT i - 1 FROM n"
+            + " LIMIT %d) SELECT i, 'x' FROM n";
+    sql.run(insert.formatted(9_000, 3_997));
+    assertFailsAlone("INSERT INTO f VALUES ('x')");
+  }
+
+  private void assertFailsAlone(String write) throws SQLException {
+    sql.assertRefused(write, "58000", "not applied");
+    sql.run("INSERT INTO t (id) VALUES (99)");
   }
 
   @Test

@@ -42,7 +42,7 @@ public final class EntryStorage implements LogStorage {
   private final Path directory;
   private final Path snapshots;
   private final EngineStorage owner;
-private volatile long lastIndexAtOpening;
+  private volatile long lastIndexAtOpening;
   private final Opening opening;
 
   /** The underlying log. This field and {@link #maintenance} are null until the log is opened. */
@@ -95,7 +95,8 @@ private volatile long lastIndexAtOpening;
     configurations = options.getConfigurationManager();
     try {
       log = opening.open();
-      owner.checkLast(log.lastIndex()); lastIndexAtOpening = log.lastIndex();
+      owner.checkLast(log.lastIndex());
+      lastIndexAtOpening = log.lastIndex();
       for (long index : log.configurations()) {
         configurations.add(StoredEntries.toConfiguration(log.read(index)));
       }
@@ -310,9 +311,11 @@ private volatile long lastIndexAtOpening;
         "log.appendMicros", String.valueOf(TimeUnit.NANOSECONDS.toMicros(appendNanos.get())));
   }
 
-  public long lastIndexAtOpening() { return lastIndexAtOpening; }
+  public long lastIndexAtOpening() {
+    return lastIndexAtOpening;
+  }
 
-public long bytesBetween(long first, long next) {
+  public long bytesBetween(long first, long next) {
     return log.bytesBetween(first, next);
   }
 
