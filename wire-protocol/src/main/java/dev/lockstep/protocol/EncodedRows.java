@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.RandomAccess;
+import java.util.zip.Checksum;
 
 /**
  * A list of parameter rows that stay in their wire encoding and are decoded on every access. This
@@ -126,6 +127,11 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   /** Copies the encoded rows to the writer. */
   void encode(WireWriter out) {
     out.writeRaw(buffer, positions[0], end() - positions[0]);
+  }
+
+  /** Adds the encoded rows to the checksum. */
+  void addTo(Checksum checksum) {
+    checksum.update(buffer, positions[0], end() - positions[0]);
   }
 
   private int end() {

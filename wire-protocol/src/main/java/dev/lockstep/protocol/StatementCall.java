@@ -3,6 +3,7 @@ package dev.lockstep.protocol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32;
 
 /**
  * An SQL statement with its parameter values. A batch has several rows of values, and the statement
@@ -90,6 +91,18 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
       }
     }
     return false;
+  }
+
+  /** Returns a checksum of the parameters in wire format. Large parameters are not decoded. */
+  public long parameterChecksum() {
+    if (parameterCount() == 0) {
+      return 0;
+    }
+    CRC32 checksum = new CRC32();
+    EncodedRows rows =
+        parameterRows instanceof EncodedRows encoded ? encoded : EncodedRows.of(parameterRows);
+    rows.addTo(checksum);
+    return checksum.getValue();
   }
 
   public int parameterCount() {

@@ -48,12 +48,20 @@ final class AnsweredRequests {
     } else {
       measurements.failed(failure.sqlState());
     }
+    if (failure == null || isAboutData(failure)) {
+      request.run().completed();
+    }
     if (nanos >= slow.nanosMin()) {
       slow.log(request, nanos, connection, hello);
     }
     if (request.message() instanceof Execute execute) {
       statistics.executed(execute, answer, nanos);
     }
+  }
+
+  /** Whether an error is about a value or a constraint, and so shows that the statement ran. */
+  private static boolean isAboutData(Failure failure) {
+    return failure.sqlState().startsWith("22") || failure.sqlState().startsWith("23");
   }
 
   /** Adds the number and total time of successful requests to a node's status. */

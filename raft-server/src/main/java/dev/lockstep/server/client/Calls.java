@@ -22,6 +22,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.server.command.FixContent;
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Cursors;
@@ -240,6 +241,40 @@ final class Calls {
    * @return the answer, or null if another component answers the request
    */
   ServerMessage answer(Request request, Plan known) throws RefusedException {
+    if (request.message() instanceof Execute execute && outcomes.answerAgain(request, execute)) {
+      return ANSWERED_ELSEWHERE;
+    }
+    if (known != null && known.writes()) {
+      // Such a write is proposed from the event loop, and only the apply thread runs it.
+      return dispatch(request, known);
+    }
+    try {
+      shared.crashes().admit(request);
+    } catch (RefusedException e) {
+      return notAdmitted(request, e.failure());
+    }
+    Run.Scope running = request.run().enter();
+    try {
+      return dispatch(request, known);
+    } finally {
+      running.leave();
+    }
+  }
+
+  private ServerMessage notAdmitted(Request request, Failure why) {
+    if (request.message() instanceof Execute step && step.transaction() > 0) {
+      // The client considers the transaction open even if its first statement fails.
+      return transactions.begin(step, foreignKeys) ? why : Failures.notLeader(database.topology());
+    }
+    if (request.message() instanceof Resume && why.kind() == FailureKind.STATEMENT) {
+      return new Failure(FailureKind.TRANSACTION_LOST, why.sqlState(), why.message());
+    }
+    // Do not report the failure directly: an earlier attempt of a write may have been applied.
+    outcomes.refuse(request, why);
+    return ANSWERED_ELSEWHERE;
+  }
+
+  private ServerMessage dispatch(Request request, Plan known) throws RefusedException {
     ClientMessage message = request.message();
     return switch (message.type()) {
       case EXECUTE -> execute(request, (Execute) message, known);
@@ -315,9 +350,6 @@ final class Calls {
 
   private ServerMessage execute(Request request, Execute execute, Plan known)
       throws RefusedException {
-    if (outcomes.answerAgain(request, execute)) {
-      return ANSWERED_ELSEWHERE;
-    }
     if (execute.transaction() > 0) {
       return transactions.step(request, execute, foreignKeys);
     }
@@ -340,9 +372,15 @@ final class Calls {
     // that has rows is rerunning the query to continue an interrupted result, and has already
     // waited once.
     if (plan.waitClause() != null && execute.seen().count() == 0) {
-      return shared
-          .waiting()
-          .execute(request, plan, new WaitingQueries.Client(permissions, statements, reads));
+      ServerMessage answer =
+          shared
+              .waiting()
+              .execute(request, plan, new WaitingQueries.Client(permissions, statements, reads));
+      if (answer == null) {
+        // The query has run once, and now waits for a write.
+        request.run().completed();
+      }
+      return answer;
     }
     return reads.read(request, execute, plan);
   }

@@ -121,7 +121,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             conversations,
             new NodeReports(status),
             new Semaphore(STATE_COPIES_MAX),
-            new AnsweredRequests(measurements, slow, statistics));
+            new AnsweredRequests(measurements, slow, statistics),
+            CrashGuard.open(database, others));
 
     this.sweeper =
         RepeatedTask.schedule(
@@ -256,6 +257,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     conversations.describe(values);
     shared.answered().describe(values);
     shared.waiting().describe(values);
+    shared.crashes().describe(values);
     writes.describe(values);
     feeds.describe(values);
     values.put(
@@ -291,6 +293,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   public void close() {
     refuseRequests();
     sweeper.cancel(false);
+    shared.crashes().close();
     // Close the connection pool first, so that requests waiting for a SQLite connection fail
     // immediately.
     readers.close();
@@ -315,6 +318,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       conversations.sweep(now);
       shared.waiting().sweep();
       database.transactions().expire(now);
+      shared.crashes().sweep(now);
     } catch (RuntimeException e) {
       // Swallow the exception, because a periodic task that throws is never run again.
       LOG.error("the sweep failed", e);

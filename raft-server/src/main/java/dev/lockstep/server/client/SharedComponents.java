@@ -30,4 +30,5 @@ record SharedComponents(
     Conversations conversations,
     NodeReports reports,
     Semaphore stateCopies,
-    AnsweredRequests answered) {}
+    AnsweredRequests answered,
+    CrashGuard crashes) {}

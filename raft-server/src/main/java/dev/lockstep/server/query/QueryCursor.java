@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.execute.NativeRows;
 import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.log.Blocking;
@@ -68,6 +69,11 @@ public final class QueryCursor implements OpenRows {
   private final long parameterBytes;
   private final List<Column> columns;
   private final String counted;
+
+  /** The run of the request that opened this cursor. */
+  private final Run opening = Run.current();
+
+  private long rowsRead;
   private long rowsLeft;
   private boolean onRow;
 
@@ -201,7 +207,19 @@ public final class QueryCursor implements OpenRows {
 
   private RowBatch read(int count, WireWriter out, boolean whole, BooleanSupplier enough)
       throws SQLException {
-    int taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
+    // The request that opens the cursor is in the crash record already.
+    Run batch = Run.current() == opening ? Run.NONE : opening.after(rowsRead);
+    Run.Scope running = batch.enter();
+    int taken;
+    try {
+      taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
+    } finally {
+      running.leave();
+    }
+    if (!enough.getAsBoolean()) {
+      batch.completed();
+    }
+    rowsRead += taken;
     if (heldBytes > 0 || !whole) {
       // Reserve the memory unconditionally: the client already has rows, so it is too late to
       // reject the query.

@@ -3,6 +3,7 @@ package dev.lockstep.server.request;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.Blocking;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -45,6 +46,8 @@ public abstract class Request implements RequestOutcome.Recipient {
   private Thread carrier;
 
   private volatile UnaryOperator<ServerMessage> decorator = UnaryOperator.identity();
+
+  private volatile Run run = Run.NONE;
 
   protected Request(int id, ClientMessage message) {
     this.id = id;
@@ -92,7 +95,16 @@ public abstract class Request implements RequestOutcome.Recipient {
     return decorator.apply(given());
   }
 
+  /** Returns what a thread enters in the crash record while it works on this request. */
+  public final Run run() {
+    return run;
+  }
+
   // ---- for the executing thread
+
+  public final void setRun(Run admitted) {
+    run = admitted;
+  }
 
   /** Starts execution on this thread. Returns false if the request was aborted in the queue. */
   public final boolean start() {

@@ -28,4 +28,9 @@ public record ServiceOptions(
     ServiceLimits limits,
     LoginOptions login,
     boolean readLease,
-    boolean standardMode) {}
+    boolean standardMode) {
+  /** Returns the file in the database's directory that records the running statements. */
+  public Path crashRecord() {
+    return copies.resolveSibling("running");
+  }
+}

@@ -1,5 +1,6 @@
 package dev.lockstep.server.request;
 
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.thread.StackSizes;
 import java.util.ArrayDeque;
@@ -106,6 +107,7 @@ public final class Workers {
     @Override
     public void beginWaiting() {
       if (waits++ == 0) {
+        Run.beginWaiting();
         leave();
       }
     }
@@ -117,6 +119,7 @@ public final class Workers {
           sinceNanos = nanoTime.getAsLong();
           running.add(this);
         }
+        Run.endWaiting();
       }
     }
 

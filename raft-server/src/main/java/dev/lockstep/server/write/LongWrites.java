@@ -8,6 +8,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
@@ -297,9 +298,11 @@ final class LongWrites {
       Future<?> watch = watchForHang(request);
       QueryMemoryGuard.Query memory = database.queries().begin(request);
       CommandResult result;
+      Run.Scope running = request.run().enter();
       try {
         result = trial.run(write -> floors.applyToLongWrite(plan, write));
       } finally {
+        running.leave();
         memory.end();
         watch.cancel(false);
         long rest = Math.min(millisSince(begun), REST_MILLIS_MAX);
@@ -309,6 +312,7 @@ final class LongWrites {
       if (ended != null || result instanceof CommandResult.Failed) {
         return ended != null ? ended : Failures.failure((CommandResult.Failed) result);
       }
+      request.run().completed();
       if (millisSince(begun) > SHORT_MILLIS) {
         LOG.info(
             "took {} ms before it is logged: {}",

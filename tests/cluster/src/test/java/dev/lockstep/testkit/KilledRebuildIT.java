@@ -246,7 +246,16 @@ final class KilledRebuildIT {
     SameState.stopAndCompare(cluster);
     for (String id : cluster.nodes()) {
       assertThat(namesIn(database(id)))
-          .isSubsetOf("condemned", "copies", "log", "members", "state", "state.applying");
+          .isSubsetOf(
+              "condemned",
+              "copies",
+              "log",
+              "members",
+              "origin",
+              "running",
+              "state",
+              "state.applying",
+              "state.doubt");
       assertThat(namesIn(database(id).resolve("copies"))).isEmpty();
       // The state, and the one before it.
       assertThat(namesIn(database(id).resolve("state")))

@@ -260,7 +260,16 @@ final class RebuildIT {
     for (String id : NODES) {
       Path data = directory.resolve(id).resolve("shop");
       assertThat(leftovers(data))
-          .isSubsetOf("condemned", "copies", "log", "members", "origin", "state", "state.applying");
+          .isSubsetOf(
+              "condemned",
+              "copies",
+              "log",
+              "members",
+              "origin",
+              "running",
+              "state",
+              "state.applying",
+              "state.doubt");
       if (Files.exists(data.resolve("copies"))) {
         assertThat(leftovers(data.resolve("copies"))).isEmpty();
       }

@@ -1,0 +1,86 @@
+package dev.lockstep.testkit;
+
+import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * A Java agent that plants two faults which no guard knows. A node's process ends when SQLite calls
+ * {@code lockstep_error}, or compiles a text that contains {@code fatal_to_compile}.
+ */
+public final class FatalSqlAgent implements ClassFileTransformer {
+  private static final String SELF = "dev/lockstep/testkit/FatalSqlAgent";
+
+  private FatalSqlAgent() {}
+
+  /** Returns the environment that gives a node this agent. */
+  static Map<String, String> environment(Path directory) throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().putValue("Premain-Class", FatalSqlAgent.class.getName());
+    Path jar = directory.resolve("agent.jar");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    return Map.of("JAVA_TOOL_OPTIONS", "-javaagent:" + jar);
+  }
+
+  public static void premain(String arguments, Instrumentation instrumentation) {
+    instrumentation.addTransformer(new FatalSqlAgent());
+  }
+
+  /** Runs at the start of {@code ErrorFunction.call}. */
+  public static void call() {
+    Runtime.getRuntime().halt(1);
+  }
+
+  /** Runs at the start of {@code NativeDB.prepare}. */
+  public static void prepare(String sql) {
+    if (sql.contains("fatal_to_compile")) {
+      call();
+    }
+  }
+
+  @Override
+  public byte[] transform(
+      ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+    if ("dev/lockstep/sql/function/ErrorFunction".equals(name)) {
+      return plant(bytes, "call", "()");
+    }
+    return "org/sqlite/core/NativeDB".equals(name)
+        ? plant(bytes, "prepare", "(Ljava/lang/String;)")
+        : null;
+  }
+
+  /** Makes a method begin with a call of this class's method of the same name and parameters. */
+  private static byte[] plant(byte[] bytes, String method, String parameters) {
+    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    ClassVisitor planter =
+        new ClassVisitor(Opcodes.ASM9, writer) {
+          @Override
+          public MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
+            if (name.equals(method) && descriptor.startsWith(parameters)) {
+              if (!parameters.equals("()")) {
+                code.visitVarInsn(Opcodes.ALOAD, 1);
+              }
+              code.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, method, parameters + "V", false);
+            }
+            return code;
+          }
+        };
+    new ClassReader(bytes).accept(planter, 0);
+    return writer.toByteArray();
+  }
+}
