@@ -31,10 +31,12 @@ final class CrashGuard implements ReplicaListener, AutoCloseable {
   private final CrashRecord record;
   private final CrashReports reports;
 
-  /** Completes when the latest poll has ended. Guarded by {@code this}, as is the next field. */
+  /** Completes when the latest poll has ended. Guarded by {@code this}, as are the next fields. */
   private CompletableFuture<Void> poll = CompletableFuture.completedFuture(null);
 
   private long nextPollNanos = System.nanoTime();
+  private Thread poller;
+  private boolean closed;
 
   private CrashGuard(ServedDatabase database, NodeStatuses others) {
     String node = database.options().nodeId();
@@ -105,12 +107,13 @@ final class CrashGuard implements ReplicaListener, AutoCloseable {
   private synchronized CompletableFuture<Void> poll() {
     if (poll.isDone()) {
       long now = System.nanoTime();
-      if (now - nextPollNanos < 0) {
+      if (closed || now - nextPollNanos < 0) {
         return new CompletableFuture<>();
       }
       nextPollNanos = now + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
       CompletableFuture<Void> ended = new CompletableFuture<>();
-      DaemonThreads.create("lockstep-ask-crashes", () -> askOthers(ended)).start();
+      poller = DaemonThreads.create("lockstep-ask-crashes", () -> askOthers(ended));
+      poller.start();
       poll = ended;
     }
     return poll.copy();
@@ -143,8 +146,21 @@ final class CrashGuard implements ReplicaListener, AutoCloseable {
     record.describe(values);
   }
 
+  /** Deletes the record, and waits for a running poll, which takes a second at most. */
   @Override
   public void close() {
     record.close();
+    Thread last;
+    synchronized (this) {
+      closed = true;
+      last = poller;
+    }
+    try {
+      if (last != null) {
+        last.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -18,8 +18,11 @@ public final class CrashReports {
   /** How long a lost leader is expected back. */
   private static final long LOST_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  /** The longest wait of a suspected request. */
-  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  /**
+   * The longest wait of a suspected request. The second victim returns later than the first by the
+   * time that the statement takes to kill, which for memory can be ten seconds.
+   */
+  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
   /** The longest time after its election in which a leader waits for its voters' records. */
   private static final long UNINFORMED_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);

@@ -260,7 +260,7 @@ class CrashRecordTest {
     for (Node node : List.of(a, c)) {
       assertThat(node.holds(1)).isTrue();
       assertThat(node.holds(2)).isFalse();
-      assertThat(node.reports.mustWait(node.run(1), true, 0, 11 * SECOND)).isFalse();
+      assertThat(node.reports.mustWait(node.run(1), true, 0, 21 * SECOND)).isFalse();
     }
     c.polls(a, b);
     assertThat(c.holds(1)).isFalse();

@@ -61,7 +61,7 @@ class FatalStatementIT {
   void queryThatKillsLeadersIsNamedAndRefused() throws Exception {
     start(3);
 
-    // Two nodes die, unless the second takes over ten seconds longer than the first to restart.
+    // Two nodes die, unless the second takes much longer than the first to restart.
     assertThat(deathsUntilRefused("SELECT " + DIE + " FROM t")).isBetween(2, DEATHS_MAX);
 
     run(author, "INSERT INTO t VALUES (2)");
