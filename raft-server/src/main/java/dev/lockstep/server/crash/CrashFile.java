@@ -34,6 +34,9 @@ final class CrashFile implements AutoCloseable {
   /** The state of a used slot. It is also the version of the layout: other values mean free. */
   private static final long USED = 0x4c53_5255_4e00_0001L;
 
+  /** Follows a name that does not fill its slot. */
+  private static final long END_OF_NAME = 0;
+
   // Offsets in a slot.
   private static final int STATE = 0;
   private static final int RESTART = 8;
@@ -145,14 +148,20 @@ final class CrashFile implements AutoCloseable {
       names[slot] = run.name;
       ByteBuffer name = ByteBuffer.wrap(run.name.bytes);
       for (int offset = NAME; offset < SLOT_BYTES; offset += Long.BYTES) {
-        put(slot, offset, name.getLong());
+        long part = name.getLong();
+        put(slot, offset, part);
+        if (part == END_OF_NAME) {
+          break;
+        }
       }
     }
   }
 
   private Suspect read(int slot, String node) {
     ByteBuffer name = ByteBuffer.allocate(StatementNames.NAME_BYTES);
-    for (int offset = NAME; offset < SLOT_BYTES; offset += Long.BYTES) {
+    for (int offset = NAME;
+        offset < SLOT_BYTES && get(slot, offset) != END_OF_NAME;
+        offset += Long.BYTES) {
       name.putLong(get(slot, offset));
     }
     return new Suspect(
