@@ -217,6 +217,12 @@ public record ClusterReport(List<Member> members) {
         ClockReport.problems(
             members.stream().filter(member -> member.answers() && !joins(member)).toList()));
     formatProblem().ifPresent(problems::add);
+    members.stream()
+        .flatMap(member -> List.of(member.text("crash.refused").split("\t")).stream())
+        .filter(reason -> !reason.isEmpty())
+        .distinct()
+        .map(reason -> "A statement is refused for up to ten minutes, because " + reason)
+        .forEach(problems::add);
     return problems;
   }
 
