@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +43,10 @@ public final class CommitDoubt {
       String text = Files.readString(file, StandardCharsets.ISO_8859_1);
       known = text.matches(boot + " [0-9]{1,18}\n");
       upTo = known ? Long.parseLong(text.substring(text.indexOf(' ')).strip()) : 0;
+    }
+    if (!known && Files.deleteIfExists(file)) {
+      // The disk may return to the machine that wrote the file, after a power failure of this one.
+      Fsync.force(file.toAbsolutePath().getParent());
     }
   }
 

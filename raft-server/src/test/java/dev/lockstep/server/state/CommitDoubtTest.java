@@ -29,6 +29,15 @@ final class CommitDoubtTest {
   }
 
   @Test
+  void diskThatReturnsFromAnotherMachineIsInDoubt() throws IOException {
+    start(1, 0);
+    // The other machine applies entries, and loses power before it has stored its own boot id.
+    assertThat(new CommitDoubt(directory.resolve("state"), 2).covers(5)).isTrue();
+
+    assertThat(start(1, 5).covers(5)).isTrue();
+  }
+
+  @Test
   void unknownBootIsAReboot() throws IOException {
     start(0, 0);
     assertThat(start(0, 5).covers(5)).isTrue();
