@@ -1,6 +1,7 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
@@ -133,7 +134,8 @@ public final class StuckEntries {
   int admit(List<PendingCommand> commands) {
     forgetSettled();
     PendingCommand first = commands.get(0);
-    long known = catchUp(first.index());
+    long known =
+        writer.format() < VoidedWrite.FORMAT ? endOfFormat(commands) : catchUp(first.index());
     if (known < first.index()) {
       return 0;
     }
@@ -147,6 +149,16 @@ public final class StuckEntries {
       count--;
     }
     return count;
+  }
+
+  /** Returns the index up to which the commands run under the current format. */
+  private static long endOfFormat(List<PendingCommand> commands) {
+    for (PendingCommand command : commands) {
+      if (command.command() instanceof RaiseFormat) {
+        return command.index();
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
   /** Returns the index up to which nothing can have been voided without this member's knowledge. */

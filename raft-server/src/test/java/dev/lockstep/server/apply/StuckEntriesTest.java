@@ -159,6 +159,24 @@ final class StuckEntriesTest {
   }
 
   @Test
+  void newMemberNeedsNoPeerUntilTheFormatAllowsVoiding() {
+    test.close();
+    test = new TestReplica(directory.resolve("older"));
+    connect("new", 0);
+
+    assertThatThrownBy(
+            () ->
+                test.apply(
+                    TestReplica.open(SESSION),
+                    execute(1, "CREATE TABLE t (v)"),
+                    new RaiseFormat(DATABASE, VoidedWrite.FORMAT),
+                    execute(2, HARMLESS)))
+        .isInstanceOf(ApplyAbandoned.class);
+
+    assertThat(test.replica.appliedIndex()).isEqualTo(3);
+  }
+
+  @Test
   void lastingLackOfMemoryVoidsTheEntry() {
     test.replica.addListener(
         new ReplicaListener() {
