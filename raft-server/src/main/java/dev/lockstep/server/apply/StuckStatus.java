@@ -50,7 +50,8 @@ final class StuckStatus {
     if (!offers) {
       obstacle =
           "This node cannot agree to fail the write, because it may have applied it before a reboot"
-              + " or fault";
+              + " or fault"
+              + remedy(entry.fault());
     } else if (unready.isEmpty()) {
       obstacle = "The write fails as soon as all members have stored their agreement on disk";
     } else {
@@ -58,12 +59,21 @@ final class StuckStatus {
           "The write fails as soon as these members run and agree: " + String.join(", ", unready);
     }
     String text =
-        "%s cannot be applied: %s. %s. If that lasts and no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
+        "%s cannot be applied: %s. %s. Skipping the entry loses the write, even if it was acknowledged. As a last resort, if no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
             .formatted(name, entry.fault().description, obstacle, entry.index());
     open = new Open(offers ? entry.index() : 0, entry.firstNanos(), text);
     if (lasting().isPresent()) {
       logOnce(text);
     }
+  }
+
+  private static String remedy(EntryFault fault) {
+    return switch (fault) {
+      case FULL -> "; free some space, and it tries again";
+      case MEMORY -> "; restart it with more memory";
+      case DEATH -> "; to try again, stop it, delete DIR/DATABASE/state.applying, and start it";
+      case DAMAGE, EARLIER -> "";
+    };
   }
 
   /** Logs that a new member cannot find out yet whether it may run an entry. */

@@ -1,0 +1,27 @@
+package dev.lockstep.server.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** What an operator is told to do about an entry without a verdict. */
+final class StuckStatusTest {
+  @Test
+  void harmlessRemedyAndWarningComeBeforeTheSkip() {
+    assertThat(advice(EntryFault.FULL))
+        .containsSubsequence("free some space", "acknowledged", "--skip-entry 7");
+    assertThat(advice(EntryFault.MEMORY))
+        .containsSubsequence("more memory", "acknowledged", "--skip-entry 7");
+    assertThat(advice(EntryFault.DEATH))
+        .containsSubsequence("state.applying", "acknowledged", "--skip-entry 7");
+  }
+
+  private static String advice(EntryFault fault) {
+    StuckStatus status = new StuckStatus();
+    long since = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
+    status.waiting(new FailingEntry(7, fault, 0, since), "the entry", false, List.of());
+    return status.lasting().orElseThrow();
+  }
+}
