@@ -10,6 +10,7 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Consumer;
 import org.hibernate.JDBCException;
@@ -63,6 +64,9 @@ public class LockstepDialect extends BaseDialect {
   /** The zone in which the driver stores a {@link java.sql.Timestamp}. */
   private final ZoneId connectionZone;
 
+  /** The columns that {@link ClockDefaults} has found. */
+  private volatile Set<String> clockDefaults = Set.of();
+
   public LockstepDialect() {
     standardMode = false;
     sqliteMode = false;
@@ -76,6 +80,18 @@ public class LockstepDialect extends BaseDialect {
     standardMode = mode.equals("standard");
     sqliteMode = mode.equals("sqlite");
     connectionZone = ZoneId.of(clientInfo(info, "timeZone", "UTC"));
+  }
+
+  boolean hasSeenDatabase() {
+    return standardMode || sqliteMode;
+  }
+
+  void setClockDefaults(Set<String> columns) {
+    clockDefaults = Set.copyOf(columns);
+  }
+
+  boolean hasClockDefault(String table, String column) {
+    return clockDefaults.contains(ClockDefaults.key(table, column));
   }
 
   /** Returns a property of the connection, or the fallback if Hibernate starts without one. */

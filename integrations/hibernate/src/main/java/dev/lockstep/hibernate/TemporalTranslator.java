@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -55,6 +56,12 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
   /** The zone in which timestamps are being rendered, or null for the zone of their own type. */
   private ZoneId wanted;
 
+  /** How often the clock's timestamp has been rendered. */
+  private int clockReadings;
+
+  /** The rendered columns that Hibernate fills with local time, and their default with UTC. */
+  private final List<String> mixedColumns = new ArrayList<>();
+
   TemporalTranslator(
       SessionFactoryImplementor sessions, Statement statement, ZoneId connectionZone) {
     super(sessions, statement);
@@ -70,6 +77,30 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
       rendering.run();
     } finally {
       wanted = outer;
+    }
+  }
+
+  /** Renders a comparison, unless its result would depend on who has written a row. */
+  private void compare(ZoneId zone, Runnable rendering) {
+    int readings = clockReadings;
+    int columns = mixedColumns.size();
+    inZone(zone, rendering);
+    if (clockReadings > readings && mixedColumns.size() > columns) {
+      throw new IllegalArgumentException(
+          "cannot compare the column "
+              + mixedColumns.get(columns)
+              + " with the clock, because its default is UTC and its attribute is local time. Map"
+              + " it as an Instant, set hibernate.jdbc.time_zone=UTC, or drop the default");
+    }
+  }
+
+  private void noteIfMixed(ColumnReference column) {
+    String name = column.getColumnExpression();
+    if (differ(zones.of(column), ZoneOffset.UTC)
+        && getDialect() instanceof LockstepDialect dialect
+        && getAffectedTableNames().stream()
+            .anyMatch(table -> dialect.hasClockDefault(table, name))) {
+      mixedColumns.add(name);
     }
   }
 
@@ -89,12 +120,12 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
     } else {
       zone = zones.common(List.of(comparison.getLeftHandExpression(), right));
     }
-    inZone(zone, () -> super.visitRelationalPredicate(comparison));
+    compare(zone, () -> super.visitRelationalPredicate(comparison));
   }
 
   @Override
   public void visitBetweenPredicate(BetweenPredicate between) {
-    inZone(
+    compare(
         zones.common(
             List.of(between.getExpression(), between.getLowerBound(), between.getUpperBound())),
         () -> super.visitBetweenPredicate(between));
@@ -187,6 +218,7 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
 
   @Override
   public void visitColumnReference(ColumnReference column) {
+    noteIfMixed(column);
     if (wanted != null && differ(zoneOfValue(column), wanted)) {
       StringBuilderSqlAppender name = new StringBuilderSqlAppender();
       column.appendReadExpression(name, determineColumnReferenceQualifier(column));
@@ -234,6 +266,7 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
   }
 
   private String now(ZoneId zone) {
+    clockReadings++;
     // The node's clock may be behind that of this JVM.
     Instant earliest = Instant.now().minus(Duration.ofDays(1));
     String utc = getDialect().currentTimestamp();

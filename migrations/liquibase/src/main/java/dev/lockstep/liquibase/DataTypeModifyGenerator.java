@@ -35,6 +35,8 @@ public final class DataTypeModifyGenerator extends ModifyDataTypeGenerator {
   @Override
   public Sql[] generateSql(
       ModifyDataTypeStatement statement, Database database, SqlGeneratorChain chain) {
+    new Timestamps(database, statement.getTableName())
+        .checkTypeChange(statement.getColumnName(), statement.getNewDataType());
     return new Sql[] {
       new UnparsedSql(
           LockstepDatabase.alterColumn(

@@ -2,6 +2,8 @@ package dev.lockstep.liquibase;
 
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Date;
 import java.util.Deque;
@@ -11,6 +13,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import liquibase.database.Database;
 import liquibase.datatype.DatabaseDataType;
+import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.statement.DatabaseFunction;
 
 /**
@@ -87,6 +90,32 @@ final class Timestamps {
       return instant(moment);
     }
     return moment instanceof java.sql.Date ? moment : instant(moment).toLocalDateTime();
+  }
+
+  /**
+   * Refuses to convert stored timestamps to or from a type with a zone. PostgreSQL would convert
+   * them in the JVM's zone, and Lockstep in UTC.
+   */
+  void checkTypeChange(String column, String newType) {
+    if (ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC)
+        || !types().containsKey(column)
+        || holdsInstants(column) == isZoned(newType)) {
+      return;
+    }
+    String anyValue =
+        "SELECT 1 FROM %s WHERE %s NOT NULL LIMIT 1"
+            .formatted(
+                database.escapeTableName(null, null, table),
+                database.escapeColumnName(null, null, table, column));
+    if (!new StoredSchema(database).values(anyValue).isEmpty()) {
+      throw new UnexpectedLiquibaseException(
+          "cannot convert "
+              + table
+              + "."
+              + column
+              + " in the JVM's time zone. If its values are UTC, run Liquibase in UTC; otherwise"
+              + " shift them with ALTER COLUMN ... TYPE ... USING");
+    }
   }
 
   static boolean isZoned(String type) {

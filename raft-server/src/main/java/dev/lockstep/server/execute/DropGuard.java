@@ -161,7 +161,8 @@ final class DropGuard {
       throw new StatementRefused(
           SqlState.FOREIGN_KEY_VIOLATION.code(),
           ("the transaction is rolled back, because DROP TABLE %s has deleted or changed rows of"
-                  + " %s. Rebuild the table after PRAGMA foreign_keys = OFF")
+                  + " %s. Rebuild the table after PRAGMA foreign_keys = OFF: create a new one, drop"
+                  + " the old one, and only then rename")
               .formatted(drop.table, String.join(", ", damaged)));
     }
   }

@@ -1,11 +1,16 @@
 package dev.lockstep.testkit.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,6 +143,32 @@ final class HibernateZoneRulesIT {
             assertThat((LocalDateTime) now[1]).isBetween(past.starts, future.starts);
             assertThat((Timestamp) now[2]).isBetween(past.legacy, future.legacy);
           });
+    }
+  }
+
+  @Test
+  void localAttributeWithAClockDefaultIsNotComparedWithTheClock() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(node.jdbcUrl());
+        Statement sql = connection.createStatement()) {
+      sql.execute(
+          """
+          DROP TABLE IF EXISTS event;
+          CREATE TABLE event (id BIGINT PRIMARY KEY, legacy TIMESTAMP,
+            happened TIMESTAMP DEFAULT CURRENT_TIMESTAMP, starts TIMESTAMP DEFAULT CURRENT_TIMESTAMP);
+          INSERT INTO event (id) VALUES (1)
+          """);
+    }
+
+    assertThatThrownBy(() -> deleteOldEvents("Asia/Tokyo", "starts"))
+        .hasMessageContaining("its default is UTC");
+    assertThat(deleteOldEvents("Asia/Tokyo", "happened")).isZero();
+    assertThat(deleteOldEvents("UTC", "starts")).isZero();
+  }
+
+  private static int deleteOldEvents(String zone, String attribute) {
+    String hql = "delete Event where " + attribute + " < current_timestamp - 1 hour";
+    try (SessionFactory sessions = open(zone, "hibernate.hbm2ddl.auto", "none")) {
+      return sessions.fromTransaction(session -> session.createMutationQuery(hql).executeUpdate());
     }
   }
 }

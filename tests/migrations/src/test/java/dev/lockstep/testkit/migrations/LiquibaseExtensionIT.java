@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.TimeZone;
 import liquibase.ChecksumVersion;
 import liquibase.Liquibase;
 import liquibase.Scope;
@@ -103,6 +104,22 @@ final class LiquibaseExtensionIT {
     rows("PRAGMA foreign_keys = OFF");
     update("empty: {}");
     assertThat(rows("PRAGMA foreign_keys")).containsExactly("{foreign_keys=0}");
+  }
+
+  @Test
+  void storedTimestampsGetNoZoneOutsideUtc() throws Exception {
+    rows("CREATE TABLE visit (seen TIMESTAMP); INSERT INTO visit VALUES ('2021-01-02 00:00:00')");
+    String change =
+        "modifyDataType: {tableName: visit, columnName: seen, newDataType: timestamptz}";
+    TimeZone home = TimeZone.getDefault();
+    try {
+      TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+      assertThatThrownBy(() -> update(change)).hasMessageContaining("cannot convert visit.seen");
+      TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+      update(change);
+    } finally {
+      TimeZone.setDefault(home);
+    }
   }
 
   @Test
