@@ -36,6 +36,7 @@ public final class WalCheckpoints implements AutoCloseable {
   /** Commits may be few but large, so the size is also checked after this time. */
   private static final long NANOS_BETWEEN = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** The default page size, which the sizes in the comments below assume. */
   private static final long PAGE_BYTES = 4_096;
 
   /** The number of commits between retries of an incomplete background checkpoint. */
@@ -44,8 +45,8 @@ public final class WalCheckpoints implements AutoCloseable {
   /** The WAL growth, in pages, that triggers a background checkpoint: 16 MiB. */
   private static final int BACKGROUND_PAGES = 4_096;
 
-  /** The size above which the WAL should be reset: 64 MiB. */
-  private static final int LONG_PAGES = 16_384;
+  /** The size above which the WAL should be reset. */
+  private static final long LONG_BYTES = 64 << 20;
 
   /** The size above which a reset is worth a reader gap: 96 MiB. */
   private static final int STARVED_PAGES = 24_576;
@@ -83,6 +84,9 @@ public final class WalCheckpoints implements AutoCloseable {
   private boolean closed;
   private int commits;
   private volatile Progress latest = new Progress(0, 0);
+
+  /** An imported file keeps its page size. */
+  private volatile long pageBytes = PAGE_BYTES;
 
   /** Whether the WAL has kept growing although it already needed a reset at the previous check. */
   private volatile boolean starved;
@@ -136,7 +140,7 @@ public final class WalCheckpoints implements AutoCloseable {
    * SQLite from resetting it.
    */
   public boolean isWalLong() {
-    return latest.walPages() > LONG_PAGES;
+    return latest.walPages() * pageBytes > LONG_BYTES;
   }
 
   /** Returns whether the WAL needs a reset that reader gaps have not achieved. */
@@ -170,12 +174,13 @@ public final class WalCheckpoints implements AutoCloseable {
       return;
     }
     checkedNanos = now;
+    pageBytes = SqliteCheckpoint.pageBytes(connection.writer());
     Progress progress = SqliteCheckpoint.progress(connection.writer());
     starved = isWalLong() && progress.walPages() > Math.max(latest.walPages(), STARVED_PAGES);
     overflows =
         isWalLong()
             && progress.walPages() > latest.walPages()
-            && limit.isExceededBy(latest.walPages() * PAGE_BYTES);
+            && limit.isExceededBy(latest.walPages() * pageBytes);
     latest = progress;
     if (!isWalLong()) {
       gaps.noteReset();

@@ -2,8 +2,10 @@ package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,6 +36,13 @@ public final class SqliteCheckpoint {
   /** Returns the checkpoint progress cheaply, without copying any pages. */
   public static Progress progress(SqliteWriter writer) throws SQLException {
     return run(writer.connection(), "NOOP");
+  }
+
+  /** Returns the size of the pages that {@link Progress} counts. */
+  public static long pageBytes(SqliteWriter writer) throws SQLException {
+    try (PreparedStatement statement = writer.connection().prepareStatement("PRAGMA page_size")) {
+      return Stepping.queryLong(statement);
+    }
   }
 
   /** Runs a passive checkpoint on the writer. Must be called outside a transaction. */
