@@ -271,6 +271,10 @@ public record ClusterReport(List<Member> members) {
       problems.add(
           "%s is copying the state of another node: %s. It serves again afterwards."
               .formatted(id, member.text("rebuild")));
+    } else if (member.text("fault").startsWith("no majority of the replicas")) {
+      problems.add(
+          "%s is out of service: %s. Its state may be the right one: compare the files before you rebuild any node."
+              .formatted(id, member.text("fault")));
     } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
       problems.add(
           "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again. Never rebuild all nodes."

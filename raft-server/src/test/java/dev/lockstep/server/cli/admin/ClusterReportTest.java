@@ -15,6 +15,16 @@ final class ClusterReportTest {
   private static final Member GONE = new Member("n3", "db3:7400", Map.of(), "Connection refused");
 
   @Test
+  void tieAndRefusedStatementAreProblems() {
+    Member leader = member("n1", "role", "LEADER", "crash.refused", "it kills nodes");
+    Member tied = member("n2", "role", "FOLLOWER", "fault", "no majority of the replicas is alike");
+
+    assertThat(String.join(" ", new ClusterReport(List.of(leader, tied)).problems()))
+        .contains("compare the files before", "because it kills nodes")
+        .doesNotContain("'lockstep rebuild'");
+  }
+
+  @Test
   void ageOfTheLastCompleteComparisonIsShown() {
     Member restarted = member("n1", "role", "LEADER", "checkpoint.passAgeMillis", "");
     Member other = member("n2", "role", "FOLLOWER", "checkpoint.passAgeMillis", "300000");
