@@ -8,6 +8,7 @@ import dev.lockstep.server.crash.Verdict;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -134,7 +135,9 @@ final class CrashGuard implements ReplicaListener, AutoCloseable {
 
   /** Forgets old crashes, and asks for new ones. Call periodically; does not block. */
   void sweep(long nanoTime) {
-    record.review();
+    // No election announces a follower's crash, but this node may have finished its suspects. The
+    // comparison of clocks fetches all statuses at least once a minute.
+    record.merge(others.latest().values().stream().map(PeerStatus::values).toList());
     reports.expire(nanoTime);
     if (reports.isPollDue(record.hasSuspects(), nanoTime)) {
       poll();

@@ -9,6 +9,11 @@ public interface NodeStatuses {
   /** Returns the statuses by node id, omitting nodes that do not answer within a second. */
   Map<String, PeerStatus> ask();
 
+  /** Returns the latest result of {@link #ask}, whoever called it. Does not block. */
+  default Map<String, PeerStatus> latest() {
+    return Map.of();
+  }
+
   /**
    * Returns the client connections by node id, omitting nodes that do not answer within a second.
    */

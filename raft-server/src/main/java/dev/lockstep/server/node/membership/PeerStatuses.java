@@ -34,6 +34,7 @@ public final class PeerStatuses implements NodeStatuses {
 
   private final Members members;
   private final NodeSecurity security;
+  private volatile Map<String, PeerStatus> latest = Map.of();
 
   public PeerStatuses(Members members, NodeSecurity security) {
     this.members = members;
@@ -47,7 +48,14 @@ public final class PeerStatuses implements NodeStatuses {
 
   @Override
   public Map<String, PeerStatus> ask() {
-    return askAll(PeerStatuses::status);
+    Map<String, PeerStatus> statuses = askAll(PeerStatuses::status);
+    latest = Map.copyOf(statuses);
+    return statuses;
+  }
+
+  @Override
+  public Map<String, PeerStatus> latest() {
+    return latest;
   }
 
   @Override
