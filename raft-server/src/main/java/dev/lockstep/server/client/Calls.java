@@ -266,7 +266,9 @@ final class Calls {
       // The client considers the transaction open even if its first statement fails.
       return transactions.begin(step, foreignKeys) ? why : Failures.notLeader(database.topology());
     }
-    if (request.message() instanceof Resume && why.kind() == FailureKind.STATEMENT) {
+    if (request.message() instanceof Resume
+        && why.sqlState().equals(SqlState.STATEMENT_TOO_COMPLEX.code())) {
+      // Only a fatal replay ends the transaction. After a timeout or a cancel, it can be repeated.
       return new Failure(FailureKind.TRANSACTION_LOST, why.sqlState(), why.message());
     }
     // Do not report the failure directly: an earlier attempt of a write may have been applied.
