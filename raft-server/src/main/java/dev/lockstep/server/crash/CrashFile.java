@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,7 @@ final class CrashFile implements AutoCloseable {
   /** The name that each slot holds, so that it is not written again. */
   private final StatementNames.Name[] names = new StatementNames.Name[SLOTS];
 
-  private final Map<Integer, Suspect> suspectsBySlot = new HashMap<>();
+  private final Map<Integer, Suspect> suspectsBySlot = new ConcurrentHashMap<>();
   private boolean closed;
 
   /** Opens or creates the file. If that fails, as on a full disk, nothing is recorded. */
@@ -106,12 +106,14 @@ final class CrashFile implements AutoCloseable {
     return List.copyOf(suspectsBySlot.values());
   }
 
-  /** Erases the suspects that are not wanted. */
-  synchronized void retain(Predicate<Suspect> wanted) {
-    for (int slot : List.copyOf(suspectsBySlot.keySet())) {
-      if (!wanted.test(suspectsBySlot.get(slot))) {
-        suspectsBySlot.remove(slot);
-        free(slot);
+  /**
+   * Erases the suspects that are not wanted. Takes the lock only to erase one, because the node's
+   * timer must not wait for a write that a stalled disk holds up.
+   */
+  void retain(Predicate<Suspect> wanted) {
+    for (Map.Entry<Integer, Suspect> each : List.copyOf(suspectsBySlot.entrySet())) {
+      if (!wanted.test(each.getValue()) && suspectsBySlot.remove(each.getKey()) != null) {
+        free(each.getKey());
       }
     }
   }

@@ -85,7 +85,11 @@ public final class CrashRecord implements AutoCloseable {
       return Run.NONE;
     }
     long hash = salt;
-    for (StatementCall call : calls) {
+    for (int i = 0; i < calls.size(); i++) {
+      StatementCall call = calls.get(i);
+      if (i > 0 && StatementNames.maySetPassword(call.sql())) {
+        return Run.NONE;
+      }
       hash = Work.mix(Work.mix(hash, StatementNames.hash(call.sql())), call.parameterChecksum());
     }
     return new Run(this, kind, new Work(hash, row), request, name, nowMillis());
@@ -96,14 +100,14 @@ public final class CrashRecord implements AutoCloseable {
     return !suspects.isEmpty();
   }
 
-  /** Takes over the suspects and acquittals in other nodes' statuses. */
+  /** Takes over the suspects and acquittals in other nodes' statuses. Call periodically. */
   public synchronized void merge(Collection<Map<String, String>> statuses) {
     statuses.forEach(suspects::merge);
     review();
   }
 
-  /** Drops the suspects that are old or have completed since. Call periodically. */
-  public synchronized void review() {
+  /** Drops the suspects that are old or have completed since. */
+  synchronized void review() {
     suspects.review(nowMillis(), this::hasCompletedSince);
     file.retain(suspects::isOpen);
     List<String> fatal = suspects.fatal();

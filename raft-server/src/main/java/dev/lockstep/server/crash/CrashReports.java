@@ -120,7 +120,9 @@ public final class CrashReports {
     boolean fresh = sinceNanos - polledNanos <= FRESH_NANOS;
     return switch (run.verdict().kind()) {
       case CLEAR -> leads && uninformed && !run.isProven();
-      case DOUBTFUL -> !(fresh && majorityReported && lost.isEmpty() && lostByOthers.isEmpty());
+      // A node that is cut off must still serve local reads, and send other clients away.
+      case DOUBTFUL ->
+          !fresh || (majorityReported ? !(lost.isEmpty() && lostByOthers.isEmpty()) : leads);
       // Another node may have acquitted the statement.
       case FATAL -> !fresh;
     };

@@ -18,7 +18,7 @@ final class StatementNames {
   private static final int READ_CHARACTERS_MAX = 1_000;
 
   private static final Pattern SETS_PASSWORD =
-      Pattern.compile("(?i)\\b(CREATE|ALTER) (USER|ROLE)\\b");
+      Pattern.compile("(?i)(CREATE|ALTER)\\s+(USER|ROLE)\\b");
 
   private final UnaryOperator<String> withoutLiterals;
   private final Name[] names = new Name[NAMES_MAX];
@@ -36,10 +36,10 @@ final class StatementNames {
     /** Whether the text has run to its end in this process, with any parameters. */
     volatile boolean familiar;
 
-    private Name(long textHash, String name) {
+    private Name(long textHash, String name, boolean secret) {
       this.textHash = textHash;
       this.bytes = Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), NAME_BYTES);
-      this.secret = SETS_PASSWORD.matcher(name).find();
+      this.secret = secret;
     }
   }
 
@@ -51,13 +51,19 @@ final class StatementNames {
     return Work.mix((long) sql.length() << 9, sql.hashCode());
   }
 
+  static boolean maySetPassword(String sql) {
+    return SETS_PASSWORD.matcher(sql).find();
+  }
+
   Name of(String sql) {
     long hash = hash(sql);
     int index = Math.floorMod(hash, NAMES_MAX);
     Name name = names[index];
     if (name == null || name.textHash != hash) {
       String beginning = sql.substring(0, Math.min(sql.length(), READ_CHARACTERS_MAX));
-      name = new Name(hash, withoutLiterals.apply(beginning));
+      String text = withoutLiterals.apply(beginning);
+      boolean cut = beginning.length() < sql.length();
+      name = new Name(hash, text, maySetPassword(text) || (cut && maySetPassword(sql)));
       names[index] = name;
     }
     return name;

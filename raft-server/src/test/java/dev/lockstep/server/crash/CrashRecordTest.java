@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,10 @@ class CrashRecordTest {
 
     Run run(long sequence, String sql, Object parameter) {
       StatementCall call = new StatementCall(sql, List.<Object[]>of(new Object[] {parameter}));
+      return run(sequence, List.of(call));
+    }
+
+    Run run(long sequence, List<StatementCall> calls) {
       return record.runOf(
           new Execute(
               SessionId.NONE,
@@ -77,7 +83,7 @@ class CrashRecordTest {
               0,
               0,
               RowsSeen.NONE,
-              List.of(call)));
+              calls));
     }
 
     /** Restarts with the file as it is while the runs are entered. */
@@ -229,6 +235,34 @@ class CrashRecordTest {
     assertThat(a.status() + Files.readString(directory.resolve("a"), StandardCharsets.ISO_8859_1))
         .contains("SELECT f(?, ?)")
         .doesNotContain("hidden", "alter user");
+  }
+
+  @Test
+  void passwordLateInABatchOrScriptIsNotHashed() throws IOException {
+    String secret = "create\nuser u password 'hidden'";
+    a.diesIn(
+        a.run(1, List.of(new StatementCall("SELECT 1"), new StatementCall(secret))),
+        a.run(2, "SELECT 1;".repeat(200) + secret, 1L));
+
+    assertThat(a.status().get("crash.suspects")).isEmpty();
+  }
+
+  @Test
+  void reviewWithoutSuspectsDoesNotWaitForAStalledWriteToTheFile() throws Exception {
+    synchronized (a.record.file()) {
+      CompletableFuture.runAsync(a.record::review).get(1, TimeUnit.MINUTES);
+    }
+  }
+
+  @Test
+  void nodeThatIsCutOffHoldsNoRequestUnlessItLeads() throws IOException {
+    a.diesIn(a.run(1));
+    assertThat(a.reports.mustWait(a.run(1), false, 0, 0)).isTrue();
+
+    a.polls();
+
+    assertThat(a.reports.mustWait(a.run(1), false, 0, 0)).isFalse();
+    assertThat(a.holds(1)).isTrue();
   }
 
   @Test
