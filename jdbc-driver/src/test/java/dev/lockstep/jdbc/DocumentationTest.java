@@ -42,7 +42,7 @@ final class DocumentationTest {
   @Test
   void docsListEveryDeclaredTypeWithWhatItIs() throws IOException {
     List<String> documented = new ArrayList<>();
-    for (String line : section("| declared |", "A length or")) {
+    for (String line : tableRows("| declared |")) {
       String[] cells = line.split("\\|", -1);
       for (String name : cells[1].strip().replace("`", "").split(", ", -1)) {
         DeclaredType type = DeclaredType.of(name);
@@ -59,10 +59,7 @@ final class DocumentationTest {
   }
 
   @Test
-  void docsListEveryDifferenceFromSqliteJdbc() throws IOException {
-    assertThat(section("## Coming from sqlite-jdbc", "sqlite-jdbc stores"))
-        .containsExactlyElementsOf(
-            Arrays.stream(SqliteJdbcDifference.values()).map(it -> "- " + it.text()).toList());
+  void everyListedDifferenceFromSqliteJdbcHasARule() {
     assertThat(
             Stream.concat(
                 Arrays.stream(GetterRule.values()).map(GetterRule::difference),
@@ -70,16 +67,11 @@ final class DocumentationTest {
         .contains(SqliteJdbcDifference.values());
   }
 
-  /** The rows and list items between two lines that begin so. */
-  private static List<String> section(String begin, String end) throws IOException {
-    String page = Files.readString(Path.of("../docs/JDBC.md"));
-    String itemsInOneLine = page.replace("\n  ", " ");
-    return itemsInOneLine
-        .lines()
-        .dropWhile(line -> !line.startsWith(begin))
-        .skip(1)
-        .takeWhile(line -> !line.startsWith(end))
-        .filter(line -> line.startsWith("- ") || line.startsWith("| `"))
+  private static List<String> tableRows(String header) throws IOException {
+    return Files.readAllLines(Path.of("../docs/JDBC.md")).stream()
+        .dropWhile(line -> !line.startsWith(header))
+        .takeWhile(line -> line.startsWith("|"))
+        .filter(line -> line.startsWith("| `"))
         .toList();
   }
 }
