@@ -38,6 +38,7 @@ public sealed interface ClientMessage extends Message {
           case END_CONNECTION -> EndConnection.decode(in);
           case DIAGNOSE -> new Diagnose();
           case GET_CONNECTIONS -> GetConnections.decode(in);
+          case GET_HISTORY -> GetHistory.decode(in);
           case GET_MEMBERS -> new GetMembers();
           case CHANGE_MEMBER -> ChangeMember.decode(in);
           case CONFIGURE -> Configure.decode(in);
@@ -726,6 +727,28 @@ public sealed interface ClientMessage extends Message {
 
     @Override
     public void encode(WireWriter out) {}
+  }
+
+  /**
+   * Requests the cluster's recent load and events. Answered by {@code StatusReport}. Send it only
+   * to a node whose status has {@code history.sinceMillis}, because older versions do not know it.
+   *
+   * @param afterMillis the time of the last load sample received, or 0 for all samples
+   */
+  record GetHistory(long afterMillis) implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.GET_HISTORY;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeVarLong(afterMillis);
+    }
+
+    static GetHistory decode(WireReader in) {
+      return new GetHistory(in.readNonNegativeLong("time of a sample"));
+    }
   }
 
   /** Requests the node's status as name-value pairs. Answered by {@code StatusReport}. */

@@ -30,6 +30,7 @@ public enum MessageType {
   END_CONNECTION(45),
   DIAGNOSE(46),
   GET_CONNECTIONS(47),
+  GET_HISTORY(48),
 
   WELCOME(64),
   TOPOLOGY(65),

@@ -53,6 +53,7 @@ public sealed interface ServerMessage extends Message {
               END_CONNECTION,
               DIAGNOSE,
               GET_CONNECTIONS,
+              GET_HISTORY,
               GET_MEMBERS,
               CHANGE_MEMBER,
               CONFIGURE,

@@ -102,6 +102,7 @@ final class ExampleMessages {
             new ClientMessage.EndConnection(77, true),
             new ClientMessage.Diagnose(),
             new ClientMessage.GetConnections(300),
+            new ClientMessage.GetHistory(300),
             new ServerMessage.Connections(List.of()),
             new ServerMessage.Connections(
                 List.of(

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.ClientMessage.EndConnection;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.GetConnections;
+import dev.lockstep.protocol.ClientMessage.GetHistory;
 import dev.lockstep.protocol.ClientMessage.Outcome;
 import dev.lockstep.protocol.ClientMessage.ReadContent;
 import dev.lockstep.protocol.ClientMessage.ReadState;
@@ -91,6 +92,7 @@ final class Calls {
           MessageType.END_CONNECTION,
           MessageType.GET_CONNECTIONS,
           MessageType.DIAGNOSE,
+          MessageType.GET_HISTORY,
           MessageType.GET_STATUS,
           MessageType.GET_MEMBERS,
           MessageType.CHANGE_MEMBER,
@@ -312,6 +314,8 @@ final class Calls {
           new ServerMessage.Connections(
               shared.conversations().after(((GetConnections) message).after()));
       case DIAGNOSE -> new StatusReport(shared.reports().diagnosis());
+      case GET_HISTORY ->
+          new StatusReport(shared.reports().history(((GetHistory) message).afterMillis()));
       case GET_STATUS -> new StatusReport(shared.reports().status(permissions.isAdministrator()));
       case GET_MEMBERS -> database.membership().describe();
       case CHANGE_MEMBER -> changeMember((ChangeMember) message);

@@ -7,7 +7,15 @@ import java.util.Set;
 /** Builds the status and diagnostic reports that a node sends to clients. Thread-safe. */
 final class NodeReports {
   private static final Set<String> PUBLIC_STATUS =
-      Set.of("cluster", "node", "database", "role", "leader", "term", "version.lockstep");
+      Set.of(
+          "cluster",
+          "node",
+          "database",
+          "role",
+          "leader",
+          "term",
+          "version.lockstep",
+          "setting.sqlMode");
 
   /**
    * The chunk size for diagnostic files. A chunk fits the protocol's value size limit even if all
@@ -36,6 +44,10 @@ final class NodeReports {
     Map<String, String> some = new LinkedHashMap<>(values);
     some.keySet().retainAll(PUBLIC_STATUS);
     return some;
+  }
+
+  Map<String, String> history(long afterMillis) {
+    return status.history(afterMillis).encode();
   }
 
   /** Returns the diagnostic files, split into chunks named {@code file#n}. */

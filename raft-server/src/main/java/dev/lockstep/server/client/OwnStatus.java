@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.server.history.HistoryReport;
 import java.util.Map;
 
 /** This node's status and diagnostics. Thread-safe. */
@@ -9,4 +10,7 @@ public interface OwnStatus {
 
   /** Returns diagnostic texts by file name. May be slow. */
   Map<String, String> diagnosis();
+
+  /** Returns the cluster's recent events, and its load after the given time. */
+  HistoryReport history(long afterMillis);
 }

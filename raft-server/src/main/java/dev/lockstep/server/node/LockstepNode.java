@@ -4,6 +4,7 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.NativeLibraries;
 import dev.lockstep.server.disk.TemporaryFiles;
+import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.JRaftLog;
 import dev.lockstep.server.log.jraft.transport.PeerAccess;
@@ -16,6 +17,7 @@ import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.node.runtime.ComponentOptions;
+import dev.lockstep.server.node.runtime.HistoryRecorder;
 import dev.lockstep.server.node.runtime.Node;
 import dev.lockstep.server.node.runtime.NodeContext;
 import dev.lockstep.server.state.StateDamagedException;
@@ -24,6 +26,7 @@ import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -46,6 +49,8 @@ public final class LockstepNode implements AutoCloseable {
   private final RebuildMark mark;
   private final StateQuarantine quarantine;
   private final Rebuild rebuild;
+  private final ClusterHistory history = new ClusterHistory();
+  private final HistoryRecorder recorder;
 
   /**
    * The node's open components, which a rebuild replaces under this object's lock. Null until
@@ -87,6 +92,7 @@ public final class LockstepNode implements AutoCloseable {
                 new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
             this::replaceState);
+    this.recorder = new HistoryRecorder(config, members, history, () -> parts.database());
   }
 
   /**
@@ -219,7 +225,8 @@ public final class LockstepNode implements AutoCloseable {
               }
             },
             this::values,
-            measurements),
+            measurements,
+            history),
         condemned);
   }
 
@@ -234,6 +241,16 @@ public final class LockstepNode implements AutoCloseable {
     values.put("rebuild.count", String.valueOf(rebuild.count()));
     quarantine.describe(values);
     return values;
+  }
+
+  /**
+   * Begins to record the cluster's load and events for the console. Call at most once, before the
+   * node is stopped.
+   *
+   * @param interval how often this node asks all members for their status
+   */
+  public void recordHistory(Duration interval) {
+    recorder.start(interval);
   }
 
   /** Returns the port on which this node accepts clients. */
@@ -354,6 +371,7 @@ public final class LockstepNode implements AutoCloseable {
 
   private void stop(Consumer<Node> how) {
     stopping = true;
+    recorder.close();
     // First wait for the thread that replaces a damaged database, because it may be reopening the
     // components that are stopped below.
     rebuild.close();

@@ -145,6 +145,7 @@ final class ArchitectureTest {
       "store",
       "backup",
       "metrics",
+      "history",
       "crash",
       "request",
       "query",

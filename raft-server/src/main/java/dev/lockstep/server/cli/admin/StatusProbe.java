@@ -5,6 +5,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.NodeAnswer;
+import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import java.io.EOFException;
@@ -77,6 +78,16 @@ public final class StatusProbe implements AutoCloseable {
       return new ClusterReport.Member(id, address, Map.of(ClusterReport.RUNS, "true"), reason(e));
     } catch (IOException e) {
       return new ClusterReport.Member(id, address, Map.of(), reason(e));
+    }
+  }
+
+  /** Returns the cluster's recent events, and its load after the given time. */
+  public HistoryReport history(long afterMillis) throws IOException {
+    try {
+      return connection().client().history(afterMillis);
+    } catch (IOException e) {
+      close();
+      throw e;
     }
   }
 

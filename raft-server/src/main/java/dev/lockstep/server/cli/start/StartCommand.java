@@ -16,6 +16,7 @@ import dev.lockstep.server.request.FreedMemory;
 import dev.lockstep.server.tls.TlsException;
 import dev.lockstep.server.web.WebProvider;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,8 @@ import picocli.CommandLine.Spec;
       "and it overrides the file."
     })
 public final class StartCommand implements Callable<Integer> {
+  private static final Duration HISTORY_INTERVAL = Duration.ofSeconds(10);
+
   public static final String NAME = "start";
 
   private static final int MIB_SHIFT = 20;
@@ -206,6 +209,7 @@ public final class StartCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.CERTIFICATE;
     }
+    running.recordHistory(HISTORY_INTERVAL);
     stopAtExit(openWebPort, running);
     // Keep the process alive. Exit if a statement hangs, so that a supervisor restarts the node.
     for (long seconds = 1; !running.isHanging(); seconds++) {

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.scram.ChannelBinding;
 import dev.lockstep.protocol.scram.ScramClient;
+import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -181,6 +182,12 @@ public final class AdminClient implements Closeable {
   /** Asks for the values of {@code lockstep status --raw}. */
   public Map<String, String> status() throws IOException {
     return ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+  }
+
+  /** Returns the cluster's recent events, and its load after the given time. */
+  public HistoryReport history(long afterMillis) throws IOException {
+    return HistoryReport.decode(
+        ask(ServerMessage.StatusReport.class, new ClientMessage.GetHistory(afterMillis)).values());
   }
 
   @Override

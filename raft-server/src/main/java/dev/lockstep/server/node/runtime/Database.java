@@ -193,7 +193,13 @@ public final class Database {
   private void openService() {
     description =
         new NodeDescription(
-            config, members, log, replica, options.sqliteVersion(), context.measurements());
+            config,
+            members,
+            log,
+            replica,
+            options.sqliteVersion(),
+            context.measurements(),
+            context.history());
     description.add(values -> values.putAll(context.extraStatus().get()));
     description.add(divergence::describe);
     description.add(reconciler::describe);

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
@@ -26,4 +27,5 @@ public record NodeContext(
     StateQuarantine quarantine,
     ReplicaListener listener,
     Supplier<Map<String, String>> extraStatus,
-    Measurements measurements) {}
+    Measurements measurements,
+    ClusterHistory history) {}

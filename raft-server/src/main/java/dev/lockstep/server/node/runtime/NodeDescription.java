@@ -2,6 +2,8 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.client.OwnStatus;
+import dev.lockstep.server.history.ClusterHistory;
+import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
@@ -27,6 +29,7 @@ final class NodeDescription implements OwnStatus {
   private final Replica replica;
   private final String sqliteVersion;
   private final Measurements measurements;
+  private final ClusterHistory history;
   private final long startedNanos = System.nanoTime();
   private final List<Consumer<Map<String, String>>> parts = new CopyOnWriteArrayList<>();
 
@@ -36,13 +39,15 @@ final class NodeDescription implements OwnStatus {
       ReplicatedLog log,
       Replica replica,
       String sqliteVersion,
-      Measurements measurements) {
+      Measurements measurements,
+      ClusterHistory history) {
     this.config = config;
     this.members = members;
     this.log = log;
     this.replica = replica;
     this.sqliteVersion = sqliteVersion;
     this.measurements = measurements;
+    this.history = history;
   }
 
   /** Registers a component that contributes status values. */
@@ -90,6 +95,7 @@ final class NodeDescription implements OwnStatus {
         String.valueOf(replica.lastClockMillis() - System.currentTimeMillis()));
     replica.describe(values);
     log.describe(values);
+    history.describe(values);
     values.put("file", replica.currentFile().toString());
     values.put("version.lockstep", ProductVersion.get());
     values.put("version.sqlite", sqliteVersion);
@@ -105,6 +111,11 @@ final class NodeDescription implements OwnStatus {
         "memory.usedBytes",
         String.valueOf(Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()));
     return values;
+  }
+
+  @Override
+  public HistoryReport history(long afterMillis) {
+    return history.report(afterMillis, System.currentTimeMillis());
   }
 
   @Override
