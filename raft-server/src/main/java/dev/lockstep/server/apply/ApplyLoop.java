@@ -23,6 +23,7 @@ final class ApplyLoop {
   private final AppliedWaiters waiters;
   private final ReplicaListeners listeners;
   private final StuckEntries stuck;
+  private final Confirmations confirmations;
 
   ApplyLoop(
       StateOptions options,
@@ -31,7 +32,8 @@ final class ApplyLoop {
       ResourceShortage shortage,
       AppliedWaiters waiters,
       ReplicaListeners listeners,
-      StuckEntries stuck) {
+      StuckEntries stuck,
+      Confirmations confirmations) {
     this.options = options;
     this.writer = writer;
     this.health = health;
@@ -39,6 +41,7 @@ final class ApplyLoop {
     this.waiters = waiters;
     this.listeners = listeners;
     this.stuck = stuck;
+    this.confirmations = confirmations;
   }
 
   /**
@@ -111,18 +114,31 @@ final class ApplyLoop {
     if (count == 0) {
       return;
     }
+    if (commands.get(0).isVoided()) {
+      commands.forEach(PendingCommand::forgetAttempt);
+    }
     // After a shortage, apply one command at a time. That needs less memory, and an exhausted
     // AUTOINCREMENT counter, which looks like a full disk, is then found in the stored state.
     boolean isShort = shortage.noMemory().isPresent() || shortage.diskFull().isPresent();
-    List<PendingCommand> tried = commands.subList(0, isShort ? 1 : count);
+    List<PendingCommand> tried = withSameVoters(commands.subList(0, isShort ? 1 : count));
     try {
-      writer.apply(tried);
+      confirmations.apply(tried);
     } catch (ReplicaFault | OutOfMemoryError e) {
       tried.get(0).setInPlace(null);
       if (!stuck.failed(e, tried)) {
         throw e;
       }
     }
+  }
+
+  /** Returns a prefix, so that no plain entry waits for the confirmation of a later one. */
+  private static List<PendingCommand> withSameVoters(List<PendingCommand> commands) {
+    List<String> voters = commands.get(0).voters();
+    int count = 1;
+    while (count < commands.size() && commands.get(count).voters().equals(voters)) {
+      count++;
+    }
+    return commands.subList(0, count);
   }
 
   /** Returns the index of the command that has probably failed. Allocates no memory. */

@@ -28,7 +28,9 @@ import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -82,6 +84,22 @@ final class BatchApplier {
 
   /** The total size of the results committed so far in the current call of {@code apply}. */
   private long resultBytes;
+
+  /** The gate of the current call of {@code apply}, or null. */
+  private Gate gate;
+
+  /** The index of a command that has passed that gate and then failed at its commit, or 0. */
+  private long failedAtCommit;
+
+  /** Decides whether commands that have run may be committed. */
+  interface Gate {
+    /**
+     * Returns if they may, and throws otherwise.
+     *
+     * @param hashes of each command's result and effects, by index
+     */
+    void pass(NavigableMap<Long, Long> hashes);
+  }
 
   /**
    * Creates an applier that continues after the last log entry applied to the database.
@@ -209,14 +227,17 @@ final class BatchApplier {
    * Applies and commits the commands in log order, and sets their results. Stops early if the
    * results grow large, because together they might not fit in the heap.
    *
+   * @param commitGate null if the commands need no confirmation
    * @throws ReplicaFault if something other than a statement failed; uncommitted changes are rolled
    *     back
    */
-  void apply(List<PendingCommand> batch) {
+  void apply(List<PendingCommand> batch, Gate commitGate) {
     if (batch.get(0).index() <= state.index()) {
       throw new ReplicaFault("the entry at index " + batch.get(0).index() + " is applied already");
     }
     resultBytes = 0;
+    gate = commitGate;
+    failedAtCommit = 0;
     try {
       int from = 0;
       while (from < batch.size() && resultBytes < RESULT_BYTES_TOGETHER) {
@@ -338,6 +359,8 @@ final class BatchApplier {
     AppliedState now = state;
     List<AppliedState> states = new ArrayList<>(commands.size());
     long bytes = 0;
+    NavigableMap<Long, Long> hashes =
+        gate == null || commands.get(0).index() == failedAtCommit ? null : new TreeMap<>();
     for (PendingCommand pending : commands) {
       if (bytes >= RESULT_BYTES_TOGETHER) {
 
@@ -345,7 +368,10 @@ final class BatchApplier {
       }
       applying.accept(pending.index());
       try {
-        now = applier.apply(pending, now);
+        now =
+            hashes == null
+                ? applier.apply(pending, now)
+                : applier.applyAndHash(pending, now, hashes);
         states.add(now);
         bytes += applier.resultBytes();
       } catch (TransactionAbortedException e) {
@@ -365,6 +391,12 @@ final class BatchApplier {
         return null;
       }
     }
+    if (hashes != null) {
+      // A kill while the others are asked is not the entry's fault.
+      applying.accept(0);
+      gate.pass(hashes);
+      applying.accept(now.index());
+    }
     sessions.write(connection);
     connection.writeApplied(now);
     publishFeedProgress(commands.get(0), now.index());
@@ -378,6 +410,7 @@ final class BatchApplier {
         throw e;
       }
       // A deferred constraint was violated at the commit.
+      failedAtCommit = last.index();
       SqlError error = failure.error();
       last.setOutcome(
           new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0));

@@ -22,6 +22,8 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.compare.EntryEffects;
+import dev.lockstep.server.confirm.Votes;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
@@ -41,6 +43,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.feed.FeedStorage;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -132,6 +135,20 @@ final class CommandApplier {
     pending.setResult(result);
     Digest digest = before.digest().next(index, encoded.buffer(), encoded.size());
     return new AppliedState(index, pending.entry().term(), clock, digest);
+  }
+
+  /** Like {@link #apply}, and adds the hash of the command's result and effects under its index. */
+  AppliedState applyAndHash(PendingCommand pending, AppliedState before, Map<Long, Long> hashes)
+      throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
+    try (EntryEffects effects =
+        new EntryEffects(connection.writer().connection(), pending.containsDefinition())) {
+      AppliedState after = apply(pending, before);
+      long hash =
+          Digest.of(encoded.buffer(), 0, encoded.size()).high()
+              ^ (pending.hasFailed() ? 0 : effects.hash(pending.doubtfulWrites()));
+      hashes.put(pending.index(), hash == Votes.VOID ? ~hash : hash);
+      return after;
+    }
   }
 
   /** Returns the encoded size in bytes of the result of the most recently applied command. */

@@ -6,6 +6,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.FixContent;
+import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
@@ -18,11 +19,14 @@ import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A committed log entry with its decoded command, and its progress while its batch is applied. */
 final class PendingCommand {
   private final CommittedEntry entry;
   private final Command command;
+  private final Mark mark;
   private CommandResult outcome;
   private CommandResult result;
   private ExecutedEntry inPlace;
@@ -32,6 +36,7 @@ final class PendingCommand {
   private PendingCommand(CommittedEntry entry, Command command) {
     this.entry = entry;
     this.command = command;
+    this.mark = Mark.of(entry.command());
     if (command instanceof VoidedWrite) {
       markVoided();
     }
@@ -106,6 +111,36 @@ final class PendingCommand {
   void markVoided() {
     voided = true;
     outcome = VoidedWrite.RESULT;
+  }
+
+  /** Forgets what an earlier attempt has found, which assumed that all earlier entries stand. */
+  void forgetAttempt() {
+    if (!voided) {
+      outcome = null;
+      counted = false;
+    }
+  }
+
+  /**
+   * Returns the members that must confirm the result, if any. VACUUM commits by itself, and changes
+   * no row.
+   */
+  List<String> voters() {
+    return !mark.needsConfirmation() || voided || !isClientWrite() || isVacuum()
+        ? List.of()
+        : mark.voters();
+  }
+
+  /** Returns the texts that change rows if the entry is not plain, and otherwise none. */
+  Set<String> doubtfulWrites() {
+    return statements().stream()
+        .filter(statement -> !mark.plain() && statement.kind() == StatementCommand.Kind.CHANGE)
+        .map(statement -> statement.call().sql())
+        .collect(Collectors.toSet());
+  }
+
+  boolean hasFailed() {
+    return result instanceof CommandResult.Failed;
   }
 
   boolean isVoided() {

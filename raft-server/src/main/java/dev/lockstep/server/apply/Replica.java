@@ -8,6 +8,8 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
+import dev.lockstep.server.confirm.ResultReport;
+import dev.lockstep.server.confirm.VoteLog;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
@@ -98,6 +100,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ReplicaHealth health;
   private final StateWriter writer;
   private final StuckEntries stuck;
+  private final Confirmations confirmations;
   private final ApplyLoop loop;
   private final DamageCheck damageCheck;
 
@@ -127,6 +130,7 @@ public final class Replica implements StateMachine, AutoCloseable {
             });
     this.skipped = SkippedEntries.read(options.directory());
     VoidAgreement agreement = StuckEntries.openAgreement(options.directory());
+    VoteLog votes = new VoteLog(options.directory(), this::appliedIndex);
     CommitDoubt doubt = new CommitDoubt(options.directory(), ApplyingMark.bootId());
     this.applying = ApplyingMark.open(options.directory());
     this.room = new DiskSpace(disk, System::nanoTime, options.directory());
@@ -163,7 +167,9 @@ public final class Replica implements StateMachine, AutoCloseable {
     this.damageCheck = new DamageCheck(writer::currentFile, health);
     this.stuck =
         new StuckEntries(writer, health, shortage, damageCheck, agreement, skipped, applying);
-    this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck);
+    this.confirmations = new Confirmations(writer, health, shortage, stuck, votes);
+    this.loop =
+        new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck, confirmations);
   }
 
   /**
@@ -356,6 +362,19 @@ public final class Replica implements StateMachine, AutoCloseable {
   public Set<Long> skipsAhead() {
     long index = appliedIndex();
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
+  }
+
+  public Confirmations confirmations() {
+    return confirmations;
+  }
+
+  @Override
+  public Optional<byte[]> answer(byte[] question) {
+    ResultReport report = ResultReport.decode(question);
+    if (!report.results().isEmpty()) {
+      reading();
+    }
+    return confirmations.answer(report);
   }
 
   public StuckEntries stuckEntries() {
@@ -631,6 +650,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     snapshotStatus.describe(values);
     counters.describe(values);
     stuck.describe(values);
+    values.put("entries.confirmed", String.valueOf(confirmations.count()));
   }
 
   @Override

@@ -166,9 +166,13 @@ final class ResourceShortage {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
-      if (logCloses) {
-        throw new ApplyAbandoned();
-      }
+      checkLogOpen();
+    }
+  }
+
+  synchronized void checkLogOpen() {
+    if (logCloses) {
+      throw new ApplyAbandoned();
     }
   }
 }

@@ -229,8 +229,8 @@ final class StateWriter {
     }
   }
 
-  /** Applies the commands in order. May stop early, but applies at least the first. */
-  void apply(List<PendingCommand> commands) {
+  /** Applies the commands in order, or at least the first. See {@link BatchApplier#apply}. */
+  void apply(List<PendingCommand> commands, BatchApplier.Gate gate) {
     access.lock().lockForApply();
     try {
       if (!readAgain()) {
@@ -246,13 +246,13 @@ final class StateWriter {
         listeners.tell(listener -> listener.applying(pending.entry(), pending.command()));
       }
       try {
-        applier.apply(commands);
+        applier.apply(commands, gate);
       } finally {
         // Publish the state even after a failure, because earlier commands of the batch may have
         // been committed.
         seeApplied();
+        releasedLocks = sessions.locks().takeReleased();
       }
-      releasedLocks = sessions.locks().takeReleased();
       checkpoints.committed(access.connection());
     } catch (SQLException e) {
       throw unfinished(ReplicaFault.of(e));

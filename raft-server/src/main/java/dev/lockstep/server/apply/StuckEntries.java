@@ -1,8 +1,10 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.VoidLedger;
@@ -48,7 +50,7 @@ public final class StuckEntries {
   /** Entries up to this index are applied one at a time, to find the one that fails. */
   private long aloneUpTo;
 
-  private FailingEntry failing;
+  private volatile FailingEntry failing;
 
   /** The version of the last member list that was found to need no {@link #catchUp}. */
   private long checkedMembers = -1;
@@ -111,8 +113,26 @@ public final class StuckEntries {
   }
 
   /** Whether the others may void this unapplied entry without asking this member again. */
-  public boolean isPromised(long index) {
+  public boolean mayBeVoided(CommittedEntry entry) {
+    return isPromised(entry.index())
+        || (entry.index() > writer.applied().index()
+            && Mark.of(entry.command()).needsConfirmation());
+  }
+
+  boolean isPromised(long index) {
     return index == agreement.ledger().promised() && index > writer.applied().index();
+  }
+
+  boolean isFailing() {
+    return failing != null;
+  }
+
+  StuckStatus status() {
+    return status;
+  }
+
+  String name(PendingCommand command) {
+    return StuckStatus.name(command, peers);
   }
 
   boolean awaitsVerdict() {
@@ -216,7 +236,7 @@ public final class StuckEntries {
       if (failing != null && failing.needsCopy()) {
         health.condemn(
             "another member has applied "
-                + StuckStatus.name(command, peers)
+                + name(command)
                 + ", but here "
                 + failing.fault().description);
       }
@@ -239,7 +259,7 @@ public final class StuckEntries {
 
   private void awaitVerdict(PendingCommand command) {
     long index = command.index();
-    String name = StuckStatus.name(command, peers);
+    String name = name(command);
     List<ClusterMember> others = others();
     while (health.distrust() == null) {
       health.checkRunning();
@@ -270,7 +290,22 @@ public final class StuckEntries {
       return;
     }
     command.markVoided();
-    LOG.warn("{} is voided, because no member can apply it: {}", name, failing.fault().description);
+    voided(name, "no member can apply it: " + failing.fault().description);
+  }
+
+  /**
+   * Records that the members have voted to void a marked entry. Returns false if the disk fails.
+   */
+  boolean voidUnconfirmed(PendingCommand command) {
+    if (agreement.voided(command.index()) != VoidAgreement.Verdict.VOIDED) {
+      return false;
+    }
+    voided(name(command), "its result differs between members, or too few can compute it");
+    return true;
+  }
+
+  private void voided(String name, String reason) {
+    LOG.warn("{} is voided, because {}", name, reason);
     if (agreement.ledger().voided().size() % VOIDS_PER_SNAPSHOT == 0) {
       peers.compactLog();
     }

@@ -59,12 +59,33 @@ final class StuckStatus {
           "The write fails as soon as these members run and agree: " + String.join(", ", unready);
     }
     String text =
-        "%s cannot be applied: %s. %s. Skipping the entry loses the write, even if it was acknowledged. As a last resort, if no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry %s' on each, and start them"
-            .formatted(name, entry.fault().description, obstacle, entry.index());
+        "%s cannot be applied: %s. %s. ".formatted(name, entry.fault().description, obstacle)
+            + lastResort(entry.index());
     open = new Open(offers ? entry.index() : 0, entry.firstNanos(), text);
     if (lasting().isPresent()) {
       logOnce(text);
     }
+  }
+
+  /** Publishes that a marked entry has had no verdict for some time. */
+  void unconfirmed(String name, long index, List<String> absent) {
+    String obstacle =
+        absent.isEmpty()
+            ? "A member cannot store its vote, or none can compute the chosen result again; check"
+                + " the disks, and go back to the former SQLite if it has just changed"
+            : "These members do not answer: " + String.join(", ", absent);
+    String text =
+        "%s waits for a majority to confirm its result. %s. ".formatted(name, obstacle)
+            + lastResort(index);
+    open = new Open(0, System.nanoTime() - QUIET_NANOS, text);
+    logOnce(text);
+  }
+
+  private static String lastResort(long index) {
+    return "Skipping the entry loses the write, even if it was acknowledged. As a last resort, if"
+        + " no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry "
+        + index
+        + "' on each, and start them";
   }
 
   private static String remedy(EntryFault fault) {

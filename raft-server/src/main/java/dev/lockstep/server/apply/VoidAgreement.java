@@ -109,7 +109,7 @@ final class VoidAgreement {
    * A verdict counts only once it is durable. Otherwise a later promise could replace the only
    * trace of it on disk, and a replay would run the entry.
    */
-  private Verdict voided(long index) {
+  Verdict voided(long index) {
     return change(ledger.withVoided(Set.of(index))) ? Verdict.VOIDED : Verdict.OPEN;
   }
 

@@ -179,7 +179,7 @@ public final class Archive implements AutoCloseable {
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {
         CommittedEntry entry = applying.remove();
-        if (replica.stuckEntries().isPromised(entry.index())) {
+        if (replica.stuckEntries().mayBeVoided(entry)) {
           // The state was given up before the verdict. A new base backup bridges the gap.
           entries.skipTo(entry.index());
         } else {

@@ -64,6 +64,11 @@ public sealed interface Command
 
   CommandType type();
 
+  /** Whether all statements of this command are plain. If not, its entry gets a {@link Mark}. */
+  default boolean isPlain() {
+    return true;
+  }
+
   /**
    * Returns the log format version in which this command is encoded. The oldest sufficient format
    * is chosen, so that older nodes can read every command that uses no new feature.
@@ -92,6 +97,9 @@ public sealed interface Command
    */
   default byte[] encode(int expectedBytes) {
     WireWriter out = new WireWriter(expectedBytes, BYTES_MAX);
+    if (!isPlain()) {
+      Mark.NOT_PLAIN.encode(out);
+    }
     out.writeByte(entryFormat());
     out.writeByte(type().code());
     out.writeString(database());
@@ -114,6 +122,9 @@ public sealed interface Command
    */
   static Command decode(byte[] entry, int formatMax) {
     WireReader in = new WireReader(entry);
+    if (Mark.isOn(entry) && formatMax >= Mark.FORMAT) {
+      Mark.decode(in);
+    }
     int version = in.readByte();
     if (version < 1 || version > formatMax) {
       throw new ProtocolException(

@@ -164,6 +164,11 @@ public record ExecuteCommand(
   }
 
   @Override
+  public boolean isPlain() {
+    return StatementCommand.arePlain(statements);
+  }
+
+  @Override
   public int entryFormat() {
     if (triggerDigest != 0) {
       return 3;

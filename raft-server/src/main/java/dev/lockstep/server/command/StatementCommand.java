@@ -27,6 +27,7 @@ import java.util.List;
  *     statements were rewritten, or 0; set only on the first statement of a command or step.
  *     Without it, an INSERT with a drawn key has the {@linkplain KeyDigests digest of that key},
  *     and a translated write may have that of its table
+ * @param plain false if the statement's entry needs a {@link Mark}; not encoded itself
  */
 public record StatementCommand(
     StatementCall call,
@@ -35,7 +36,8 @@ public record StatementCommand(
     long maxRows,
     ZoneOffsets zone,
     List<NumberRange> numbers,
-    int schemaDigest) {
+    int schemaDigest,
+    boolean plain) {
   /**
    * The first log format version in which a statement can carry a time zone for SQLite's {@code
    * localtime} modifier. Older versions always use UTC.
@@ -120,7 +122,7 @@ public record StatementCommand(
   /** Creates a statement without reserved sequence values. */
   public StatementCommand(
       StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
-    this(call, kind, rows, maxRows, zone, List.of(), 0);
+    this(call, kind, rows, maxRows, zone, List.of(), 0, true);
   }
 
   /**
@@ -146,20 +148,36 @@ public record StatementCommand(
             first.maxRows,
             first.zone,
             List.copyOf(numbers),
-            first.schemaDigest));
+            first.schemaDigest,
+            first.plain));
     return numbered;
   }
 
   public StatementCommand withCall(StatementCall other) {
-    return new StatementCommand(other, kind, rows, maxRows, zone, numbers, schemaDigest);
+    return new StatementCommand(other, kind, rows, maxRows, zone, numbers, schemaDigest, plain);
   }
 
   public StatementCommand withRows(Rows other) {
-    return new StatementCommand(call, kind, other, maxRows, zone, numbers, schemaDigest);
+    return new StatementCommand(call, kind, other, maxRows, zone, numbers, schemaDigest, plain);
   }
 
   public StatementCommand withSchemaDigest(int digest) {
-    return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest);
+    return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest, plain);
+  }
+
+  public StatementCommand withPlain(boolean isPlain) {
+    return isPlain == plain
+        ? this
+        : new StatementCommand(call, kind, rows, maxRows, zone, numbers, schemaDigest, isPlain);
+  }
+
+  static boolean arePlain(List<StatementCommand> statements) {
+    for (StatementCommand statement : statements) {
+      if (!statement.plain) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -237,6 +255,7 @@ public record StatementCommand(
         maxRows,
         zone,
         numbers,
-        (shape & HAS_SCHEMA_DIGEST) == 0 ? 0 : in.readInt());
+        (shape & HAS_SCHEMA_DIGEST) == 0 ? 0 : in.readInt(),
+        true);
   }
 }

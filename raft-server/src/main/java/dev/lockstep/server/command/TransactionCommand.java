@@ -107,6 +107,11 @@ public record TransactionCommand(
   }
 
   @Override
+  public boolean isPlain() {
+    return steps.stream().allMatch(step -> StatementCommand.arePlain(step.statements()));
+  }
+
+  @Override
   public int entryFormat() {
     if (triggerDigest != 0) {
       return 3;

@@ -19,9 +19,10 @@ public record VoidedWrite(String database, SessionId session, long sequence, lon
       new CommandResult.Failed(
           CommandResult.Cause.STATEMENT,
           SqlState.SYSTEM_ERROR.code(),
-          "the write was not applied: on every node it ran out of room or memory, met damaged data"
-              + " or ended the process, or an operator has skipped the write; the nodes' logs say"
-              + " which");
+          "the write was not applied: the nodes could not confirm that it gives the same result on"
+              + " a majority of them, or on every node it ran out of room or memory, met damaged"
+              + " data or ended the process, or an operator has skipped the write; the nodes' logs"
+              + " say which");
 
   /** Returns the substitute for a client's write. Other commands are returned unchanged. */
   public static Command replacing(Command command) {

@@ -27,9 +27,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import org.sqlite.core.Codes;
-import org.sqlite.core.CoreStatement;
-import org.sqlite.core.DB;
 
 /**
  * Reads a database snapshot in a canonical order, for comparing replicas: the schema, then the
@@ -122,7 +119,7 @@ final class ContentReader implements AutoCloseable {
       rows += part.rows();
       // Count 100 extra bytes per table, so that a long series of empty tables also reaches
       // bytesMax and ends the loop.
-      bytes += run.bytes + 100;
+      bytes += run.values.bytes() + 100;
       hasher.putLong(part.digest().high()).putLong(part.digest().low());
       if (part.next().length == 0 || rows >= rowsMax || bytes >= bytesMax) {
         return new ContentPart(part.table(), rows, digestOf(hasher), part.next(), "");
@@ -182,8 +179,8 @@ final class ContentReader implements AutoCloseable {
     private final long bytesMax;
     private final boolean text;
     private final Hasher hasher = Hashing.murmur3_128().newHasher();
+    private final RowHasher values = new RowHasher(hasher);
     private int rows;
-    private long bytes;
     private String lastRow = "";
 
     Run(int rowsMax, long bytesMax, boolean text) {
@@ -223,10 +220,9 @@ final class ContentReader implements AutoCloseable {
         try (ResultSet row = statement.executeQuery()) {
           int columns = row.getMetaData().getColumnCount();
           while (row.next()) {
-            ((CoreStatement) statement)
-                .pointer.safeRunConsume((database, pointer) -> add(database, pointer, columns));
+            values.addRow(statement, columns);
             rows++;
-            if (rows >= rowsMax || bytes >= bytesMax || rows == Limits.ROWS_MAX) {
+            if (rows >= rowsMax || values.bytes() >= bytesMax || rows == Limits.ROWS_MAX) {
               Object[] keyOfRow =
                   numbered ? new Object[] {number + rows} : keyOf(row, table.keyColumns());
               byte[] next = new ContentPosition(table.name(), keyOfRow).encode();
@@ -244,35 +240,6 @@ final class ContentReader implements AutoCloseable {
         }
       }
       return null;
-    }
-
-    /** Hashes the current row through the native API, which takes fewer calls than JDBC. */
-    private void add(DB database, long pointer, int columns) throws SQLException {
-      for (int i = 0; i < columns; i++) {
-        switch (database.column_type(pointer, i)) {
-          case Codes.SQLITE_INTEGER -> add(1, database.column_long(pointer, i));
-          case Codes.SQLITE_FLOAT ->
-              add(2, Double.doubleToRawLongBits(database.column_double(pointer, i)));
-          // Hash text as the raw stored bytes, which need not be valid UTF-8.
-          case Codes.SQLITE_TEXT -> add(3, database.column_blob(pointer, i));
-          case Codes.SQLITE_BLOB -> add(4, database.column_blob(pointer, i));
-          default -> {
-            hasher.putByte((byte) 0);
-            bytes++;
-          }
-        }
-      }
-    }
-
-    private void add(int tag, long bits) {
-      hasher.putByte((byte) tag).putLong(bits);
-      bytes += Long.BYTES;
-    }
-
-    private void add(int tag, byte[] nullIfEmpty) {
-      byte[] content = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
-      hasher.putByte((byte) tag).putInt(content.length).putBytes(content);
-      bytes += content.length;
     }
   }
 

@@ -1,11 +1,12 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.StatementShape;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,27 +22,30 @@ final class SchemaRecheck {
 
   private boolean hasRefused;
 
-  void check(StatementCommand statement, Connection connection)
+  void check(StatementCommand statement, StateConnection connection)
       throws StatementException, SQLException {
     String sql = statement.call().sql();
     if (statement.kind() == Kind.QUERY || statement.kind() == Kind.CHANGE) {
-      check(sql, connection);
+      recheck(statement, connection);
       return;
     }
     // Of the DDL that clients write, only CREATE TABLE … AS stores what it reads.
     if (StatementCompiler.createsTable(StatementShape.of(sql))) {
-      check(sql, connection);
+      recheck(statement, connection);
     }
     schemaMayChange();
   }
 
-  private void check(String sql, Connection connection) throws StatementException, SQLException {
+  private void recheck(StatementCommand statement, StateConnection connection)
+      throws StatementException, SQLException {
+    String sql = statement.call().sql();
     if (passed.contains(sql)) {
       return;
     }
-    compiler = compiler == null ? new StatementCompiler(connection) : compiler;
+    compiler =
+        compiler == null ? new StatementCompiler(connection.writer().connection()) : compiler;
     try {
-      compiler.recheck(sql);
+      compiler.recheck(sql, statement.plain() && connection.hasAgreedOn(Mark.FORMAT));
     } catch (StatementException e) {
       hasRefused = true;
       throw e;

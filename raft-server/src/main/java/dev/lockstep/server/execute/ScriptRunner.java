@@ -426,7 +426,7 @@ public final class ScriptRunner {
     }
     try {
       if (run.script().recheck() != null) {
-        run.script().recheck().check(statement, connection.writer().connection());
+        run.script().recheck().check(statement, connection);
       }
       return switch (statement.kind()) {
         case CHANGE -> runCaptured(statement, run);

@@ -74,6 +74,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public Optional<byte[]> answer(byte[] question) {
+    return delegate.answer(question);
+  }
+
+  @Override
   public long appliedIndex() {
     return delegate.appliedIndex();
   }

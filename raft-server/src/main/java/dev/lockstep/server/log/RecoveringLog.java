@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -174,6 +175,11 @@ public final class RecoveringLog implements ReplicatedLog {
   @Override
   public ByteBuffer committedCommand(long index) {
     return pause == null ? current.committedCommand(index) : null;
+  }
+
+  @Override
+  public void ask(String member, byte[] question, Consumer<Optional<byte[]>> whenDone) {
+    current.ask(member, question, whenDone);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * One member's interface to the replicated log. Proposed commands are delivered to {@link
@@ -65,6 +66,15 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   default ByteBuffer committedCommand(long index) {
     return null;
+  }
+
+  /**
+   * Sends a question to another member's {@link StateMachine#answer}. Does not block.
+   *
+   * @param whenDone gets the answer, or nothing after a failure or timeout; must not block
+   */
+  default void ask(String member, byte[] question, Consumer<Optional<byte[]>> whenDone) {
+    whenDone.accept(Optional.empty());
   }
 
   /** Returns this member's current role, term and leader. This call is cheap. */

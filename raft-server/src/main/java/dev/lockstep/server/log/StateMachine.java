@@ -108,6 +108,11 @@ public interface StateMachine {
     return Optional.empty();
   }
 
+  /** Answers another member's {@link ReplicatedLog#ask}, on any thread. May wait for the disk. */
+  default Optional<byte[]> answer(byte[] question) {
+    return Optional.empty();
+  }
+
   /** Returns the log index of the last entry in the stored state; 0 if it has none. */
   default long appliedIndex() {
     return 0;

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.protocol.scram.ScramVerifier;
+import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.Failures;
@@ -553,13 +554,14 @@ public record Plan(
     for (Statement statement : statements) {
       StatementCommand command =
           new StatementCommand(
-              statement.call(),
-              kind(statement.analyzed()),
-              rows(statement.analyzed()),
-              maxRows,
-              zone == null || statement.analyzed().dates() != DateUse.NONE
-                  ? zone
-                  : ZoneOffsets.LEFT_OUT);
+                  statement.call(),
+                  kind(statement.analyzed()),
+                  rows(statement.analyzed()),
+                  maxRows,
+                  zone == null || statement.analyzed().dates() != DateUse.NONE
+                      ? zone
+                      : ZoneOffsets.LEFT_OUT)
+              .withPlain(statement.analyzed().plain() || agreedFormat < Mark.FORMAT);
       boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
       commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
     }

@@ -53,11 +53,12 @@ final class LockingWriteSteps {
             .statements()
             .stepLocking(
                 new StatementCommand(
-                    subquery,
-                    StatementCommand.Kind.QUERY,
-                    StatementCommand.Rows.RESULT,
-                    0,
-                    write.zone()),
+                        subquery,
+                        StatementCommand.Kind.QUERY,
+                        StatementCommand.Rows.RESULT,
+                        0,
+                        write.zone())
+                    .withPlain(write.plain()),
                 lock,
                 choice);
     if (locked.seen() == null || !(locked.result() instanceof CommandResult.Executed executed)) {

@@ -39,11 +39,12 @@ final class KeyFloors {
       return write.withStatements(
           List.of(
               new StatementCommand(
-                  new StatementCall(floored.keylessRows(), insert.call().parameterRows()),
-                  StatementCommand.Kind.QUERY,
-                  StatementCommand.Rows.RESULT,
-                  0,
-                  insert.zone())));
+                      new StatementCall(floored.keylessRows(), insert.call().parameterRows()),
+                      StatementCommand.Kind.QUERY,
+                      StatementCommand.Rows.RESULT,
+                      0,
+                      insert.zone())
+                  .withPlain(insert.plain())));
     }
   }
 

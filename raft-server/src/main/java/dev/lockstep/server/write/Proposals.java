@@ -53,8 +53,14 @@ public final class Proposals {
 
   /** Like {@link #propose(Request, Command, PendingWrite.Proposer)}, for an encoded command. */
   public boolean propose(Request request, byte[] entry, PendingWrite.Proposer proposer) {
-    Failure full = room.refusal();
-    return propose(request, entry, proposer, full);
+    byte[] marked;
+    try {
+      marked = database.replica().confirmations().mark(entry);
+    } catch (OutOfMemoryError e) {
+      proposer.notDone(request, Failures.NO_MEMORY);
+      return false;
+    }
+    return propose(request, marked, proposer, room.refusal());
   }
 
   /**

@@ -201,7 +201,7 @@ final class ModeCompiler {
           "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
     }
     return Stream.concat(
-            Stream.of(recompile(compiled, parts.get(0))),
+            Stream.of(recompile(compiled, parts.get(0)).withPlain(compiled.plain())),
             parts.stream().skip(1).map(AnalyzedStatement::ofDefinition))
         .toList();
   }

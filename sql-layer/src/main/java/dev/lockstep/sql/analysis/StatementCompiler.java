@@ -23,6 +23,7 @@ import dev.lockstep.sql.rules.DateRules;
 import dev.lockstep.sql.rules.FullTextRules;
 import dev.lockstep.sql.rules.FunctionRules;
 import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.rules.PlainRules;
 import dev.lockstep.sql.rules.PragmaRules;
 import dev.lockstep.sql.rules.ReturningRules;
 import dev.lockstep.sql.rules.TextRules;
@@ -284,11 +285,12 @@ public final class StatementCompiler {
     return guarded == null
         ? delete
         : facts(
-            StatementShape.of(guarded),
-            true,
-            NodeValues.NONE,
-            Program.explain(connection, guarded),
-            null);
+                StatementShape.of(guarded),
+                true,
+                NodeValues.NONE,
+                Program.explain(connection, guarded),
+                null)
+            .withPlain(delete.plain());
   }
 
   private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {
@@ -470,7 +472,8 @@ public final class StatementCompiler {
       boolean isAlike =
           decision.ofTheContent()
               && !(PragmaRules.isTableList(shape) && virtualTables.hasBrokenTable());
-      return facts(executed, false, isAlike ? NodeValues.NONE : NodeValues.ALONE, null, null);
+      return facts(executed, false, isAlike ? NodeValues.NONE : NodeValues.ALONE, null, null)
+          .withPlain(false);
     }
     return new AnalyzedStatement(
         decision.sql(),
@@ -535,14 +538,22 @@ public final class StatementCompiler {
       StoredNowRules.check(connection, shape);
     }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
-    return facts(shape, writes, nodeValues, program, target);
+    return facts(shape, writes, nodeValues, program, target).withPlain(isPlain(shape, program));
+  }
+
+  private boolean isPlain(StatementShape shape, Program program) throws SQLException {
+    // Other DDL stores nothing that it reads, and calls internal functions of SQLite.
+    return (shape.kind() == StatementKind.DDL && !createsTable(shape))
+        || PlainRules.isPlain(program, virtualTables, shadowRoots);
   }
 
   /**
    * Checks that replicas can still run a statement that was analysed under another schema. A
    * statement that no longer compiles passes, because it fails alike on all nodes.
+   *
+   * @param plain whether the statement must still be plain
    */
-  public void recheck(String translated) throws StatementException, SQLException {
+  public void recheck(String translated, boolean plain) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(StandardSql.withoutTruncationGuard(translated));
     if (shape.kind() != StatementKind.QUERY
         && shape.kind() != StatementKind.DML
@@ -570,6 +581,11 @@ public final class StatementCompiler {
     if (read != NodeValues.NONE && read != NodeValues.RANK) {
       throw Refusal.unsupported(
           "the schema has changed, and the query now reads values that differ between nodes");
+    }
+    if (plain && !isPlain(shape, program)) {
+      throw Refusal.of(
+          SqlState.SERIALIZATION_FAILURE.code(),
+          "the schema has changed since the statement was prepared; run it again");
     }
   }
 

@@ -371,6 +371,11 @@ public final class Program {
     return !callers.isEmpty();
   }
 
+  /** Returns the lower-case names of the called functions. */
+  public Set<String> functions() {
+    return functions;
+  }
+
   public boolean calls(String function) {
     return functions.contains(function);
   }

@@ -61,6 +61,7 @@ public final class VirtualTables {
 
   private final Connection connection;
   private Set<String> writing;
+  private Set<String> jsonTables;
   private Map<String, String> namesOfTheNode;
   private List<Program.VirtualColumn> ranks;
 
@@ -148,6 +149,24 @@ public final class VirtualTables {
       writing = optimize == null ? Set.of() : optimize.virtualTables();
     }
     return !Collections.disjoint(program.virtualTables(), writing);
+  }
+
+  /** Whether each address is that of a table of the schema, or of a function that walks JSON. */
+  public boolean areOrdinary(Set<String> addresses) throws SQLException {
+    if (addresses.isEmpty()) {
+      return true;
+    }
+    if (jsonTables == null) {
+      Set<String> found = new HashSet<>();
+      for (String name : List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree")) {
+        Program program = explainIfPossible("SELECT 1 FROM " + BUILT_IN + name + "('1')");
+        found.addAll(program == null ? Set.of() : program.virtualTables());
+      }
+      jsonTables = found;
+    }
+    Set<String> others = new HashSet<>(addresses);
+    others.removeAll(jsonTables);
+    return named(others).size() == others.size();
   }
 
   /** Returns the names of the database's virtual tables that have the given memory addresses. */

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
+ * @param plain whether it uses only what {@link dev.lockstep.sql.rules.PlainRules} lists
  */
 public record AnalyzedStatement(
     String sql,
@@ -52,7 +53,8 @@ public record AnalyzedStatement(
     RowLock lock,
     StatementCost cost,
     ModeEffects mode,
-    WaitClause waitClause) {
+    WaitClause waitClause,
+    boolean plain) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
@@ -97,7 +99,8 @@ public record AnalyzedStatement(
         null,
         null,
         ModeEffects.NONE,
-        null);
+        null,
+        true);
   }
 
   /**
@@ -107,15 +110,20 @@ public record AnalyzedStatement(
    * @param typedColumns the result columns, including the types inferred for expressions
    */
   public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
-    return copy(sql, effects, typedColumns);
+    return copy(sql, effects, typedColumns, plain);
   }
 
   /** Returns a copy with SQL of the same meaning. */
   public AnalyzedStatement withSql(String equivalent) {
-    return equivalent.equals(sql) ? this : copy(equivalent, mode, columns);
+    return equivalent.equals(sql) ? this : copy(equivalent, mode, columns, plain);
   }
 
-  private AnalyzedStatement copy(String text, ModeEffects effects, List<ColumnInfo> typedColumns) {
+  public AnalyzedStatement withPlain(boolean isPlain) {
+    return isPlain == plain ? this : copy(sql, mode, columns, isPlain);
+  }
+
+  private AnalyzedStatement copy(
+      String text, ModeEffects effects, List<ColumnInfo> typedColumns, boolean isPlain) {
     return new AnalyzedStatement(
         text,
         kind,
@@ -135,7 +143,8 @@ public record AnalyzedStatement(
         lock,
         cost,
         effects,
-        waitClause);
+        waitClause,
+        isPlain);
   }
 
   /** Returns a copy with the given cost. */
@@ -159,7 +168,8 @@ public record AnalyzedStatement(
         lock,
         newCost,
         mode,
-        waitClause);
+        waitClause,
+        plain);
   }
 
   /** Returns a copy with the given row lock. */
@@ -183,7 +193,8 @@ public record AnalyzedStatement(
         rows,
         cost,
         mode,
-        waitClause);
+        waitClause,
+        plain);
   }
 
   /** Returns a copy with the given WAIT clause. */
@@ -207,7 +218,8 @@ public record AnalyzedStatement(
         lock,
         cost,
         mode,
-        clause);
+        clause,
+        plain);
   }
 
   /** Returns the number of values that the client binds, including those of a WAIT clause. */
@@ -236,7 +248,8 @@ public record AnalyzedStatement(
         null,
         cost,
         mode,
-        waitClause);
+        waitClause,
+        plain);
   }
 
   /**
@@ -265,7 +278,8 @@ public record AnalyzedStatement(
         null,
         null,
         ModeEffects.NONE,
-        null);
+        null,
+        true);
   }
 
   /**
@@ -313,7 +327,8 @@ public record AnalyzedStatement(
         null,
         null,
         ModeEffects.NONE,
-        null);
+        null,
+        true);
   }
 
   /** Whether the result may differ between nodes with the same data. */
@@ -364,6 +379,7 @@ public record AnalyzedStatement(
             true,
             null)
         .withCost(cost)
+        .withPlain(plain)
         .withMode(mode, keys);
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -265,6 +266,28 @@ final class FunctionTableTest {
       return "no failure";
     } catch (SQLException e) {
       return e.getMessage();
+    }
+  }
+
+  @Test
+  void onlyListedThingsArePlain() throws Exception {
+    for (String sql :
+        List.of(
+            "INSERT INTO t VALUES (random() || upper(date('now')) || ('{}' ->> 'a'))",
+            "INSERT INTO f5 SELECT value FROM json_each('[1]')",
+            "SELECT snippet(f4) FROM f4 WHERE x MATCH 'a'",
+            "ALTER TABLE t RENAME TO u",
+            "CREATE TABLE u (x UNIQUE)",
+            "TRUNCATE TABLE t")) {
+      assertThat(analyzer.analyze(sql).statements()).as(sql).allMatch(AnalyzedStatement::plain);
+    }
+    for (String sql :
+        List.of(
+            "INSERT INTO f5 VALUES (fts5_locale('en', 'a'))",
+            "INSERT INTO t SELECT root FROM f4_segdir",
+            "CREATE TABLE u AS SELECT name FROM pragma_table_info('t')",
+            "PRAGMA table_info(t)")) {
+      assertThat(analyzer.analyze(sql).statements()).as(sql).noneMatch(AnalyzedStatement::plain);
     }
   }
 }

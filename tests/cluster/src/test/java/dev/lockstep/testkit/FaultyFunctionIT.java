@@ -57,12 +57,18 @@ final class FaultyFunctionIT {
     }
 
     assertThat(run("INSERT INTO t VALUES (1, unicode('full'))")).startsWith("58000");
+    assertThat(run("INSERT INTO t VALUES (1, subtype(0))")).startsWith("58000");
+    assertThat(run("INSERT INTO t VALUES (1, subtype(0) || unicode('full'))")).startsWith("58000");
     assertThat(run("INSERT INTO t VALUES (2, 0)")).isEqualTo("ok");
     assertThat(run("INSERT INTO t VALUES (3, unicode('halt'))")).startsWith("58000");
     assertThat(run("INSERT INTO t VALUES (4, 0)")).isEqualTo("ok");
 
-    // As after a commit in place, one member has applied what a majority cannot.
     Files.delete(directory.resolve("n1.full"));
+    assertThat(run("INSERT INTO t VALUES (5, subtype(0) || unicode('full'))"))
+        .as("only one member has a result")
+        .startsWith("58000");
+
+    // As after a commit in place, one member has applied what a majority cannot.
     CompletableFuture<String> author = begin("INSERT INTO t VALUES (5, unicode('full'))");
     superviseUntil(
         () ->

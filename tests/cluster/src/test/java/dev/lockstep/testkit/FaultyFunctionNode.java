@@ -23,7 +23,8 @@ import org.sqlite.Function;
 
 /**
  * A node on which {@code unicode('full')} reports a full disk, and {@code unicode('halt')} ends the
- * process. Each does so only in a log entry, and while a file such as {@code n1.full} exists.
+ * process. Each does so only in a log entry, and while a file such as {@code n1.full} exists. The
+ * function {@code subtype()}, which is not listed as plain, gives each node another value.
  */
 final class FaultyFunctionNode implements ReplicaListener {
   private final Replica replica;
@@ -73,6 +74,17 @@ final class FaultyFunctionNode implements ReplicaListener {
     Thread applier = Thread.currentThread();
     try {
       limitPages(connection, Integer.MAX_VALUE);
+      Function.create(
+          connection,
+          "subtype",
+          new Function() {
+            @Override
+            protected void xFunc() throws SQLException {
+              result(data.toString());
+            }
+          },
+          1,
+          0);
       Function.create(
           connection,
           "unicode",

@@ -255,7 +255,9 @@ final class KilledRebuildIT {
               "running",
               "state",
               "state.applying",
-              "state.doubt");
+              "state.doubt",
+              "state.votes",
+              "sqlite-version");
       assertThat(namesIn(database(id).resolve("copies"))).isEmpty();
       // The state, and the one before it.
       assertThat(namesIn(database(id).resolve("state")))

@@ -64,6 +64,7 @@ final class OtherSqliteIT {
 
     fillAndDelete(urlOf(members));
 
+    assertThat(Long.parseLong(status(former).get("entries.confirmed"))).isGreaterThan(6);
     long deleted = Long.parseLong(status(former).get("applied.index"));
     for (Member member : members) {
       awaitAnswer()

@@ -269,7 +269,9 @@ final class RebuildIT {
               "running",
               "state",
               "state.applying",
-              "state.doubt");
+              "state.doubt",
+              "state.votes",
+              "sqlite-version");
       if (Files.exists(data.resolve("copies"))) {
         assertThat(leftovers(data.resolve("copies"))).isEmpty();
       }

@@ -138,6 +138,7 @@ final class ArchitectureTest {
       "state",
       "state.snapshot",
       "compare",
+      "confirm",
       "execute",
       "apply",
       "lock",

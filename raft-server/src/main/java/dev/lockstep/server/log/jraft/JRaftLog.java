@@ -36,6 +36,7 @@ import dev.lockstep.server.log.jraft.storage.LogFormats;
 import dev.lockstep.server.log.jraft.transport.MemberOptions;
 import dev.lockstep.server.log.jraft.transport.PeerAccess;
 import dev.lockstep.server.log.jraft.transport.PeerGreeting;
+import dev.lockstep.server.log.jraft.transport.PeerQuestions;
 import dev.lockstep.server.log.jraft.transport.PeerServer;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import dev.lockstep.server.log.jraft.transport.RaftRpcClient;
@@ -58,6 +59,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -183,6 +185,7 @@ public final class JRaftLog implements ReplicatedLog {
             options.electionTimeoutMillis() / TURNS_IN_ELECTION_TIMEOUT);
     this.whenPeerCloses = failureDetector::connectionClosed;
     server.addWhenClosed(whenPeerCloses);
+    server.questions().answerWith(options.group(), machine);
     callbacks.started(node::onError);
     storage.log().whenBroken(this::stopMember);
     RepeatedTask.schedule(background, SWEEP_MILLIS, "the periodic check of the log", this::sweep);
@@ -388,6 +391,16 @@ public final class JRaftLog implements ReplicatedLog {
   @Override
   public ByteBuffer committedCommand(long index) {
     return refusing ? null : node.committedCommand(index);
+  }
+
+  @Override
+  public void ask(String member, byte[] question, Consumer<Optional<byte[]>> whenDone) {
+    PeerId peer = peers.peerOf(member);
+    if (peer == null) {
+      whenDone.accept(Optional.empty());
+    } else {
+      PeerQuestions.ask(connections, peer.getEndpoint(), question, whenDone);
+    }
   }
 
   @Override

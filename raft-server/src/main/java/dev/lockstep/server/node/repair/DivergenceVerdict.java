@@ -69,8 +69,7 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
     String text = "no majority of the replicas is alike at index " + index + ": " + holders;
     for (String member : new TreeMap<>(heard).keySet()) {
       if (!originOf.apply(member).equals(member)) {
-        text +=
-            "; " + member + " has an unconfirmed copy of the state of " + originOf.apply(member);
+        text += "; " + StateOrigin.describe(member, originOf.apply(member));
       }
     }
     return new DivergenceVerdict(heard.size() == members ? Kind.NO_MAJORITY : Kind.OPEN, text, "");

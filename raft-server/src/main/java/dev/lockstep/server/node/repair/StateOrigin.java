@@ -16,6 +16,7 @@ import java.util.Map;
  */
 public record StateOrigin(Path file, String node) {
   static final String STATUS_KEY = "checkpoint.origin";
+  private static final String UPGRADE = "SQLite ";
 
   /** Returns the origin that a member's status names. Older versions name none. */
   static String of(String member, Map<String, String> status) {
@@ -28,6 +29,30 @@ public record StateOrigin(Path file, String node) {
     } catch (NoSuchFileException e) {
       return node;
     }
+  }
+
+  /**
+   * Takes note of this node's SQLite, before anything is applied. After a change, the node may
+   * apply entries that were answered under the former version. So all such nodes share one vote,
+   * and cannot overrule the member that answered.
+   */
+  public void runsWith(String sqlite) throws IOException {
+    Path stored = file.resolveSibling("sqlite-version");
+    String former = Files.exists(stored) ? Files.readString(stored).strip() : null;
+    if (sqlite.equals(former)) {
+      return;
+    }
+    if (former != null && (read().equals(node) || read().startsWith(UPGRADE))) {
+      copiedFrom(UPGRADE + sqlite);
+    }
+    AtomicFile.write(stored, stored.resolveSibling("sqlite-version.new"), sqlite + "\n");
+  }
+
+  /** Explains why a member does not count on its own. */
+  static String describe(String member, String origin) {
+    return origin.startsWith(UPGRADE)
+        ? member + " has not been fully compared since its change to " + origin
+        : member + " has an unconfirmed copy of the state of " + origin;
   }
 
   /** Call before the copy is installed. */

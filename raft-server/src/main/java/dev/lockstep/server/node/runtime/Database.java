@@ -22,6 +22,7 @@ import dev.lockstep.server.node.membership.MembershipProposer;
 import dev.lockstep.server.node.membership.MembershipReconciler;
 import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.node.membership.Successors;
+import dev.lockstep.server.node.repair.ConfirmingPeers;
 import dev.lockstep.server.node.repair.DivergenceDetector;
 import dev.lockstep.server.node.repair.DivergenceSearch;
 import dev.lockstep.server.node.repair.LeaderStepDown;
@@ -117,6 +118,7 @@ public final class Database {
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
     replica = storage.push(Replica.open(ComponentOptions.state(config, directory)));
+    origin().runsWith(options.sqliteVersion());
     replica.limitWal(config.limits().work().walBytesMax());
     replica.room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
@@ -148,6 +150,9 @@ public final class Database {
     Set<Long> skips = replica.skipsAhead();
     long acknowledged = members.acknowledgedIndex(statuses);
     VoidingPeers peers = VoidingPeers.connect(members, statuses, replica);
+    ConfirmingPeers confirming =
+        new ConfirmingPeers(config.node(), options.sqliteVersion(), members, statuses, replica);
+    replica.confirmations().connect(confirming);
     LogFactory logs = context.logs();
     log =
         replication.push(
@@ -160,6 +165,7 @@ public final class Database {
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     peers.logOpened(log, acknowledged);
+    replication.push(confirming.start(log, pools.timer()));
     skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
   }
 
@@ -174,13 +180,7 @@ public final class Database {
     divergence =
         replication.push(
             new DivergenceDetector(
-                config,
-                members,
-                log,
-                replica,
-                transactions::count,
-                search,
-                new StateOrigin(directory.originOf(config.database()), config.node())));
+                config, members, log, replica, transactions::count, search, origin()));
     successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
     formats =
@@ -188,6 +188,10 @@ public final class Database {
     reconciler =
         replication.push(
             new MembershipReconciler(config, members, log, replica, proposer, formats, statuses));
+  }
+
+  private StateOrigin origin() {
+    return new StateOrigin(directory.originOf(config.database()), config.node());
   }
 
   private void openService() {

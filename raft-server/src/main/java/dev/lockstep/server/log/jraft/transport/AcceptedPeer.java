@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft.transport;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -136,6 +137,8 @@ final class AcceptedPeer extends PeerFrames {
     PeerAnswer answer = new PeerAnswer(outbox, number, host());
     if (message instanceof AppendEntriesRequest append) {
       appends.receive(append, answer);
+    } else if (message instanceof BytesValue question) {
+      server.questions().receive(caller.group(), question, answer);
     } else {
       server.handle(type, message, answer);
     }

@@ -14,6 +14,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
+import com.google.protobuf.Any;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -26,9 +28,9 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * The SOFAJRaft message types that members may exchange. A frame consists of the length of the
- * remainder (4 bytes), the type code (1 byte), a number that matches responses to requests (4
- * bytes), and the protobuf-encoded message.
+ * The message types that members may exchange. A frame consists of the length of the remainder (4
+ * bytes), the type code (1 byte), a number that matches responses to requests (4 bytes), and the
+ * protobuf-encoded message.
  */
 enum PeerMessage {
   APPEND(1, true, AppendEntriesRequest.getDefaultInstance()),
@@ -45,7 +47,10 @@ enum PeerMessage {
   INDEX_READ(12, false, ReadIndexResponse.getDefaultInstance()),
   PING(13, true, PingRequest.getDefaultInstance()),
   /** A response that carries only a status. It answers a ping, and also any request that failed. */
-  STATUS(14, false, ErrorResponse.getDefaultInstance());
+  STATUS(14, false, ErrorResponse.getDefaultInstance()),
+  /** Bytes from one state machine to another. Members before format 4 do not know this message. */
+  QUESTION(15, true, BytesValue.getDefaultInstance()),
+  ANSWER(16, false, Any.getDefaultInstance());
 
   /** A flag in the message code: a CRC-32C follows the message. */
   static final int CHECKED = 0x40;

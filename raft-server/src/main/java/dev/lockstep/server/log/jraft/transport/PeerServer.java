@@ -93,6 +93,7 @@ public final class PeerServer {
   private final Map<PeerMessage, RpcProcessor<?>> processors = new EnumMap<>(PeerMessage.class);
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
+  private final PeerQuestions questions = new PeerQuestions(this::execute);
   private Channel acceptor;
 
   /** The cluster id and access settings of a Raft group that uses this server. */
@@ -150,6 +151,7 @@ public final class PeerServer {
   public void release(String group) {
     synchronized (OPEN) {
       groups.remove(group);
+      questions.forget(group);
       if (groups.isEmpty()) {
         OPEN.remove(address);
         NodeManager.getInstance().removeAddress(address);
@@ -321,6 +323,10 @@ public final class PeerServer {
    */
   AdaptiveTimeout adaptiveTimeout() {
     return adaptiveTimeout;
+  }
+
+  public PeerQuestions questions() {
+    return questions;
   }
 
   AppendQueue appendQueue(EventLoop eventLoop, Runnable onCapacityChange) {

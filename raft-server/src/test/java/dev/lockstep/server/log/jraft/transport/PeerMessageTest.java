@@ -28,7 +28,7 @@ final class PeerMessageTest {
     assertThat(Arrays.stream(PeerMessage.values()).map(Enum::name).collect(Collectors.joining(" ")))
         .isEqualTo(
             "APPEND APPENDED VOTE VOTED INSTALL_SNAPSHOT SNAPSHOT_INSTALLED GET_FILE FILE STAND_NOW"
-                + " STANDING READ_INDEX INDEX_READ PING STATUS");
+                + " STANDING READ_INDEX INDEX_READ PING STATUS QUESTION ANSWER");
     for (PeerMessage message : PeerMessage.values()) {
       assertThat(message.code()).isEqualTo(message.ordinal() + 1);
       assertThat(message.isRequest()).isEqualTo(message.code() % 2 == 1);
