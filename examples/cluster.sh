@@ -55,7 +55,7 @@ start_cluster() {
   for port in $client_ports; do
     node=$((node + 1))
     start "$1/n$node.log" "$java" -Xmx256m -Xss16m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
-      --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop
+      --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop --sql-mode standard
   done
   await_ports
   url="jdbc:lockstep://$clients/shop?sqlMode=standard"

@@ -3,7 +3,7 @@
 #   kubectl create secret generic lockstep --from-literal=admin-password=… --from-literal=cluster-secret=…
 #
 # Applications connect to
-#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop
+#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?sqlMode=standard
 apiVersion: v1
 kind: Service
 metadata:
@@ -70,6 +70,8 @@ spec:
           env:
             - name: LOCKSTEP_CLUSTER
               value: shop
+            - {name: LOCKSTEP_DATABASE, value: shop}
+            - {name: LOCKSTEP_SQL_MODE, value: standard}
             - name: LOCKSTEP_NODE
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}

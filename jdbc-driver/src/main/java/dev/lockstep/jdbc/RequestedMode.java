@@ -12,6 +12,7 @@ import java.sql.Statement;
  */
 final class RequestedMode {
   private static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
   /**
    * Queries whether the database is in the standard SQL mode and whether it has tables. A single
@@ -37,11 +38,28 @@ final class RequestedMode {
     }
     try (Statement statement = connection.createStatement()) {
       if (needsSwitch(statement)) {
-        statement.execute(SWITCH);
+        switchMode(statement);
       }
     }
     // Refresh the connection's cached SQL mode before the application binds any parameter.
     connection.getClientInfo(ConnectionProperty.SQL_MODE.name());
+  }
+
+  private static void switchMode(Statement statement) throws SQLException {
+    try {
+      statement.execute(SWITCH);
+    } catch (SQLException e) {
+      if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+        throw e;
+      }
+      throw DriverSqlState.exception(
+          e.getSQLState(),
+          e.getErrorCode(),
+          "sqlMode=standard, but the database is in SQLite's mode, and this user may not switch it."
+              + " An administrator must run "
+              + SWITCH,
+          e);
+    }
   }
 
   private static boolean needsSwitch(Statement statement) throws SQLException {
@@ -51,7 +69,7 @@ final class RequestedMode {
       if (!standard && row.getBoolean(2)) {
         throw DriverSqlState.WRONG_SQL_MODE.exception(
             "sqlMode=standard, but the database has tables in SQLite's mode. Connect without the"
-                + " property; to switch the database for good, then run "
+                + " property; to switch the database for good, an administrator must then run "
                 + SWITCH);
       }
       return !standard;

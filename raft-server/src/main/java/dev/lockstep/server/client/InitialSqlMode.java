@@ -64,7 +64,7 @@ final class InitialSqlMode {
     if (foundTable && isPending()) {
       LOG.warn(
           "--sql-mode standard has no effect, because the database has tables in SQLite's mode; to"
-              + " switch it for good, run {}",
+              + " switch it for good, an administrator must run {}",
           SWITCH);
       hasTables = true;
     }

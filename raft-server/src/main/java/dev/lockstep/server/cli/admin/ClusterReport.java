@@ -130,6 +130,14 @@ public record ClusterReport(List<Member> members) {
         .min();
   }
 
+  /** Returns the SQL mode of the serving member that has applied the most, if it reports one. */
+  Optional<String> sqlMode() {
+    return members.stream()
+        .filter(Member::serves)
+        .max(Comparator.comparingLong(member -> member.number("applied.index")))
+        .map(member -> member.values().get("setting.sqlMode"));
+  }
+
   private int majority() {
     return voters().size() / 2 + 1;
   }

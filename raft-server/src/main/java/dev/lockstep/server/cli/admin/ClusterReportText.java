@@ -32,6 +32,7 @@ public final class ClusterReportText {
       }
       lines.add(line.toString().stripTrailing());
     }
+    report.sqlMode().ifPresent(mode -> lines.addAll(List.of("", "SQL mode: " + mode)));
     report
         .passAgeMillis()
         .ifPresent(
@@ -93,6 +94,8 @@ public final class ClusterReportText {
         + report.problems().stream()
             .map(ClusterReportText::quoted)
             .collect(Collectors.joining(",", "[", "]"))
+        + ",\"sqlMode\":"
+        + report.sqlMode().map(ClusterReportText::quoted).orElse("null")
         + ",\"nodes\":"
         + report.members().stream()
             .map(member -> json(report, member))

@@ -73,6 +73,10 @@ final class MemberFlags {
               + " for a new one.")
   private String database;
 
+  boolean joins() {
+    return !join.isEmpty();
+  }
+
   /**
    * Returns a configuration with the node's identity and members, and defaults for all other
    * settings.

@@ -2,6 +2,7 @@ package dev.lockstep.server.cli.start;
 
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.cli.common.Settings;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.metrics.Measurements;
@@ -38,11 +39,9 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  One node, to try things with:",
-      "    lockstep start --cluster demo --node n1 --members n1=127.0.0.1:7410:7400 --data data/n1",
-      "  The first of three; the others differ in --node:",
-      "    lockstep start --cluster shop --node n1 --data /var/lib/lockstep \\",
-      "      --members n1=db1:7410:7400,n2=db2:7410:7400,n3=db3:7410:7400",
-      "  With settings from a file; 'lockstep settings' prints one with all of them:",
+      "    lockstep start --cluster demo --node n1 --members n1=127.0.0.1:7410:7400 \\",
+      "      --data data/n1 --sql-mode standard",
+      "  With a file that 'lockstep init' has written, or that 'lockstep settings' has printed:",
       "    lockstep start --config /etc/lockstep/lockstep.properties",
       "",
       "Each option is also an environment variable: LOCKSTEP_DATA for --data. A flag overrides it,",
@@ -53,6 +52,7 @@ public final class StartCommand implements Callable<Integer> {
 
   public static final String NAME = "start";
 
+  private static final String SQL_MODE = "--sql-mode";
   private static final int MIB_SHIFT = 20;
 
   @Spec private CommandSpec spec;
@@ -78,7 +78,7 @@ public final class StartCommand implements Callable<Integer> {
   private Path data;
 
   @Option(
-      names = "--sql-mode",
+      names = SQL_MODE,
       defaultValue = "sqlite",
       paramLabel = "sqlite|standard",
       description =
@@ -196,11 +196,15 @@ public final class StartCommand implements Callable<Integer> {
     Optional<WebProvider.OpenPort> openWebPort = Optional.empty();
     try (MonitorFlags.Opening monitor = openMonitor(metrics)) {
       NodeConfig node = nodeConfig();
+      boolean createsDatabase = !membership.joins() && KnownCluster.stored(data) == null;
       openWebPort = openWebPort(node);
       running =
           LockstepNode.start(
               node, metrics.<Measurements>map(found -> found).orElse(Measurements.NONE));
       monitor.serve(running);
+      if (createsDatabase && !isSqlModeGiven()) {
+        warnOfDefaultSqlMode(node);
+      }
     } catch (NodeStartException e) {
       openWebPort.ifPresent(WebProvider.OpenPort::close);
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
@@ -219,6 +223,22 @@ public final class StartCommand implements Callable<Integer> {
       }
     }
     return ExitCodes.FAILED;
+  }
+
+  private boolean isSqlModeGiven() {
+    return spec.commandLine().getParseResult().hasMatchedOption(SQL_MODE)
+        || (spec.defaultValueProvider() instanceof Settings settings
+            && settings.value(SQL_MODE).isPresent());
+  }
+
+  private static void warnOfDefaultSqlMode(NodeConfig node) {
+    LoggerFactory.getLogger(StartCommand.class)
+        .warn(
+            "the new database {} is in SQLite's SQL mode, where decimals are inexact and SERIAL"
+                + " generates no keys. For the standard mode of 'lockstep dev', restart all nodes"
+                + " with --sql-mode standard before you create tables. --sql-mode sqlite avoids"
+                + " this warning",
+            node.database());
   }
 
   /**

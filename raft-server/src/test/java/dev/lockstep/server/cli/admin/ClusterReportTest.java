@@ -34,6 +34,15 @@ final class ClusterReportTest {
   }
 
   @Test
+  void sqlModeIsThatOfTheNodeThatHasAppliedTheMost() {
+    Member behind = member("n1", "setting.sqlMode", "sqlite", "applied.index", "1");
+    ClusterReport report = report(behind, member("n2", "setting.sqlMode", "standard"), GONE);
+
+    assertThat(ClusterReportText.forPeople(report)).contains("SQL mode: standard");
+    assertThat(ClusterReportText.json(report)).contains("\"sqlMode\":\"standard\"");
+  }
+
+  @Test
   void healthyClusterHasNoProblems() {
     ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
 

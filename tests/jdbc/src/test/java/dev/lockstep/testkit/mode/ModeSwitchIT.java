@@ -60,6 +60,19 @@ final class ModeSwitchIT {
   }
 
   @Test
+  void ordinaryUserIsToldWhoMustRunTheSwitch() throws Exception {
+    start(1);
+    try (TypedSession admin = TypedSession.open(url + "&user=sa&password=x")) {
+      admin.run("CREATE USER sa SUPERUSER PASSWORD 'x'");
+      admin.run("CREATE USER ann PASSWORD 'y'");
+    }
+
+    TypedSession.assertFails(
+            "42501", () -> TypedSession.open(url + "&sqlMode=standard&user=ann&password=y"))
+        .hasMessageContaining("An administrator must run " + SWITCH);
+  }
+
+  @Test
   void switchListsMisfitsAndRewritesTheSchemaOnceTheyAreRepaired() throws Exception {
     start(1);
     sql.run(SHOP + ", (NULL, 1, '2026-02-30')");
