@@ -15,6 +15,7 @@
   <description>The program lockstep, and the archive that operators install.</description>
 
   <properties>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <test.jvms>3</test.jvms>
     <!-- Operators download the archive; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -129,9 +130,73 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <!-- For the certificates of "lockstep init". -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- For the archive's Maven repository. The scope keeps them out of the program. -->
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-jdbc</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-replica</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-flyway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-liquibase</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-hibernate</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -139,6 +204,11 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+      </resource>
+      <!-- The service that "lockstep init" writes. -->
+      <resource>
+        <directory>src/main/deploy/systemd</directory>
+        <targetPath>dev/lockstep/cli/init</targetPath>
       </resource>
       <!-- The sample of "lockstep dev". -->
       <resource>
@@ -238,6 +308,22 @@
                   <jvmarg line="${program.arguments}"/>
                   <arg value="generate-completion"/>
                 </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>manual-and-artifacts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="${project.basedir}/src/main/assembly/manual-and-artifacts.xml">
+                  <property name="source" location="${project.basedir}/.."/>
+                  <property name="archive" location="${project.build.directory}/archive"/>
+                  <property name="version" value="${project.version}"/>
+                </ant>
               </target>
             </configuration>
           </execution>

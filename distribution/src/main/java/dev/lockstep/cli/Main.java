@@ -3,16 +3,15 @@ package dev.lockstep.cli;
 import dev.lockstep.cli.dev.DevCommand;
 import dev.lockstep.cli.feed.FeedCommand;
 import dev.lockstep.cli.importer.ImportCommand;
+import dev.lockstep.cli.init.InitCommand;
 import dev.lockstep.cli.shell.SqlCommand;
 import picocli.CommandLine;
 
 /** The entry point of the installed {@code lockstep} program. */
 public final class Main {
-  /**
-   * The subcommands that need the JDBC driver. They are added to the server module's subcommands.
-   */
+  /** The subcommands that need the JDBC driver or other libraries that the server module lacks. */
   private static final Object[] COMMANDS = {
-    DevCommand.class, new SqlCommand(), ImportCommand.class, FeedCommand.class
+    DevCommand.class, InitCommand.class, new SqlCommand(), ImportCommand.class, FeedCommand.class
   };
 
   private Main() {}

@@ -63,6 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     footerHeading = "%nFirst steps:%n",
     footer = {
       "  lockstep dev --sample          a database to try things with, and its console",
+      "  lockstep init db1 db2 db3      the files of a secure cluster on three machines",
       "  lockstep start --help          what a node needs, with examples",
       "  lockstep settings              the same as a file, with all defaults",
       "  lockstep status db1:7400       how the cluster is, and what to do",

@@ -438,7 +438,10 @@ public record NodeConfig(
     }
   }
 
-  static void checkName(String what, String name) {
+  /**
+   * Throws {@link IllegalArgumentException} unless a cluster, node or database may have the name.
+   */
+  public static void checkName(String what, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
           what

@@ -40,7 +40,7 @@ final class CertificateCheck {
           SUBJECT,
           e.getMessage(),
           "a node cannot start with these files, and a running one keeps the old ones until they"
-              + " expire; docs/SECURITY.md shows how to create them");
+              + " expire; docs/INSTALL.md shows how to renew them");
     }
   }
 

@@ -1,0 +1,114 @@
+package dev.lockstep.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.node.NodeConfig.Member;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** One node's part of a {@link ClusterDirectory}: everything that its machine needs. */
+record NodeDirectory(Path path, Member node) {
+  static final String SETTINGS = "lockstep.properties";
+  static final String CERTIFICATE = "node.crt";
+  static final String KEY = "node.key";
+  static final String INSTALLER = "install.sh";
+  private static final String UNIT = "lockstep.service";
+
+  private static final String SETTINGS_TEMPLATE =
+      """
+      # 'lockstep settings' describes all settings.
+      cluster = %s
+      database = %s
+      sql-mode = %s
+      node = %s
+      %s
+      data = %s
+
+      tls-cert = %s
+      tls-key = %s
+      tls-ca = %s
+      # Only creates the first administrator. ALTER USER changes the password.
+      admin-password-file = %s
+
+      # The console and SQL over HTTPS. Both need a login.
+      web-port = %s
+      web-bind = %s
+
+      # Metrics and health checks. They need no login, so only this machine reaches them by default.
+      http-port = %s
+      #http-bind = %s
+
+      # Archives every write, so that any moment can be restored.
+      %s
+      """;
+
+  /** Returns the setting with which these nodes found a cluster. */
+  static String founding(List<Member> nodes) {
+    return nodes.stream()
+        .map(member -> member.id() + "=" + address(member))
+        .collect(Collectors.joining(",", "members = ", ""));
+  }
+
+  /** Returns the settings with which this node joins others. */
+  String joining(List<Member> others) {
+    return "address = " + address(node) + "\njoin = " + Hosts.clientAddresses(others);
+  }
+
+  private static String address(Member member) {
+    return Addresses.text(member.host(), member.raftPort()) + ":" + member.clientPort();
+  }
+
+  /**
+   * Writes the settings, and for another machine also the service and its installer.
+   *
+   * @param membership the result of {@link #founding} or {@link #joining}
+   */
+  void writeConfiguration(StagedDirectory out, SharedSettings shared, String membership)
+      throws IOException {
+    out.write(SETTINGS, settings(shared, membership));
+    if (!Hosts.isLocal(node)) {
+      out.write(UNIT, unit(shared));
+      out.write(INSTALLER, resource(INSTALLER));
+    }
+  }
+
+  private String settings(SharedSettings shared, String membership) {
+    boolean local = Hosts.isLocal(node);
+    String home = local ? path.toAbsolutePath() + "/" : "/etc/lockstep/";
+    return SETTINGS_TEMPLATE.formatted(
+        shared.cluster(),
+        shared.database(),
+        shared.sqlMode(),
+        node.id(),
+        membership,
+        local ? home + "data" : "/var/lib/lockstep",
+        home + CERTIFICATE,
+        home + KEY,
+        home + Credentials.AUTHORITY,
+        home + Credentials.ADMIN_PASSWORD,
+        Hosts.webPort(node),
+        node.host(),
+        Hosts.metricsPort(node),
+        node.host(),
+        shared.archive().isEmpty()
+            ? "#archive = s3://BUCKET/PATH"
+            : "archive = " + shared.archive());
+  }
+
+  private static String unit(SharedSettings shared) throws IOException {
+    String unit = resource(UNIT);
+    return shared.archivesToDirectory()
+        ? unit.replace("#ReadWritePaths=/backup", "ReadWritePaths=" + shared.archive())
+        : unit;
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = NodeDirectory.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+}

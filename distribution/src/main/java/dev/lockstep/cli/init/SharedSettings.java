@@ -1,0 +1,59 @@
+package dev.lockstep.cli.init;
+
+import dev.lockstep.server.cli.common.Settings;
+import dev.lockstep.server.cli.start.SqlModeFlag;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.store.StoreLocation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The settings that all nodes of a cluster have in common.
+ *
+ * @param archive the directory or URL of the continuous archive; empty for none
+ */
+record SharedSettings(String cluster, String database, String sqlMode, String archive) {
+  /** An absolute path that needs no quoting in a unit of systemd. */
+  private static final Pattern PLAIN_PATH = Pattern.compile("(/[\\w.@+-]+)+/?");
+
+  /** The directories that the unit hides from the node, with ProtectHome and PrivateTmp. */
+  private static final List<String> HIDDEN =
+      List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
+
+  static SharedSettings of(Settings node) {
+    return new SharedSettings(
+        node.value("--cluster").orElse(""),
+        node.value("--database").orElse(NodeConfig.DEFAULT_DATABASE),
+        node.value("--sql-mode").orElse(SqlModeFlag.SQLITE.toString()),
+        node.value("--archive").orElse(""));
+  }
+
+  boolean isStandardMode() {
+    return sqlMode.equalsIgnoreCase(SqlModeFlag.STANDARD.toString());
+  }
+
+  boolean archivesToDirectory() {
+    return !archive.isEmpty() && !StoreLocation.isUrl(archive);
+  }
+
+  /** Throws {@link IllegalArgumentException} if the node could not run with these settings. */
+  void check(Member node) {
+    NodeConfig.checkName("database", database);
+    NodeConfig.checkName("cluster", cluster);
+    if (StoreLocation.isUrl(archive)) {
+      StoreLocation.parse(archive);
+    } else if (archivesToDirectory()) {
+      if (!PLAIN_PATH.matcher(archive).matches()) {
+        throw new IllegalArgumentException(
+            "--archive is s3://BUCKET/PATH, or an absolute path of letters, digits and ._@+-");
+      }
+      if (!Hosts.isLocal(node)
+          && HIDDEN.stream().anyMatch(Path.of(archive).normalize()::startsWith)) {
+        throw new IllegalArgumentException(
+            "--archive " + archive + ": the service cannot see " + String.join(", ", HIDDEN));
+      }
+    }
+  }
+}

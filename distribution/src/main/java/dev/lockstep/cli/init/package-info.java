@@ -1,0 +1,2 @@
+/** The command {@code lockstep init}, which writes the files of a secure cluster. */
+package dev.lockstep.cli.init;
