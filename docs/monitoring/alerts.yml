@@ -96,14 +96,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses work with {{ $labels.sqlstate }}: it is at a limit."
-          action: "docs/lockstep.properties has the limit of each SQLSTATE."
+          action: "docs/LIMITS.md has the limit of each SQLSTATE."
       - alert: LockstepManyConflicts
         expr: sum by (instance) (rate(lockstep_conflicts_total[10m])) > 0.1 * sum by (instance) (rate(lockstep_transactions_certified_total[10m])) + 0.1
         for: 10m
         labels: {severity: info}
         annotations:
           summary: "One transaction in ten ends with 40001."
-          action: "Keep transactions short; docs/JDBC.md says which locks transactions take."
+          action: "Keep transactions short; docs/TRANSACTIONS.md says how to avoid conflicts."
       - alert: LockstepClocksDiffer
         expr: |
           max by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds))

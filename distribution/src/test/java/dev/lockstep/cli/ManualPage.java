@@ -86,7 +86,8 @@ record ManualPage(Path file, List<String> lines) {
     String text = String.join("\n", lines).replaceAll("\\\\\n\\s*", "");
     Stream<String> blocks =
         text.lines()
-            .filter(line -> line.matches("( {3,4})?(\\w*\\$ )?(\\S*/)?lockstep [a-z].*"))
+            .filter(
+                line -> line.matches("( {3,4})?(\\w*\\$ |sudo -u \\w+ )?(\\S*/)?lockstep [a-z].*"))
             .map(String::strip);
     Stream<String> inline =
         CODE.matcher(String.join("\n", linesOfText()).replace('\n', ' '))
@@ -94,7 +95,7 @@ record ManualPage(Path file, List<String> lines) {
             .map((MatchResult found) -> found.group(1))
             .filter(code -> code.startsWith("lockstep "));
     return Stream.concat(blocks, inline)
-        .map(command -> command.replaceFirst("^.*?lockstep ", ""))
+        .map(command -> command.replaceFirst("^.*?(?<!-u )lockstep ", ""))
         .toList();
   }
 }

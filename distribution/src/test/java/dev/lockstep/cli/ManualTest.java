@@ -13,6 +13,8 @@ import picocli.CommandLine;
 
 /** The links and commands of the manual exist. */
 final class ManualTest {
+  private static final CommandLine PROGRAM = Main.commandLine();
+
   private static List<ManualPage> pages() {
     return ManualPage.all();
   }
@@ -22,6 +24,18 @@ final class ManualTest {
     assertThat(pages()).hasSizeGreaterThan(20);
     assertThat(pages()).flatExtracting(ManualPage::links).hasSizeGreaterThan(100);
     assertThat(pages()).flatExtracting(ManualPage::commands).hasSizeGreaterThan(50);
+  }
+
+  @Test
+  void contentsNameEveryPage() {
+    List<String> others =
+        pages().stream()
+            .map(ManualPage::name)
+            .filter(name -> name.startsWith("docs/") && !name.equals("docs/README.md"))
+            .map(name -> name.substring("docs/".length()))
+            .toList();
+
+    assertThat(ManualPage.read(Path.of("../docs/README.md")).links()).containsAll(others);
   }
 
   @ParameterizedTest
@@ -46,7 +60,7 @@ final class ManualTest {
   }
 
   private static void requireCommand(String command) {
-    CommandLine found = Main.commandLine();
+    CommandLine found = PROGRAM;
     for (String word : command.split("\\s+")) {
       if (found.getSubcommands().containsKey(word)) {
         found = found.getSubcommands().get(word);

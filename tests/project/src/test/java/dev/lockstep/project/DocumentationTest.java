@@ -86,12 +86,12 @@ final class DocumentationTest {
 
   @Test
   void theTwoCommandsOfTheQuickStartAreThere() throws IOException {
-    assertThat(commands()).contains("./lockstep dev --nodes 3 --sample", "./mvnw verify -Pall");
+    assertThat(commands()).contains("./lockstep dev --nodes 3 --sample", "./mvnw verify");
   }
 
   @Test
   void continuousIntegrationRunsTheTestCommandOfTheQuickStart() {
-    assertThat(ROOT.resolve(".ci/run")).content().contains("command=(./mvnw verify -Pall ");
+    assertThat(ROOT.resolve(".ci/run")).content().contains("\nbuild ./mvnw verify\n");
   }
 
   /** A reader pastes them: the versions are those that the project is tested with. */
@@ -99,7 +99,11 @@ final class DocumentationTest {
   void mavenCoordinatesAreThoseOfTheProject() throws IOException {
     Map<String, String> managed = versions(Files.readString(ROOT.resolve("pom.xml")));
     managed.putAll(versions(Files.readString(ROOT.resolve("bom/pom.xml"))));
-    for (String document : List.of("docs/FRAMEWORKS.md", "docs/EMBEDDED.md")) {
+    managed.put(
+        "org.springframework.boot:spring-boot-starter-parent",
+        properties(Files.readString(ROOT.resolve("integrations/spring-boot/pom.xml")))
+            .get("spring-boot.version"));
+    for (String document : List.of("docs/FLYWAY.md", "docs/SPRING-BOOT.md", "docs/EMBEDDED.md")) {
       Matcher artifacts = ARTIFACT.matcher(Files.readString(ROOT.resolve(document)));
       assertThat(artifacts.find()).as(document).isTrue();
       do {
@@ -113,7 +117,12 @@ final class DocumentationTest {
   void artifactsAreThoseOfTheBom() throws IOException {
     String bom = Files.readString(ROOT.resolve("bom/pom.xml"));
     String page = Files.readString(ROOT.resolve("docs/INSTALL.md"));
-    List<String> named = MODULE.matcher(page).results().map(found -> found.group(1)).toList();
+    List<String> named =
+        page.lines()
+            .filter(line -> line.startsWith("|"))
+            .flatMap(row -> MODULE.matcher(row).results())
+            .map(found -> found.group(1))
+            .toList();
     assertThat(named).hasSize(11).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
   }
 
@@ -126,6 +135,8 @@ final class DocumentationTest {
             "README.md",
             "docs/INSTALL.md",
             "docs/FRAMEWORKS.md",
+            "docs/DBEAVER.md",
+            "docs/JDBC.md",
             "docs/tools/dbeaver/drivers.xml",
             "distribution/src/main/deploy/docker/Dockerfile",
             "distribution/src/main/deploy/kubernetes/lockstep.yaml")) {

@@ -28,12 +28,11 @@ final class ManualProgramsIT {
 
   @Test
   void firstProgramMigratesAndCounts() throws Exception {
-    String program = block("../../docs/FRAMEWORKS.md", "java");
+    String program = block("../../docs/FLYWAY.md", "java");
     assertThat(program).contains(DOCUMENTED_URL);
     compile("Shop", program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl()));
     Path migrations = Files.createDirectories(directory.resolve("db/migration"));
-    Files.writeString(
-        migrations.resolve("V1__product.sql"), block("../../docs/FRAMEWORKS.md", "sql"));
+    Files.writeString(migrations.resolve("V1__product.sql"), block("../../docs/FLYWAY.md", "sql"));
 
     assertThat(run("Shop")).contains("1 products");
   }
@@ -63,7 +62,7 @@ final class ManualProgramsIT {
   @Test
   void loopThatRunsTransactionsAgainCompiles() throws Exception {
     String imports = "import java.sql.*; import javax.sql.DataSource;";
-    compile("Loop", imports + "class Loop {" + block("../../docs/JDBC.md", "java") + "}");
+    compile("Loop", imports + "class Loop {" + block("../../docs/TRANSACTIONS.md", "java") + "}");
   }
 
   /** The first block of code of a page in a language. */
