@@ -59,6 +59,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
       } catch (StatementException e) {
         throw new BackupException(e.error().message(), e);
       }
+      BackupSettings.restore(manifest.settings(), target);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A backup's metadata, stored beside the backup as {@code name=value} lines.
@@ -29,6 +30,7 @@ import java.util.Map;
  * @param sha256 the hash of the database file, in hexadecimal
  * @param sqliteVersion the source node's SQLite version
  * @param lockstepVersion the source node's Lockstep version
+ * @param settings the database's settings by name, if the file does not hold them
  */
 public record BackupManifest(
     Form form,
@@ -40,11 +42,43 @@ public record BackupManifest(
     long bytes,
     String sha256,
     String sqliteVersion,
-    String lockstepVersion) {
+    String lockstepVersion,
+    Map<String, String> settings) {
   private static final String SUFFIX = ".manifest";
   private static final String FORMAT_VERSION = "1";
   private static final long FILE_BYTES_MAX = 1 << 16;
   private static final int BUFFER_BYTES = 1 << 20;
+  private static final String SETTING_PREFIX = "setting.";
+
+  public BackupManifest {
+    settings = Map.copyOf(settings);
+  }
+
+  /** Creates a manifest without settings. */
+  public BackupManifest(
+      Form form,
+      String cluster,
+      String database,
+      String node,
+      AppliedState state,
+      Instant time,
+      long bytes,
+      String sha256,
+      String sqliteVersion,
+      String lockstepVersion) {
+    this(
+        form,
+        cluster,
+        database,
+        node,
+        state,
+        time,
+        bytes,
+        sha256,
+        sqliteVersion,
+        lockstepVersion,
+        Map.of());
+  }
 
   /** Whether a backup contains only the user's tables, or Lockstep's internal tables as well. */
   public enum Form {
@@ -69,23 +103,26 @@ public record BackupManifest(
 
   /** Writes the manifest to a file. The caller must fsync the file. */
   public void write(Path manifest) throws IOException {
-    Files.write(
-        manifest,
-        List.of(
-            "format=" + FORMAT_VERSION,
-            "form=" + form,
-            "cluster=" + cluster,
-            "database=" + database,
-            "node=" + node,
-            "index=" + state.index(),
-            "term=" + state.term(),
-            "clock=" + state.clockMillis(),
-            "digest=" + state.digest(),
-            "time=" + time,
-            "bytes=" + bytes,
-            "sha256=" + sha256,
-            "sqlite=" + sqliteVersion,
-            "lockstep=" + lockstepVersion));
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "format=" + FORMAT_VERSION,
+                "form=" + form,
+                "cluster=" + cluster,
+                "database=" + database,
+                "node=" + node,
+                "index=" + state.index(),
+                "term=" + state.term(),
+                "clock=" + state.clockMillis(),
+                "digest=" + state.digest(),
+                "time=" + time,
+                "bytes=" + bytes,
+                "sha256=" + sha256,
+                "sqlite=" + sqliteVersion,
+                "lockstep=" + lockstepVersion));
+    new TreeMap<>(settings)
+        .forEach((name, value) -> lines.add(SETTING_PREFIX + name + "=" + value));
+    Files.write(manifest, lines);
   }
 
   /**
@@ -151,10 +188,22 @@ public record BackupManifest(
           Long.parseLong(values.get("bytes")),
           values.get("sha256"),
           values.get("sqlite"),
-          values.get("lockstep"));
+          values.get("lockstep"),
+          settingsIn(values));
     } catch (RuntimeException e) {
       throw new BackupException(manifest + " is damaged: " + e.getMessage(), e);
     }
+  }
+
+  private static Map<String, String> settingsIn(Map<String, String> values) {
+    Map<String, String> settings = new HashMap<>();
+    values.forEach(
+        (name, value) -> {
+          if (name.startsWith(SETTING_PREFIX)) {
+            settings.put(name.substring(SETTING_PREFIX.length()), value);
+          }
+        });
+    return settings;
   }
 
   private static List<String> lines(Path manifest) throws IOException {

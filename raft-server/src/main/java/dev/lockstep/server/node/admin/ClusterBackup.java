@@ -12,6 +12,7 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupManifest.Form;
+import dev.lockstep.server.backup.BackupSettings;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.disk.TransferThrottle;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -262,8 +264,10 @@ public final class ClusterBackup {
                   new TransferThrottle(request.bytesPerSecond()),
                   progressOf(node.nodeId(), target))
               .run(target, indexMin);
+      Map<String, String> settings = Map.of();
       if (request.form() == Form.PLAIN) {
         progress.at("making it a plain file", 0, 0);
+        settings = BackupSettings.read(target);
         PlainFile.make(target);
       }
       progress.at("computing the checksum", 0, 0);
@@ -277,7 +281,8 @@ public final class ClusterBackup {
           Files.size(target),
           BackupManifest.sha256Of(target),
           node.sqliteVersion(),
-          node.productVersion());
+          node.productVersion(),
+          settings);
     }
   }
 

@@ -47,6 +47,14 @@ final class BackupCommandIT {
       await().atMost(PATIENCE).until(() -> node.status().leads());
       try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
         client.openSession();
+        for (String setting : List.of("cascading_drop = off", "auto_analyze = off")) {
+          await()
+              .atMost(PATIENCE)
+              .until(
+                  () ->
+                      client.execute("ALTER DATABASE SET " + setting)
+                          instanceof ServerMessage.Executed);
+        }
         client.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, text TEXT)");
         client.execute(
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < "
@@ -119,6 +127,29 @@ final class BackupCommandIT {
         }
       }
     }
+  }
+
+  @Test
+  void plainOneKeepsTheSettings() throws Exception {
+    NodeConfig config = newNode("settings");
+    assertThat(restore(backup, config).exitCode()).isZero();
+
+    try (LockstepNode node = LockstepNode.start(config)) {
+      await().atMost(PATIENCE).until(() -> node.status().leads());
+      assertThat(node.status().values()).containsEntry("setting.cascadingDrop", "off");
+    }
+  }
+
+  @Test
+  void unknownSettingIsRefused() throws Exception {
+    Path newer = copy("newer.db");
+    Path manifest = newer.resolveSibling("newer.db.manifest");
+    Files.writeString(manifest, Files.readString(manifest) + "setting.colour=red\n");
+
+    CommandRun run = restore(newer, newNode("newer"));
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("manifest: no such setting: colour");
   }
 
   @Test
