@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the changes of a feed in commit order, without gaps or duplicates, across failovers. A
@@ -36,6 +37,9 @@ public final class ChangeFeed implements AutoCloseable {
    */
   private static final long PAGE_CHARACTERS_MAX = 8 << 20;
 
+  private static final long END_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Connection connection;
   private final String name;
   private final LongPoll poll;
   private final MomentFormat moments;
@@ -43,7 +47,14 @@ public final class ChangeFeed implements AutoCloseable {
   private long position;
   private boolean hasMore;
 
-  private ChangeFeed(String name, LongPoll poll, MomentFormat moments, long position) {
+  /** Whether the last query found no changes. */
+  private boolean idle;
+
+  private long nextEndCheckNanos = System.nanoTime();
+
+  private ChangeFeed(
+      Connection connection, String name, LongPoll poll, MomentFormat moments, long position) {
+    this.connection = connection;
     this.name = name;
     this.poll = poll;
     this.moments = moments;
@@ -136,10 +147,8 @@ public final class ChangeFeed implements AutoCloseable {
       if (position < start) {
         throw missed(feed, position, start);
       }
-      if (position > endPosition(connection, feed)) {
-        checkLeaderHas(unwrapped, feed, position);
-      }
-      return new ChangeFeed(feed, poll, unwrapped.moments(), position);
+      checkNotBeyondEnd(connection, feed, position);
+      return new ChangeFeed(connection, feed, poll, unwrapped.moments(), position);
     } catch (SQLException | RuntimeException e) {
       poll.close();
       throw e;
@@ -150,10 +159,13 @@ public final class ChangeFeed implements AutoCloseable {
    * Throws if the position is beyond the end of the feed on the leader. The leader must be asked,
    * because a lagging follower may not have reached a valid position yet.
    */
-  private static void checkLeaderHas(LockstepConnection connection, String feed, long position)
+  private static void checkNotBeyondEnd(Connection connection, String feed, long position)
       throws SQLException {
+    if (position <= endPosition(connection, feed)) {
+      return;
+    }
     String sql = "SELECT 1 FROM " + quoted(feed) + " WHERE position >= " + position + " LIMIT 1";
-    RowBatch found = connection.client().queryLeader(sql);
+    RowBatch found = connection.unwrap(LockstepConnection.class).client().queryLeader(sql);
     if (found.rowCount() == 0) {
       throw new ChangesMissedException(
           "position "
@@ -199,6 +211,7 @@ public final class ChangeFeed implements AutoCloseable {
    * Returns null if there are no changes.
    */
   private List<Change> readPage(long waitMillis) throws SQLException {
+    checkEndIfIdle();
     PreparedStatement statement = poll.statement();
     statement.setLong(1, position);
     // Fetch one extra row. Its transaction ID shows whether the last change of the page is also the
@@ -215,7 +228,20 @@ public final class ChangeFeed implements AutoCloseable {
         page.add(change);
       }
     }
-    return page.isEmpty() ? null : page;
+    idle = page.isEmpty();
+    return idle ? null : page;
+  }
+
+  /**
+   * Tells a quiet feed from one that was created again at a lower position, as after the database's
+   * clock was set back. Call before the query for changes: a local replica takes the log index of a
+   * poll's last query as the index that it has reached.
+   */
+  private void checkEndIfIdle() throws SQLException {
+    if (idle && System.nanoTime() - nextEndCheckNanos >= 0) {
+      checkNotBeyondEnd(connection, name, position);
+      nextEndCheckNanos = System.nanoTime() + END_CHECK_NANOS;
+    }
   }
 
   private Change readAndAdvance(ResultSet rows) throws SQLException {

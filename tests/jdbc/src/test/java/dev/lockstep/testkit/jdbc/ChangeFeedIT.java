@@ -13,6 +13,7 @@ import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.sql.feed.Feeds;
 import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;
@@ -224,6 +225,22 @@ final class ChangeFeedIT {
 
       assertMissed(() -> feed.poll(PATIENCE));
       assertThat(feed.position()).isEqualTo(start);
+    }
+  }
+
+  @Test
+  void consumerOfAFeedThatWasCreatedAgainAtALowerPositionGetsAnError() throws SQLException {
+    // A feed's positions are this high if the clock was far ahead when it was created.
+    try (SqlSession file = SqlSession.open("jdbc:sqlite:" + cluster.stateFile("n1"))) {
+      String storage = Feeds.read(file.connection()).get(0).storage();
+      file.run(
+          "PRAGMA busy_timeout = 300000", "UPDATE `" + storage + "` SET position = 2 * position");
+    }
+    try (ChangeFeed feed = ChangeFeed.open(connection, FEED, 2 * start)) {
+      session.run("DROP FEED \"item feed\"", CREATE_FEED, "INSERT INTO item (id) VALUES (1)");
+
+      assertThat(feed.poll(Duration.ZERO)).isEmpty();
+      assertMissed(() -> feed.poll(Duration.ZERO));
     }
   }
 
