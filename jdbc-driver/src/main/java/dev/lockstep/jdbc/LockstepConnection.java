@@ -214,6 +214,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     explicit.control(control, !autoCommit);
   }
 
+  boolean isExecuting(LockstepStatement statement) {
+    return active == statement;
+  }
+
   /**
    * Cancels the connection's running request on behalf of {@code statement}. Does nothing if a
    * different statement is executing.

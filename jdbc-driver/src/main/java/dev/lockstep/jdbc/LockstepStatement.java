@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
+import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 
 /** A JDBC statement. Not thread-safe, except for {@link #cancel} and {@link #close}. */
 class LockstepStatement implements Statement, SelfWrapper {
@@ -348,7 +350,20 @@ class LockstepStatement implements Statement, SelfWrapper {
   public void close() throws SQLException {
     if (!closed) {
       closed = true;
+      cancelExecution();
       closeResults();
+    }
+  }
+
+  /** Cancels an execution on another thread, which could block the connection for a long time. */
+  private void cancelExecution() {
+    if (connection.isExecuting(this) && !connection.isClosed()) {
+      cancelled = true;
+      try {
+        connection.cancel(this);
+      } catch (SQLException e) {
+        DriverLog.LOGGER.log(Level.FINE, "a closed statement was not cancelled", e);
+      }
     }
   }
 

@@ -339,6 +339,24 @@ final class StatementIT {
   }
 
   @Test
+  void closingAStatementCancelsOnlyItsOwnExecution() throws Exception {
+    Statement idle = connection.createStatement();
+    Statement waiting = connection.createStatement();
+    cluster.next(Execute.class, Reaction.hang());
+    CompletableFuture<SQLException> failure =
+        CompletableFuture.supplyAsync(
+            () -> catchThrowableOfType(SQLException.class, () -> waiting.executeQuery("SELECT 1")));
+    await().atMost(PATIENCE).until(() -> !cluster.received(Execute.class).isEmpty());
+
+    idle.close();
+    assertThat(cluster.received(Cancel.class)).isEmpty();
+
+    waiting.close();
+    assertThat(cluster.received(Cancel.class)).hasSize(1);
+    assertThat(failure.get().getSQLState()).isEqualTo("57014");
+  }
+
+  @Test
   void theNextStatementWaitsForACancelThatIsOnItsWay() throws Exception {
     try (Statement statement = connection.createStatement()) {
       FutureTask<Boolean> work =
