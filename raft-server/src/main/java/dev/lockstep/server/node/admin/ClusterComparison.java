@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.admin;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.PeerLogin;
@@ -8,12 +9,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Compares the databases of all reachable nodes as of the same log index. The comparison blocks the
  * calling thread.
  */
 public final class ClusterComparison {
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final PeerLogin login;
   private final String database;
   private final int timeoutMillis;
@@ -63,12 +68,31 @@ public final class ClusterComparison {
       if (leader == null) {
         throw new IOException("there is no leader at the moment");
       }
-      long index =
-          leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+      long index = pinContent(leader);
       ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();
       return new Result(outcome.same(), outcome.text(), missing);
     } finally {
       nodes.values().forEach(ClusterComparison::close);
+    }
+  }
+
+  /**
+   * Makes all nodes keep their content at one log index, and returns it. That takes a log entry, so
+   * this method retries until the timeout while the leader is busy, as with a long write.
+   */
+  private long pinContent(AdminClient leader) throws IOException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    while (true) {
+      try {
+        return leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+      } catch (AdminClient.RefusedException e) {
+        if (e.failure().kind() != FailureKind.BUSY
+            || System.nanoTime() - deadline >= 0
+            || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+      }
+      LockSupport.parkNanos(RETRY_NANOS);
     }
   }
 
