@@ -50,6 +50,9 @@ final class AccessSchema implements AutoCloseable {
   /** A query for the path of the node's database file. */
   private static final String FILE = "SELECT file FROM temp.pragma_database_list";
 
+  /** A query that needs the same privilege as PRAGMA foreign_key_check. */
+  private static final String ORPHANS = "SELECT 1 FROM temp.pragma_foreign_key_check";
+
   private final Connection source;
   private final SchemaCopy copy;
   private final Map<Integer, String> namesByRoot = new HashMap<>();
@@ -214,12 +217,15 @@ final class AccessSchema implements AutoCloseable {
     for (String sequence : sequences) {
       tables.merge(sequence, Privilege.UPDATE.bit() | Privilege.SELECT.bit(), (a, b) -> a | b);
     }
+    int database = 0;
     for (String address : program.virtualTables()) {
       String name = nameOf(address);
       if (name == null) {
-        return RequiredRights.SUPERUSER;
-      }
-      if (!name.isEmpty()) {
+        if (!Program.explain(copy.connection(), ORPHANS).virtualTables().contains(address)) {
+          return RequiredRights.SUPERUSER;
+        }
+        database = Privilege.CREATE.bit();
+      } else if (!name.isEmpty()) {
         add(tables, name, Privilege.SELECT.bit());
       }
     }
@@ -230,7 +236,7 @@ final class AccessSchema implements AutoCloseable {
       }
       tables.merge(name, changes, (a, b) -> a | b);
     }
-    return new RequiredRights(tables, 0);
+    return new RequiredRights(tables, database);
   }
 
   private static void add(Map<String, Integer> tables, String name, int right) {

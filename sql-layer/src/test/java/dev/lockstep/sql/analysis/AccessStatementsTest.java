@@ -239,6 +239,8 @@ class AccessStatementsTest {
         "ANALYZE                                            | *16",
         "PRAGMA user_version = 2                            | *16",
         "PRAGMA foreign_key_check                           | *16",
+        "SELECT * FROM pragma_foreign_key_check('log')      | *16",
+        "SELECT * FROM pragma_foreign_key_check, dbstat     | *32",
         "PRAGMA table_info(log)                             | ",
         "SELECT * FROM pragma_integrity_check               | *32",
         "SELECT * FROM dbstat                               | *32",
