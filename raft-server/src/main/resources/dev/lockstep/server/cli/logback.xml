@@ -26,6 +26,7 @@
   <logger name="com.alipay.sofa.jraft.rpc" level="OFF"/>
   <!-- Several lines each second for a member that is gone; FollowerOutages has one. -->
   <logger name="com.alipay.sofa.jraft.core.ReplicatorGroupImpl" level="OFF"/>
+  <logger name="com.alipay.sofa.jraft.core.Replicator" level="${lockstep.log.level.engine:-OFF}"/>
   <logger name="io.netty" level="WARN"/>
   <!-- Its parser and validator tell each statement, in many words. -->
   <logger name="org.apache.calcite" level="WARN"/>

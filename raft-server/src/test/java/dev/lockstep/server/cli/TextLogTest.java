@@ -47,6 +47,16 @@ final class TextLogTest {
         .toList();
   }
 
+  /**
+   * The replicator logs an error at each heartbeat while a member that needs a snapshot is down.
+   */
+  @Test
+  void absentMemberDoesNotFloodTheLog() {
+    assertThat(context.getLogger("com.alipay.sofa.jraft.core.Replicator").isErrorEnabled())
+        .isFalse();
+    assertThat(context.getLogger("com.alipay.sofa.jraft.core.NodeImpl").isErrorEnabled()).isTrue();
+  }
+
   @Test
   void namesBeginNoLineOfTheirOwn() {
     for (String lineBreak : List.of("\n", "\r", "\r\n", "\u0085", "\u2028", "\u001b[2K\u001b[1G")) {
