@@ -62,6 +62,12 @@ export function click(scope, name) {
   return scope.getByRole("button", { name, exact: true }).first().click();
 }
 
+/** Clicks a button, and returns the file that it downloads. */
+export async function download(page, button) {
+  const [file] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
+  return file;
+}
+
 /** Waits until a text is visible. */
 export function see(scope, text) {
   return scope.getByText(text).first().waitFor();

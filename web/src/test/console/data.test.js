@@ -6,6 +6,8 @@ import { withoutTypeChecks } from "../../main/resources/console/data/definitions
 import { errorRange } from "../../main/resources/console/data/error-range.js";
 import { readEvents } from "../../main/resources/console/data/feed.js";
 import { sampleBetween } from "../../main/resources/console/data/samples.js";
+import { jdbcUrl } from "../../main/resources/console/data/setup.js";
+import { Timeline } from "../../main/resources/console/data/timeline.js";
 import { displayText, toCsv } from "../../main/resources/console/data/values.js";
 
 test("events may be split anywhere, and an incomplete event is dropped", async () => {
@@ -86,4 +88,41 @@ test("rates add up over the nodes, except one that has restarted", () => {
   assert.equal(sample.perSecond.read, 30);
   assert.equal(sample.meanMillis.read, 0.5);
   assert.equal(sample.meanMillis.write, null);
+});
+
+test("recorded samples get the browser's time, yield to live ones, and expire", () => {
+  const requests = [{ kind: "read", count: 50, micros: 100_000 }];
+  const samples = [10_000, 20_000].map((timeMillis) => ({
+    timeMillis,
+    durationMillis: 10_000,
+    lag: 3,
+    requests,
+  }));
+  const timeline = new Timeline();
+  timeline.add({ nowMillis: 25_000, samples, events: [] }, 125_000);
+  assert.equal(timeline.afterMillis, 20_000);
+  assert.deepEqual(timeline.samplesWith([{ time: 119 }]), [
+    { time: 110, perSecond: { read: 5 }, meanMillis: { read: 2 }, lag: 3 },
+    { time: 119 },
+  ]);
+  timeline.add({ nowMillis: 3_615_000, samples: [], events: [] }, 3_615_000);
+  assert.deepEqual(
+    timeline.samplesWith([]).map(({ time }) => time),
+    [20],
+  );
+});
+
+test("the JDBC URL names silent nodes too, and never asks to switch the SQL mode", () => {
+  const report = (mode) => ({
+    nodes: [
+      { address: "a:1" },
+      { address: "[::1]:2", answers: true, status: { "setting.sqlMode": mode } },
+    ],
+    leader: null,
+  });
+  assert.equal(jdbcUrl(report("sqlite"), "shop", false), "jdbc:lockstep://a:1,[::1]:2/shop");
+  assert.match(
+    jdbcUrl(report("standard"), "shop", true),
+    /shop\?sqlMode=standard&sslrootcert=ca.crt$/,
+  );
 });

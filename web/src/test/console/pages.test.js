@@ -9,6 +9,7 @@ import {
   card,
   click,
   connect,
+  download,
   launchBrowser,
   logIn,
   openConsole,
@@ -32,16 +33,13 @@ afterEach(async () => {
   assert.equal(await page.locator("img[onerror]").count(), 0);
 });
 
-async function download(button) {
-  const [file] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
-  return file;
-}
-
 test("only the right password opens the console", async () => {
   await logIn(page, "admin", "wrong");
   await see(alert, "password");
   await logIn(page, "admin", PASSWORD);
   await see(page, "3 of 3");
+  await see(card(page, "Recent events"), "no events");
+  assert.equal(await card(page, "Try a failover").count(), 0);
 });
 
 test("Activity shows who waits for whom, and terminates the blocker", async () => {
@@ -60,9 +58,11 @@ test("Activity shows who waits for whom, and terminates the blocker", async () =
 test("Schema shows names, keys, indexes and rows as text", async () => {
   await visit(page, "Schema");
   await see(card(page, MARKUP), "A table with 2 columns");
-  for (const name of ["Indexes", "First rows", "Definition"]) await see(card(page, name), MARKUP);
+  for (const name of ["Columns", "Indexes", "Definition"]) await see(card(page, name), MARKUP);
+  await see(card(page, MARKUP).locator("tbody"), MARKUP);
   await page.getByRole("link", { name: "→ stock.id" }).click();
-  await see(card(page, "stock"), "primary key");
+  await card(page, "stock").waitFor();
+  await see(card(page, "Columns"), "primary key");
 });
 
 test("a link fills the editor, and does not run", async () => {
@@ -82,7 +82,7 @@ test("values are shown and exported exactly", async () => {
     "=1",
     MARKUP,
   ]);
-  const csv = await readFile(await (await download("Export CSV")).path(), "utf8");
+  const csv = await readFile(await (await download(page, "Export CSV")).path(), "utf8");
   assert.equal(csv, `\uFEFFa,b,c,d,e\r\n9223372036854775807,,x'00ff','=1,${MARKUP}\r\n`);
 });
 
@@ -192,7 +192,7 @@ test("Backups shows the archive, and downloads a backup", async () => {
   await see(card(page, "Restore"), "lockstep restore --archive");
   const outcome = card(page, "Backup").locator(".notice").textContent();
   const [file] = await Promise.all([
-    download("Download a backup"),
+    download(page, "Download a backup"),
     outcome.then((text) => assert.match(text, /has the database/)),
   ]);
   assert.match(file.suggestedFilename(), /^shop-\d+\.zip$/);
@@ -220,6 +220,7 @@ test("a user without rights sees the cluster, but not what others do", async () 
   await Promise.all([page.waitForEvent("load"), click(page, "Log out admin")]);
   await logIn(page, "reader", PASSWORD);
   await see(page, "Has a leader");
+  await see(page, "SQL mode: sqlite");
   await see(alert, "Only administrators see faults");
   for (const name of ["Equality", "Backups"]) {
     await visit(page, name);

@@ -1,12 +1,12 @@
-/** @file Puts load on the sample shop, and takes the manual's pictures. See `.ci/screenshots`. */
+/** @file Takes the manual's pictures of a failover under load. See `.ci/screenshots`. */
 import { setTimeout as pause } from "node:timers/promises";
 import { click, connect, launchBrowser, openConsole, runSql, see, visit } from "./browser.js";
 
 const [url, directory] = process.argv.slice(2);
 
-/** Long enough for the warm-up to end, and then for the plots to fill. */
-const WARM_UP_MILLIS = 15_000;
-const PLOT_MILLIS = 62_000;
+/** Long enough for the warm-up to leave the plots, which show one minute. */
+const BEFORE_FAILURE_MILLIS = 50_000;
+const PHASE_MILLIS = 15_000;
 
 const BEST_SELLERS = `-- The best-selling artists
 SELECT Artist.Name AS artist, count(DISTINCT Album.AlbumId) AS albums,
@@ -40,11 +40,31 @@ async function shop(customer) {
 const customers = [1, 2, 3].map(shop);
 const browser = await launchBrowser();
 try {
-  await pause(WARM_UP_MILLIS);
-  const { page } = await openConsole(browser, url);
+  const { page } = await openConsole(browser, url, { viewport: { width: 1360, height: 890 } });
   const save = (name) => page.screenshot({ path: `${directory}/console-${name}.png` });
-  await pause(PLOT_MILLIS);
+  await click(page, "Start traffic");
+  await click(page, "1 min");
+  await pause(BEFORE_FAILURE_MILLIS);
+  await click(page, "Stop the leader");
+  await pause(PHASE_MILLIS);
+  await click(page, /^Start n/);
+  await page.mouse.move(0, 0);
+  await pause(PHASE_MILLIS);
   await save("cluster");
+
+  await page.goto(`${url}#/schema?table=InvoiceLine`);
+  await page.getByLabel("Column", { exact: true }).selectOption("UnitPrice");
+  await page.getByLabel("Operator").selectOption(">");
+  await page.getByLabel("Value").fill("1");
+  await click(page, "Add filter");
+  await click(page, "TrackId");
+  await see(page, "Rows 1 to 50 of 111");
+  await page.locator('[aria-busy="false"]').waitFor();
+  await save("schema");
+
+  await visit(page, "Connect");
+  await see(page, "jdbc:lockstep:");
+  await save("connect");
 
   await visit(page, "Equality");
   await click(page, "Compare everything");

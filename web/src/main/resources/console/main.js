@@ -1,9 +1,10 @@
 /** @file Starts the console: the login, the frame around the pages, and navigation. */
 import { logOut, resumeSession } from "./data/api.js";
-import { isLimited, onCluster, watchCluster } from "./data/cluster.js";
+import { isLimited, leadingStatus, onCluster, watchCluster } from "./data/cluster.js";
 import { activityPage } from "./pages/activity.js";
 import { backupsPage } from "./pages/backups.js";
 import { clusterPage } from "./pages/cluster.js";
+import { connectPage } from "./pages/connect.js";
 import { equalityPage } from "./pages/equality.js";
 import { feedsPage } from "./pages/feeds.js";
 import { askForLogin } from "./pages/login.js";
@@ -32,10 +33,12 @@ const PAGES = /** @type {const} */ ([
   { name: "activity", title: "Activity", show: activityPage },
   { name: "statements", title: "Statements", show: statementsPage },
   { name: "backups", title: "Backups", show: backupsPage },
+  { name: "connect", title: "Connect", show: connectPage },
 ]);
 
 const navigation = h("nav", { "aria-label": "Pages" });
 const heading = h("h1", { tabindex: -1 });
+const mode = h("div");
 const health = h("div.health", { role: "status" });
 const main = h("main");
 let currentVisit = new AbortController();
@@ -76,6 +79,19 @@ function healthBadge({ report, error }) {
   return isLimited(report) ? badge("Has a leader") : badge("Healthy", "good");
 }
 
+/** @param {import("./data/cluster.js").Report} report */
+function modeBadge(report) {
+  const name = leadingStatus(report)["setting.sqlMode"];
+  return (
+    name &&
+    h(
+      "a",
+      { href: "#/connect" },
+      badge(`SQL mode: ${name}`, name === "standard" ? "plain" : "warn"),
+    )
+  );
+}
+
 function applyTheme() {
   const preferred = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
   document.documentElement.dataset.theme = localStorage.getItem("theme") ?? preferred;
@@ -103,6 +119,7 @@ document.body.replaceChildren(
     h(
       "header.topbar",
       heading,
+      mode,
       health,
       button(icon("theme"), switchTheme, { "aria-label": "Switch between light and dark" }),
       session.user && button(`Log out ${session.user}`, logOut),
@@ -110,7 +127,10 @@ document.body.replaceChildren(
     main,
   ),
 );
-onCluster((state) => render(health, healthBadge(state)));
+onCluster((state) => {
+  render(health, healthBadge(state));
+  render(mode, state.report && modeBadge(state.report));
+});
 watchCluster();
 addEventListener("hashchange", () => {
   heading.focus();

@@ -48,10 +48,10 @@ export class NoAnswerError extends Error {}
  * Sends a GET, or a POST if there is a body. Restarts the console if the login has expired.
  * @param {string} path
  * @param {object} [body]
- * @param {Record<string, string>} [headers]
+ * @param {{ headers?: Record<string, string>, signal?: AbortSignal }} [options]
  * @returns {Promise<any>} the JSON of the response
  */
-export async function request(path, body, headers) {
+export async function request(path, body, { headers, signal } = {}) {
   const session = currentSession();
   let response, answer;
   try {
@@ -59,6 +59,7 @@ export async function request(path, body, headers) {
       method: body ? "POST" : "GET",
       body: JSON.stringify(body),
       headers: { ...headers, ...authorization() },
+      signal,
     });
     answer = await response.json();
   } catch (cause) {

@@ -30,11 +30,15 @@ import { sampleBetween } from "./samples.js";
  */
 
 const POLL_MILLIS = 1000;
-const HISTORY_SECONDS = 600;
+const LIVE_SECONDS = 300;
+
+/** After a longer pause, as in a hidden tab, the plots fall back on what the nodes recorded. */
+const PAUSE_SECONDS_MAX = 10;
 
 /** @type {ClusterState} */
 const state = { samples: [] };
 const changes = new EventTarget();
+let reportTime = 0;
 
 export function watchCluster() {
   poll(refresh, POLL_MILLIS);
@@ -44,8 +48,13 @@ async function refresh() {
   try {
     const report = await request("api/cluster");
     const now = Date.now() / 1000;
-    state.samples = state.samples.filter(({ time }) => time > now - HISTORY_SECONDS);
-    if (state.report) state.samples.push(sampleBetween(state.report, report, now));
+    state.samples = state.samples.filter(({ time }) => time > now - LIVE_SECONDS);
+    if (state.report && now > reportTime && now - reportTime < PAUSE_SECONDS_MAX) {
+      state.samples.push(sampleBetween(state.report, report, now));
+    } else {
+      state.samples = [];
+    }
+    reportTime = now;
     state.report = report;
     state.error = undefined;
   } catch (error) {

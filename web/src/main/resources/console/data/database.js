@@ -2,22 +2,22 @@
 import { request } from "./api.js";
 import { textOf } from "./values.js";
 
-/** @import { Result } from "./values.js" */
+/** @import { Result, Value } from "./values.js" */
 /** @typedef {Record<string, string>} Row values by column; NULL is the empty text */
 
 export const ROWS_MAX = 10_000;
 
 /**
  * @param {object[]} requests
- * @param {string} [id] by which {@link cancel} finds the pipeline
+ * @param {{ id?: string, signal?: AbortSignal }} [options] {@link cancel} finds the pipeline by id
  * @returns {Promise<any[]>} the response to each request
  */
-async function pipeline(requests, id) {
+async function pipeline(requests, { id, signal } = {}) {
   /** @type {{ results: { response?: object, error?: { message: string } }[] }} */
   const { results } = await request(
     "v3/pipeline",
     { requests: [...requests, { type: "close" }] },
-    id ? { "Lockstep-Request-Id": id } : {},
+    { headers: id ? { "Lockstep-Request-Id": id } : {}, signal },
   );
   if (results[0].error) throw new Error(results[0].error.message);
   return results.map(({ response }) => response);
@@ -28,11 +28,21 @@ async function pipeline(requests, id) {
  * @param {...(string | null)} parameters
  * @returns {Promise<Result>}
  */
-export async function execute(sql, ...parameters) {
+export function execute(sql, ...parameters) {
+  /** @type {Value[]} */
   const args = parameters.map((value) =>
     value === null ? { type: "null" } : { type: "text", value },
   );
-  const [{ result }] = await pipeline([{ type: "execute", stmt: { sql, args } }]);
+  return executeStatement({ sql, args });
+}
+
+/**
+ * @param {{ sql: string, args: Value[] }} stmt
+ * @param {AbortSignal} [signal] closes the HTTP connection, which cancels the statement
+ * @returns {Promise<Result>}
+ */
+export async function executeStatement(stmt, signal) {
+  const [{ result }] = await pipeline([{ type: "execute", stmt }], { signal });
   return result;
 }
 
@@ -85,7 +95,7 @@ export async function runScript(statements, id) {
   }));
   const [{ result }, state] = await pipeline(
     [{ type: "batch", batch: { steps } }, { type: "get_autocommit" }],
-    id,
+    { id },
   );
   return {
     results: result.step_results.filter(Boolean),

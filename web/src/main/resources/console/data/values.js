@@ -37,9 +37,17 @@ export function textOf(value) {
  */
 export function displayText(value, declaredType) {
   const text = textOf(value);
-  const scale = /^(?:DECIMAL|NUMERIC)\s*\(\d+,\s*([1-9]\d?)\)/i.exec(declaredType ?? "");
+  const scale = decimalScale(declaredType);
   const parts = value.type !== "text" && /^(-?\d+)\.?(\d*)$/.exec(text);
-  return scale && parts ? `${parts[1]}.${parts[2].padEnd(Number(scale[1]), "0")}` : text;
+  return scale && parts ? `${parts[1]}.${parts[2].padEnd(scale, "0")}` : text;
+}
+
+/**
+ * @param {string | null | undefined} declaredType
+ * @returns {number} the digits after the point of a DECIMAL, and 0 for other types
+ */
+export function decimalScale(declaredType) {
+  return Number(/^(?:DECIMAL|NUMERIC)\s*\(\d+,\s*(\d\d?)\)/i.exec(declaredType ?? "")?.[1] ?? 0);
 }
 
 /**

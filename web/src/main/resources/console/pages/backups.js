@@ -1,9 +1,10 @@
 /** @file Downloads a backup, and shows the state of the archives and how to restore. */
 import { request } from "../data/api.js";
 import { isLimited, leadingStatus, onCluster } from "../data/cluster.js";
-import { download, h, render } from "../ui/dom.js";
+import { h, render } from "../ui/dom.js";
 import { bytes, count, duration } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
+import { downloadWithTicket } from "../ui/ticket-download.js";
 import { badge, button, card, errorNotice, notice, table } from "../ui/widgets.js";
 
 /** @import { Report } from "../data/cluster.js" */
@@ -41,8 +42,7 @@ function downloadCard() {
 
 async function downloadBackup() {
   const backup = await request("api/backups", {});
-  const { ticket } = await request("api/ticket", {});
-  download(`api/backup?${new URLSearchParams({ ticket })}`, backup.name);
+  await downloadWithTicket("api/backup", backup.name);
   return notice(
     "good",
     `${backup.name} has the database at log index ${count(backup.index)}, ${bytes(backup.bytes)}.`,

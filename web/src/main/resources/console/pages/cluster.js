@@ -1,43 +1,50 @@
 /** @file The cluster as a live picture. This page runs no SQL, so it works without a leader. */
 import { request } from "../data/api.js";
 import { isLimited, leadingStatus, onCluster } from "../data/cluster.js";
-import { REQUEST_KINDS } from "../data/samples.js";
+import { poll } from "../data/poll.js";
+import { loadSetup } from "../data/setup.js";
+import { Timeline } from "../data/timeline.js";
+import { Demo } from "../ui/demo.js";
 import { h, render } from "../ui/dom.js";
-import { bytes, count, duration, plural, rate } from "../ui/format.js";
-import { timePlot } from "../ui/plot.js";
+import { eventList } from "../ui/events.js";
+import { bytes, count, duration, plural } from "../ui/format.js";
+import { loadPlots } from "../ui/load-plots.js";
 import { roleOf, topology } from "../ui/topology.js";
 import { badge, button, card, dialog, errorNotice, figures, notice, table } from "../ui/widgets.js";
 
-/** @import { Member, Report } from "../data/cluster.js" */
+/** @import { ClusterState, Member, Report } from "../data/cluster.js" */
+
+const POLL_MILLIS = 1000;
 
 /** @type {import("../main.js").Page} */
 export function clusterPage(root, signal) {
-  const kinds = Object.entries(REQUEST_KINDS);
-  const requests = timePlot(
-    kinds.map(([kind, label]) => [label, (sample) => sample.perSecond[kind]]),
-    rate,
-    signal,
-  );
-  const latency = timePlot(
-    kinds.map(([kind, label]) => [label, (sample) => sample.meanMillis[kind]]),
-    duration,
-    signal,
-  );
-  const lag = timePlot([["Slowest node", (sample) => sample.lag]], rate, signal);
-  const [problems, summary, picture, nodes] = [h("div.stack"), h("div"), h("div.canvas"), h("div")];
+  /** @type {ClusterState} */
+  let state = { samples: [] };
+  /** @type {import("../data/setup.js").Setup | undefined} */
+  let setup;
+  const timeline = new Timeline();
+  const demo = new Demo(show);
+  const plots = loadPlots(show, signal);
+  const [controls, summary, events, nodes] = [h("div"), h("div"), h("div"), h("div")];
+  const [problems, picture] = [h("div.stack"), h("div.canvas")];
   root.append(
+    controls,
     problems,
     summary,
     h(
       "div.columns",
       card({ title: "Replication" }, picture),
-      card({ title: "Requests per second" }, requests.element),
-      card({ title: "Replication lag in log entries" }, lag.element),
-      card({ title: "Mean latency" }, latency.element),
+      plots.requests,
+      card({ title: "Recent events" }, events),
+      plots.latency,
     ),
     card({ title: "Nodes" }, nodes),
+    plots.lag,
   );
-  onCluster(({ report, error, samples }) => {
+
+  function show() {
+    const { report, error, samples } = state;
+    if (signal.aborted) return;
     root.classList.toggle("stale", Boolean(error));
     render(
       problems,
@@ -47,6 +54,7 @@ export function clusterPage(root, signal) {
     );
     if (!report) return;
     root.classList.toggle("limited-status", isLimited(report));
+    render(controls, demo.card(report.leader));
     render(
       summary,
       isLimited(report)
@@ -54,9 +62,29 @@ export function clusterPage(root, signal) {
         : keyFigures(report),
     );
     render(picture, topology(report));
-    render(nodes, nodeTable(report));
-    [requests, latency, lag].forEach((plot) => plot.update(samples));
+    render(nodes, nodeTable(report, demo));
+    plots.update(timeline.samplesWith(samples), timeline.events);
+  }
+
+  async function refreshDetails() {
+    if (state.report && isLimited(state.report)) return;
+    try {
+      setup ??= await loadSetup();
+      if (setup.development) await demo.refresh();
+      timeline.add(await request(`api/history?after=${timeline.afterMillis}`), Date.now());
+      render(events, eventList(timeline.events));
+    } catch (error) {
+      // Known events stay: they matter most while the nodes do not answer.
+      if (timeline.events.length === 0) render(events, h("div.padded", errorNotice(error)));
+    }
+    show();
+  }
+
+  onCluster((latest) => {
+    state = latest;
+    show();
   }, signal);
+  poll(refreshDetails, POLL_MILLIS, signal);
 }
 
 /** @param {Report} report */
@@ -86,8 +114,11 @@ function keyFigures(report) {
   );
 }
 
-/** @param {Report} report */
-function nodeTable(report) {
+/**
+ * @param {Report} report
+ * @param {Demo} demo
+ */
+function nodeTable(report, demo) {
   const voters = leadingStatus(report)["members.voters"]?.split(",") ?? [];
   /** @param {Member} member */
   const canLead = (member) => voters.includes(member.node) && roleOf(member, report)[1] === "good";
@@ -101,7 +132,16 @@ function nodeTable(report) {
     ["Free disk", ({ status }) => bytes(status?.["disk.freeBytes"]), "number"],
     ["Uptime", ({ status }) => duration(Number(status?.["uptime.seconds"]) * 1000), "number"],
     ["Version", ({ status }) => status?.["version.lockstep"]],
-    ["", (member) => canLead(member) && button("Make leader", () => makeLeader(member)), "number"],
+    [
+      "",
+      (member) =>
+        h(
+          "div.actions",
+          canLead(member) && button("Make leader", () => makeLeader(member)),
+          demo.nodeButton(member.node),
+        ),
+      "number",
+    ],
   ]);
 }
 

@@ -1,18 +1,16 @@
-/** @file Tables and views, with their columns, keys, indexes, definitions and first rows. */
-import { execute, listColumns, listTables, query, quoteName } from "../data/database.js";
+/** @file Tables and views, with their rows, columns, keys, indexes and definitions. */
+import { listColumns, listTables, query, quoteName } from "../data/database.js";
 import { withoutTypeChecks } from "../data/definitions.js";
 import { h, input, render } from "../ui/dom.js";
 import { plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
-import { resultGrid } from "../ui/result.js";
-import { badge, card, editorLink, errorNotice, placeholder, table } from "../ui/widgets.js";
+import { TableBrowser } from "../ui/table-browser.js";
+import { badge, button, card, editorLink, errorNotice, placeholder, table } from "../ui/widgets.js";
 
 /** @import { Row } from "../data/database.js" */
 
-const FIRST_ROWS = 20;
-
 /** @type {import("../main.js").Page} */
-export async function schemaPage(root, _signal, parameters) {
+export async function schemaPage(root, signal, parameters) {
   root.append(placeholder("Loading…"));
   const tables = await listTables();
   if (tables.length === 0) {
@@ -36,8 +34,8 @@ export async function schemaPage(root, _signal, parameters) {
     return;
   }
   // Each card fails on its own: a user may see the columns of a table, but not its rows.
-  for (const makeCard of [columnsCard, indexesCard, rowsCard, definitionCard]) {
-    details.append(await makeCard(chosen).catch(errorNotice));
+  for (const makeCard of [rowsCard, columnsCard, indexesCard, definitionCard]) {
+    details.append(await makeCard(chosen, signal).catch(errorNotice));
   }
 }
 
@@ -80,7 +78,7 @@ function tableList(tables, chosen) {
 }
 
 /** @param {Row} chosen */
-async function columnsCard({ name, type }) {
+async function columnsCard({ name }) {
   const columns = await listColumns(name);
   const foreignKeys = await query(`PRAGMA foreign_key_list(${quoteName(name)})`);
   /** @param {Row} column */
@@ -94,13 +92,8 @@ async function columnsCard({ name, type }) {
           h("a", { href: tableLink(key.table) }, `→ ${key.table}`, key.to && `.${key.to}`),
         ),
     );
-  const href = editorLink(`SELECT * FROM ${quoteName(name)} LIMIT 100;`);
   return card(
-    {
-      title: name,
-      hint: `A ${type} with ${plural(columns.length, "column")}`,
-      actions: h("a.button", { href }, icon("sql"), "Query"),
-    },
+    { title: "Columns" },
     table(columns, [
       ["Column", (column) => h("b", column.name)],
       ["Type", (column) => h("code", column.type)],
@@ -136,11 +129,25 @@ async function indexesCard({ name }) {
   );
 }
 
-/** @param {Row} chosen */
-async function rowsCard({ name }) {
+/**
+ * @param {Row} chosen
+ * @param {AbortSignal} signal
+ */
+async function rowsCard({ name, type }, signal) {
+  // Leave out the hidden columns of virtual tables, as SELECT * does.
+  const columns = (await listColumns(name)).filter(({ hidden }) => hidden !== "1");
+  const browser = new TableBrowser({ name, isView: type === "view", columns }, signal);
+  const href = editorLink(`SELECT * FROM ${quoteName(name)} LIMIT 100;`);
   return card(
-    { title: "First rows" },
-    resultGrid(await execute(`SELECT * FROM ${quoteName(name)} LIMIT ${FIRST_ROWS}`)),
+    {
+      title: name,
+      hint: `A ${type} with ${plural(columns.length, "column")}`,
+      actions: [
+        button("Refresh", () => browser.refresh()),
+        h("a.button", { href }, icon("sql"), "Query"),
+      ],
+    },
+    browser.element,
   );
 }
 

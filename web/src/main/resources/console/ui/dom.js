@@ -35,6 +35,18 @@ export function input(attributes) {
 }
 
 /**
+ * @param {string[]} options
+ * @param {Attributes} attributes
+ */
+export function select(options, attributes) {
+  return fill(
+    document.createElement("select"),
+    [],
+    [attributes, options.map((text) => h("option", text))],
+  );
+}
+
+/**
  * @template {Element} E
  * @param {E} element
  * @param {string[]} classes

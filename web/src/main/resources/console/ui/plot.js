@@ -1,8 +1,10 @@
 /** @file A time series, drawn by uPlot. */
 import uPlot from "../lib/uPlot.esm.js";
 import { h } from "./dom.js";
+import { EVENT_TONES } from "./events.js";
 
 /** @import { Sample } from "../data/samples.js" */
+/** @import { ClusterEvent } from "../data/timeline.js" */
 
 const COLORS = ["#5b67f1", "#12a594", "#e8930c", "#d6409f"];
 const HEIGHT = 160;
@@ -28,6 +30,8 @@ function timeOfDay(seconds) {
  */
 export function timePlot(lines, format, signal) {
   const element = h("div.plot");
+  /** @type {ClusterEvent[]} */
+  let marked = [];
   const axis = {
     stroke: themeColor("--muted"),
     font: "11px Inter, system-ui, sans-serif",
@@ -38,6 +42,7 @@ export function timePlot(lines, format, signal) {
       width: 0,
       height: HEIGHT,
       padding: [6, 24, 0, 0],
+      hooks: { draw: [(drawn) => markEvents(drawn, marked)] },
       cursor: { y: false, drag: { x: false } },
       scales: {
         x: { range: (_, min, max) => [Math.min(min, max - SECONDS_MIN), max] },
@@ -71,13 +76,41 @@ export function timePlot(lines, format, signal) {
     resizing.disconnect();
     plot.destroy();
   });
-  /** @param {Sample[]} samples */
-  const update = (samples) =>
+  /**
+   * @param {Sample[]} samples
+   * @param {ClusterEvent[]} events
+   */
+  const update = (samples, events) => {
+    marked = events;
     plot.setData([
       samples.map(({ time }) => time),
       ...lines.map(([, value]) => samples.map(value)),
     ]);
+  };
   return { element, update };
+}
+
+/**
+ * Draws a dashed line at each event, in the colour that the list of events gives it.
+ * @param {uPlot} plot
+ * @param {ClusterEvent[]} events
+ */
+function markEvents(plot, events) {
+  const { ctx, bbox } = plot;
+  ctx.save();
+  ctx.lineWidth = devicePixelRatio;
+  ctx.globalAlpha = 0.7;
+  ctx.setLineDash([3 * devicePixelRatio]);
+  for (const { time, kind } of events) {
+    const x = plot.valToPos(time, "x", true);
+    if (x < bbox.left || x > bbox.left + bbox.width) continue;
+    ctx.strokeStyle = themeColor(`--${EVENT_TONES[kind]}`)();
+    ctx.beginPath();
+    ctx.moveTo(x, bbox.top);
+    ctx.lineTo(x, bbox.top + bbox.height);
+    ctx.stroke();
+  }
+  ctx.restore();
 }
 
 /**

@@ -12,24 +12,13 @@ const CELL_CHARACTERS_MAX = 120;
 /** @param {Result} result */
 export function resultGrid({ cols, rows }) {
   const grid = h("div.result");
-  const numeric = cols.map((_, i) =>
-    rows.some((row) => ["integer", "float"].includes(row[i].type)),
-  );
 
   /** @param {number} first */
   function showPage(first) {
     const end = Math.min(first + PAGE_ROWS, rows.length);
     render(
       grid,
-      table(
-        rows.slice(first, end),
-        cols.map(({ name, decltype }, i) => [
-          [name, h("small", decltype)],
-          (row) => cell(cols[i], row[i]),
-          numeric[i] ? "number" : undefined,
-        ]),
-        "No rows.",
-      ),
+      resultTable(cols, rows.slice(first, end), (i) => cols[i].name),
       rows.length > PAGE_ROWS &&
         h(
           "div.toolbar",
@@ -42,6 +31,23 @@ export function resultGrid({ cols, rows }) {
 
   showPage(0);
   return grid;
+}
+
+/**
+ * @param {Result["cols"]} cols
+ * @param {Value[][]} rows
+ * @param {(column: number) => import("./dom.js").Child} heading
+ */
+export function resultTable(cols, rows, heading) {
+  return table(
+    rows,
+    cols.map((column, i) => [
+      [heading(i), h("small", column.decltype)],
+      (row) => cell(column, row[i]),
+      rows.some((row) => ["integer", "float"].includes(row[i].type)) ? "number" : undefined,
+    ]),
+    "No rows.",
+  );
 }
 
 /**

@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,9 +35,9 @@ final class TutorialIT {
   private static final Pattern NODE_PORT = Pattern.compile("\\b74(\\d\\d)\\b");
   private static final int NODE_PORTS = 14;
 
-  /** Commands that change no data, and fail while a node starts or a leader is elected. */
+  /** Commands that change no data, and fail if an overloaded machine causes an election. */
   private static final Pattern REPEATABLE =
-      Pattern.compile("lockstep (member transfer|verify|backup|sql .*SELECT) .*\n");
+      Pattern.compile("lockstep (member transfer|verify|backup) .*\n");
 
   @TempDir private Path directory;
 
@@ -46,9 +49,35 @@ final class TutorialIT {
 
     try (BashSession shell = new BashSession(directory, PATIENCE)) {
       for (MatchResult step : steps) {
+        if (step.group(1).startsWith("lockstep verify")) {
+          assertConsoleHasEvents(shell);
+        }
         follow(shell, step.group(1), Objects.requireNonNullElse(step.group(2), ""));
       }
     }
+  }
+
+  private static void assertConsoleHasEvents(BashSession shell) {
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(
+            () -> {
+              run(shell, "grep '^http' web.log\n");
+              String console =
+                  shell
+                      .output()
+                      .lines()
+                      .filter(line -> line.startsWith("http"))
+                      .findFirst()
+                      .orElseThrow();
+              try (InputStream history = URI.create(console + "api/history").toURL().openStream()) {
+                assertThat(history)
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("n1 has started", "leads in term");
+              }
+            });
   }
 
   private static void follow(BashSession shell, String commands, String output) throws IOException {

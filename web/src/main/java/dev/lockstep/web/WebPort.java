@@ -3,6 +3,8 @@ package dev.lockstep.web;
 import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.server.web.WebProvider;
 import dev.lockstep.web.console.Console;
+import dev.lockstep.web.demo.FailoverDemo;
+import dev.lockstep.web.demo.NodeControl;
 import dev.lockstep.web.events.EventRoutes;
 import dev.lockstep.web.hrana.Hrana;
 import dev.lockstep.web.hrana.TimestampFormat;
@@ -38,14 +40,25 @@ public final class WebPort implements WebProvider.OpenPort {
 
   static WebPort open(WebOptions options, ClusterAddress cluster, WebLimits limits)
       throws IOException {
+    return start(options, cluster, limits, new Console(cluster, null));
+  }
+
+  /** Opens a port whose console can also send sample traffic, and stop and start the nodes. */
+  public static WebPort openForDevelopment(
+      WebOptions options, ClusterAddress cluster, NodeControl nodes) throws IOException {
+    return start(
+        options, cluster, WebLimits.DEFAULT, new Console(cluster, new FailoverDemo(nodes)));
+  }
+
+  private static WebPort start(
+      WebOptions options, ClusterAddress cluster, WebLimits limits, Console console)
+      throws IOException {
     WaitingConnections waiting = new WaitingConnections(limits);
     TimestampFormat timestamps =
         options.zonedTimestamps() ? TimestampFormat.ZONED : TimestampFormat.STORED;
     List<WebService> services =
         List.of(
-            new Hrana(limits, waiting, timestamps),
-            new EventRoutes(waiting, timestamps),
-            new Console(cluster));
+            new Hrana(limits, waiting, timestamps), new EventRoutes(waiting, timestamps), console);
     return new WebPort(WebServer.start(options, limits, cluster, services));
   }
 

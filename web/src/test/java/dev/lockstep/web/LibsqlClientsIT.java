@@ -4,11 +4,13 @@ import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts in {@code src/test/clients}, which use published clients unchanged. */
+@Tag("slow")
 class LibsqlClientsIT {
   private static final String TOKEN = "admin:a";
 

@@ -3,7 +3,6 @@ package dev.lockstep.cli.dev;
 import dev.lockstep.server.cli.start.PortProbe;
 import dev.lockstep.server.cli.start.SqlModeFlag;
 import dev.lockstep.server.disk.TemporaryDirectory;
-import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeSecurity;
@@ -19,7 +18,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
@@ -41,7 +39,7 @@ final class DevCluster implements AutoCloseable {
   private final Deque<Runnable> cleanup = new ArrayDeque<>();
 
   private List<String> addresses;
-  private final List<LockstepNode> nodes = new ArrayList<>();
+  private DevNodes nodes;
   private WebPort web;
 
   static List<Member> newMembers(int count, int firstPort) {
@@ -104,12 +102,10 @@ final class DevCluster implements AutoCloseable {
     for (NodeConfig config : configs) {
       PortProbe.check(config);
     }
-    for (NodeConfig config : configs) {
-      LockstepNode node = LockstepNode.start(config);
-      cleanup.push(node::stop);
-      nodes.add(node);
-    }
-    web = WebPort.open(webOptions, new ClusterAddress(addresses, null));
+    nodes = new DevNodes(configs);
+    cleanup.push(nodes::close);
+    nodes.startAll();
+    web = WebPort.openForDevelopment(webOptions, new ClusterAddress(addresses, null), nodes);
     cleanup.push(web::close);
   }
 
@@ -125,10 +121,7 @@ final class DevCluster implements AutoCloseable {
 
   /** Returns the database's SQL mode, as far as the nodes have applied the log. Needs no login. */
   SqlModeFlag sqlMode() {
-    return nodes.stream()
-            .anyMatch(node -> "standard".equals(node.status().values().get("setting.sqlMode")))
-        ? SqlModeFlag.STANDARD
-        : SqlModeFlag.SQLITE;
+    return nodes.hasStandardMode() ? SqlModeFlag.STANDARD : SqlModeFlag.SQLITE;
   }
 
   URI console() {

@@ -173,7 +173,9 @@ public final class DevCommand implements Callable<Integer> {
           "  Sample    "
               + (sampleLoaded ? "a music shop" : "not loaded, because the database is not empty"));
     }
-    out.printf("%nOpen the console, or try this in another terminal:%n%n");
+    out.printf(
+        "%nOpen the console%s, or try this in another terminal:%n%n",
+        members.size() >= 3 ? " to watch a failover" : "");
     out.println("  lockstep status" + address);
     out.println(
         "  lockstep sql" + address + (sampleLoaded ? " -c '" + SampleShop.FIRST_QUERY + "'" : ""));

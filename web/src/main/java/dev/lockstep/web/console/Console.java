@@ -7,8 +7,10 @@ import dev.lockstep.server.cli.admin.ClusterReportText;
 import dev.lockstep.server.node.admin.ClusterComparison;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.web.demo.FailoverDemo;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.ClusterAddress;
+import dev.lockstep.web.server.Handler;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Routes;
 import dev.lockstep.web.server.WebExchange;
@@ -28,13 +30,20 @@ public final class Console implements WebService {
   private static final int ANSWER_MILLIS = 40_000;
 
   private final ClusterAddress cluster;
+  private final FailoverDemo demo;
   private final Map<Account, StatusPoller> pollers = new ConcurrentHashMap<>();
   private final BackupDownloads backups = new BackupDownloads();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.factory("lockstep-console"));
 
-  public Console(ClusterAddress cluster) {
+  /**
+   * Creates the console's routes.
+   *
+   * @param demo null unless the nodes run in this process for development
+   */
+  public Console(ClusterAddress cluster, FailoverDemo demo) {
     this.cluster = cluster;
+    this.demo = demo;
   }
 
   @Override
@@ -42,11 +51,50 @@ public final class Console implements WebService {
     routes.getPublic("/", ConsoleFiles::serve);
     routes.getPublic("/console/*", ConsoleFiles::serve);
     routes.get("/api/cluster", this::report);
+    routes.get("/api/history", this::history);
+    routes.get("/api/setup", this::describeSetup);
     routes.post("/api/leader", this::transferLeadership);
     routes.post("/api/verify", this::compareContent);
     routes.post(
         "/api/backups", exchange -> backups.prepare(exchange, poller(exchange).reachableNode()));
     routes.download("/api/backup", backups::send);
+    routes.download("/api/driver", DriverDownloads::sendJar);
+    routes.download("/api/dbeaver", DriverDownloads::sendDbeaverDefinition);
+    if (demo != null) {
+      routes.get("/api/demo", forAdministrators(demo::report));
+      routes.post("/api/demo/start-traffic", forAdministrators(demo::startTraffic));
+      routes.post("/api/demo/stop-traffic", forAdministrators(demo::stopTraffic));
+      routes.post("/api/demo/start-node", forAdministrators(demo::startNode));
+      routes.post("/api/demo/stop-node", forAdministrators(demo::stopNode));
+    }
+  }
+
+  /** Guards a handler that acts in this process, where no node would check the caller's rights. */
+  private Handler forAdministrators(Handler handler) {
+    return exchange -> {
+      poller(exchange).requireAdministrator();
+      handler.handle(exchange);
+    };
+  }
+
+  private void describeSetup(WebExchange exchange) throws IOException {
+    String driver = DriverDownloads.jar().map(jar -> jar.getFileName().toString()).orElse(null);
+    exchange.respondJson(
+        json -> {
+          json.writeStartObject();
+          json.writeBooleanField("development", demo != null);
+          json.writeBooleanField("tls", cluster.usesTls());
+          json.writeStringField("driver", driver);
+          json.writeEndObject();
+        });
+  }
+
+  private void history(WebExchange exchange) throws IOException, HttpException {
+    String after = exchange.parameter("after").orElse("0");
+    if (!after.matches("[0-9]{1,18}")) {
+      throw HttpException.badRequest("'after' must be a time in milliseconds since 1970");
+    }
+    exchange.respondJson(new HistoryJson(poller(exchange).history(Long.parseLong(after))));
   }
 
   private StatusPoller poller(WebExchange exchange) {
@@ -125,5 +173,8 @@ public final class Console implements WebService {
     pollers.values().forEach(StatusPoller::close);
     threads.shutdown();
     backups.close();
+    if (demo != null) {
+      demo.close();
+    }
   }
 }

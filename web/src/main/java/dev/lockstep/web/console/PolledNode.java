@@ -3,15 +3,17 @@ package dev.lockstep.web.console;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.admin.ClusterReport;
 import dev.lockstep.server.cli.admin.StatusProbe;
+import dev.lockstep.server.history.HistoryReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Polls the status of one cluster member for a {@link StatusPoller}, whose lock guards all calls.
- * At most one status request is in flight, and only that request uses the connection.
+ * At most one request is in flight, and only that request uses the connection.
  */
 final class PolledNode implements AutoCloseable {
   private final String id;
@@ -45,6 +47,23 @@ final class PolledNode implements AutoCloseable {
     return previous == null
         ? request
         : request.copy().completeOnTimeout(previous, waitMillis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Requests the cluster's history, as soon as the connection is free. */
+  CompletableFuture<HistoryReport> askHistory(Executor threads, long afterMillis) {
+    CompletableFuture<HistoryReport> history =
+        request.thenApplyAsync(
+            status -> {
+              try {
+                return probe.history(afterMillis);
+              } catch (IOException e) {
+                throw new CompletionException(e);
+              }
+            },
+            threads);
+    // A status request that arrives meanwhile shares this future, and needs fresh counters.
+    request = history.handleAsync((report, failure) -> fetch(), threads);
+    return history;
   }
 
   private Status fetch() {

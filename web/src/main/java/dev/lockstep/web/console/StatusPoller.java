@@ -3,8 +3,12 @@ package dev.lockstep.web.console;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.admin.ClusterReport;
 import dev.lockstep.server.cli.admin.StatusProbe;
+import dev.lockstep.server.history.ClusterHistory;
+import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.ClusterAddress;
+import dev.lockstep.web.server.HttpException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -12,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -70,10 +76,63 @@ final class StatusPoller implements AutoCloseable {
     return new ClusterReport(statuses.stream().map(PolledNode.Status::report).toList());
   }
 
-  private synchronized List<CompletableFuture<PolledNode.Status>> askAll() throws IOException {
+  /** Throws unless the nodes treat this user as an administrator. */
+  void requireAdministrator() throws IOException, HttpException {
+    detailedStatuses();
+  }
+
+  /** Returns the members that answer with the details that only administrators get. */
+  private List<ClusterReport.Member> detailedStatuses() throws IOException, HttpException {
+    List<ClusterReport.Member> answering =
+        report().members().stream().filter(ClusterReport.Member::answers).toList();
+    if (answering.isEmpty()) {
+      throw new IOException("no node answers");
+    }
+    if (!answering.stream().allMatch(member -> member.values().containsKey("fault"))) {
+      throw HttpException.ofSqlState(
+          SqlState.INSUFFICIENT_PRIVILEGE.code(), "only an administrator may do this");
+    }
+    return answering;
+  }
+
+  /** Fetches the history from the node that has run longest. It is empty if no node records one. */
+  HistoryReport history(long afterMillis) throws IOException, HttpException {
+    Optional<ClusterReport.Member> source =
+        detailedStatuses().stream()
+            .filter(member -> member.values().containsKey(ClusterHistory.SINCE_KEY))
+            .max(Comparator.comparingLong(member -> member.number("uptime.seconds")));
+    if (source.isEmpty()) {
+      return new HistoryReport(System.currentTimeMillis(), List.of(), List.of());
+    }
+    try {
+      return askHistory(source.get().id(), afterMillis).join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw e;
+    }
+  }
+
+  private synchronized CompletableFuture<HistoryReport> askHistory(String id, long afterMillis)
+      throws IOException {
+    requireOpen();
+    for (Map.Entry<Topology.Member, PolledNode> node : nodes.entrySet()) {
+      if (node.getKey().nodeId().equals(id)) {
+        return node.getValue().askHistory(threads, afterMillis);
+      }
+    }
+    throw new IOException(id + " is no longer a member");
+  }
+
+  private void requireOpen() throws IOException {
     if (closed) {
       throw new IOException("the login has ended");
     }
+  }
+
+  private synchronized List<CompletableFuture<PolledNode.Status>> askAll() throws IOException {
+    requireOpen();
     List<Topology.Member> current = members;
     for (Topology.Member known : List.copyOf(nodes.keySet())) {
       if (!current.contains(known)) {

@@ -81,6 +81,10 @@ public final class ClusterAddress {
     return Stream.concat(seeds.stream(), members.stream()).distinct().toList();
   }
 
+  public boolean usesTls() {
+    return authority != null;
+  }
+
   PeerLogin peerLogin(UserPassword caller) {
     return new PeerLogin(caller.user(), caller.password(), sockets);
   }

@@ -109,6 +109,7 @@ final class ConsoleIT {
   }
 
   @Test
+  @Tag("slow")
   void computationsOfThePagesAreRight() throws Exception {
     findProgram("console-tools");
     runScript("data.test.js", "");
@@ -171,6 +172,17 @@ final class ConsoleIT {
     assertThat(send(request(path)).statusCode()).isEqualTo(404);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"start-traffic", "stop-traffic", "start-node", "stop-node"})
+  void demonstrationExistsOnlyForDevelopment(String action) throws Exception {
+    HttpRequest.Builder post =
+        request("api/demo/" + action)
+            .header("Authorization", "Bearer admin:" + PASSWORD)
+            .POST(HttpRequest.BodyPublishers.ofString("{\"node\":\"n2\"}"));
+
+    assertThat(send(post).statusCode()).isEqualTo(404);
+  }
+
   @Test
   void statusNeedsALoginAndOnlyAdministratorsGetItsDetails() throws Exception {
     HttpRequest.Builder get = request("api/cluster");
@@ -189,6 +201,7 @@ final class ConsoleIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
+  @Tag("slow")
   void loginAndClusterPageWorkWithoutALeader() throws Exception {
     String chromium = findBrowser();
     cluster.kill("n1");

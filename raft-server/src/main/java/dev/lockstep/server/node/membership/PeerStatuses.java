@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Fetches the status and the client connections of the other nodes through their client ports. The
  * nodes are queried in parallel, each on a thread {@code lockstep-ask-<node>} that lives for at
- * most 3 seconds. Thread-safe.
+ * most a few timeouts. Thread-safe.
  */
 public final class PeerStatuses implements NodeStatuses {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStatuses.class);
@@ -34,11 +34,18 @@ public final class PeerStatuses implements NodeStatuses {
 
   private final Members members;
   private final NodeSecurity security;
+  private final int timeoutMillis;
   private volatile Map<String, PeerStatus> latest = Map.of();
 
   public PeerStatuses(Members members, NodeSecurity security) {
+    this(members, security, ANSWER_MILLIS);
+  }
+
+  /** For callers that can wait longer than the usual second for a busy node. */
+  public PeerStatuses(Members members, NodeSecurity security, int timeoutMillis) {
     this.members = members;
     this.security = security;
+    this.timeoutMillis = timeoutMillis;
   }
 
   /** Sends a request to one node and returns the result. */
@@ -64,7 +71,7 @@ public final class PeerStatuses implements NodeStatuses {
   }
 
   private <T> Map<String, T> askAll(Question<T> question) {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     List<Member> others = members.others();
     PeerLogin login = security.login();
     List<CompletableFuture<T>> answers = new ArrayList<>(others.size());
@@ -75,7 +82,13 @@ public final class PeerStatuses implements NodeStatuses {
               "lockstep-ask-" + member.id(),
               () ->
                   answer.complete(
-                      ask(login, member.id(), member.host(), member.clientPort(), question)
+                      ask(
+                              login,
+                              member.id(),
+                              member.host(),
+                              member.clientPort(),
+                              timeoutMillis,
+                              question)
                           .orElse(null)))
           .start();
     }
@@ -96,7 +109,7 @@ public final class PeerStatuses implements NodeStatuses {
         continue;
       }
       try (AdminClient client =
-          AdminClient.open(security.login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
+          AdminClient.open(security.login(), member.host(), member.clientPort(), "", timeoutMillis)
               .client()) {
         client.ask(ServerMessage.Done.class, new ClientMessage.EndConnection(connection, whole));
         return true;
@@ -120,13 +133,18 @@ public final class PeerStatuses implements NodeStatuses {
 
   /** Fetches a node's status; empty if it does not respond. */
   static Optional<PeerStatus> ask(PeerLogin login, String id, String host, int clientPort) {
-    return ask(login, id, host, clientPort, PeerStatuses::status);
+    return ask(login, id, host, clientPort, ANSWER_MILLIS, PeerStatuses::status);
   }
 
   private static <T> Optional<T> ask(
-      PeerLogin login, String id, String host, int clientPort, Question<T> question) {
+      PeerLogin login,
+      String id,
+      String host,
+      int clientPort,
+      int timeoutMillis,
+      Question<T> question) {
     try (AdminClient client =
-        AdminClient.open(login, host, clientPort, "", ANSWER_MILLIS).client()) {
+        AdminClient.open(login, host, clientPort, "", timeoutMillis).client()) {
       return Optional.of(question.ask(client));
     } catch (IOException | RuntimeException e) {
       LOG.debug("{} does not say how it is", id, e);

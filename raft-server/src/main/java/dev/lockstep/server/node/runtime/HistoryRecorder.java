@@ -29,7 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class HistoryRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
   private static final int POLL_MILLIS = 1_000;
-  private static final int BACKFILL_TIMEOUT_MILLIS = 5_000;
+
+  /** Long enough that a busy member is not recorded as failed. */
+  private static final int TIMEOUT_MILLIS = 5_000;
 
   private final NodeConfig config;
   private final Members members;
@@ -51,7 +53,7 @@ public final class HistoryRecorder implements AutoCloseable {
       NodeConfig config, Members members, ClusterHistory history, Supplier<Database> database) {
     this.config = config;
     this.members = members;
-    this.peers = new PeerStatuses(members, config.security());
+    this.peers = new PeerStatuses(members, config.security(), TIMEOUT_MILLIS);
     this.history = history;
     this.database = database;
     this.timer =
@@ -101,11 +103,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
     try (AdminClient client =
         AdminClient.open(
-                config.security().login(),
-                member.host(),
-                member.clientPort(),
-                "",
-                BACKFILL_TIMEOUT_MILLIS)
+                config.security().login(), member.host(), member.clientPort(), "", TIMEOUT_MILLIS)
             .client()) {
       history.backfill(client.history(0), Long.parseLong(since));
     } catch (IOException e) {
