@@ -810,21 +810,41 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
+                <!-- Loads Error Prone once. As a plug-in of javac, it would be loaded twice for each module. -->
+                <compilerId>javac-with-errorprone</compilerId>
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-classfile,-options,-serial,-try</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingOverride:ERROR -Xep:EqualsHashCode:ERROR -Xep:StreamResourceLeak:ERROR -Xep:DefaultCharset:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:FallThrough:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:UnusedVariable:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:WaitNotInLoop:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ReferenceEquality:ERROR</arg>
+                  <arg>-XepDisableAllWarnings</arg>
+                  <arg>-XepExcludedPaths:.*/generated-.*sources/.*</arg>
+                  <arg>-Xep:MissingOverride:ERROR</arg>
+                  <arg>-Xep:EqualsHashCode:ERROR</arg>
+                  <arg>-Xep:StreamResourceLeak:ERROR</arg>
+                  <arg>-Xep:DefaultCharset:ERROR</arg>
+                  <arg>-Xep:MissingCasesInEnumSwitch:ERROR</arg>
+                  <arg>-Xep:FallThrough:ERROR</arg>
+                  <arg>-Xep:CatchAndPrintStackTrace:ERROR</arg>
+                  <arg>-Xep:UnusedVariable:ERROR</arg>
+                  <arg>-Xep:NonAtomicVolatileUpdate:ERROR</arg>
+                  <arg>-Xep:WaitNotInLoop:ERROR</arg>
+                  <arg>-Xep:SynchronizeOnNonFinalField:ERROR</arg>
+                  <arg>-Xep:ReferenceEquality:ERROR</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>2.16.2</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </dependency>
+              </dependencies>
             </plugin>
           </plugins>
         </pluginManagement>
