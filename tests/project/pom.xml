@@ -15,6 +15,7 @@
   <description>Checks the architecture, the published API and the documents.</description>
 
   <properties>
+    <!-- The tests share one import of all classes. -->
     <test.jvms>1</test.jvms>
   </properties>
 

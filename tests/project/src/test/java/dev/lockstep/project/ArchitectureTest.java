@@ -8,7 +8,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.server.node.LockstepNode;
 import java.util.Arrays;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The directions in which packages may depend on each other. */
 final class ArchitectureTest {
 
-  private static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.lockstep");
+  private static final JavaClasses CLASSES = ProjectClasses.ALL;
 
   /** Stands beside its configuration, where programs import it, but is above the node's parts. */
   private static final DescribedPredicate<JavaClass> NODE_FACADE =

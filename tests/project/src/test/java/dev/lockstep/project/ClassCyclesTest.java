@@ -8,8 +8,6 @@ import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +21,9 @@ final class ClassCyclesTest {
   void atMostFiveClassesDependOnEachOther() {
     MutableGraph<String> uses = GraphBuilder.directed().allowsSelfLoops(true).build();
     for (JavaClass user :
-        new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.lockstep.server", "dev.lockstep.sql")) {
+        ProjectClasses.ALL.that(
+            JavaClass.Predicates.resideInAnyPackage(
+                "dev.lockstep.server..", "dev.lockstep.sql.."))) {
       for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
         uses.putEdge(topLevelName(user), topLevelName(dependency.getTargetClass()));
       }

@@ -10,8 +10,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,10 +22,7 @@ final class ClassInitializationTest {
   @Test
   void initializersFormNoCycle() {
     MutableGraph<String> needs = GraphBuilder.directed().build();
-    for (JavaClass type :
-        new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.lockstep")) {
+    for (JavaClass type : ProjectClasses.ALL) {
       Stream.concat(initializedSupertypes(type), usedByInitializer(type))
           // Only its enclosing class can begin to initialize an anonymous class.
           .filter(needed -> !needed.equals(type) && !needed.isAnonymousClass())

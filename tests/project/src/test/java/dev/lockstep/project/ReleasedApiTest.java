@@ -38,7 +38,10 @@ final class ReleasedApiTest {
     assertThat(file).as(name).isNotNull();
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-protected", file.toString());
+    // Without a class path of its own, javap opens every jar of this JVM for each class.
+    ToolProvider.findFirst("javap")
+        .orElseThrow()
+        .run(out, out, "-cp", "target/test-classes", "-protected", file.toString());
 
     List<String> present = text.toString().lines().toList();
     assertThat(present).anyMatch(line -> line.startsWith("public "));

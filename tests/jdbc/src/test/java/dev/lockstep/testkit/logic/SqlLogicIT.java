@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * SQLite's own logic tests through the driver and three nodes, and on plain SQLite: nothing that
- * passes there may fail here. {@code -Dlockstep.logic.folder=FOLDER} takes others, in any depth.
+ * SQLite's own logic tests through the driver and a node, and on plain SQLite: nothing that passes
+ * there may fail here. {@code -Dlockstep.logic.folder=FOLDER} takes others, in any depth.
  */
 @Tag("slow")
 final class SqlLogicIT {
@@ -40,7 +40,7 @@ final class SqlLogicIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.start(directory, 1);
   }
 
   @AfterAll

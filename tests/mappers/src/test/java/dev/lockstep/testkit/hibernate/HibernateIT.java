@@ -31,6 +31,7 @@ import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Test;
 
 /** Entities, transactions and locks. */
+@HibernateOnNodes.ThreeNodes
 final class HibernateIT extends HibernateOnNodes {
   @Test
   void theVersionIsTheOneThatIsMeant() {

@@ -20,11 +20,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ids that Hibernate takes from tables before it writes the rows. */
+@Tag("slow")
+@HibernateOnNodes.ThreeNodes
 final class HibernateIdsIT extends HibernateOnNodes {
   private static final String QUEUED = "&transactionMode=queued";
   private static final String OPTIMISTIC = "&transactionMode=optimistic";

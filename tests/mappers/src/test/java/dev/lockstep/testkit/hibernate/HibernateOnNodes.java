@@ -6,6 +6,8 @@ import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.OptimisticLockException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,14 +24,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Hibernate with Lockstep's dialect, and a pool, on three real nodes. {@code .ci/run} runs the
- * subclasses with Hibernate 6 in SQLite's mode, and with Hibernate 7 in the standard mode.
+ * Hibernate with Lockstep's dialect, and a pool, on real nodes. {@code .ci/run} runs the subclasses
+ * with Hibernate 6 in SQLite's mode, and with Hibernate 7 in the standard mode.
  */
 @Tag("hibernate")
 abstract class HibernateOnNodes {
+  /** Marks a subclass that replaces the leader. The other subclasses get a single node. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface ThreeNodes {}
+
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private static Path directory;
@@ -40,8 +47,9 @@ abstract class HibernateOnNodes {
   SessionFactory sessions;
 
   @BeforeAll
-  static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+  static void startNodes(TestInfo test) throws Exception {
+    boolean three = test.getTestClass().orElseThrow().isAnnotationPresent(ThreeNodes.class);
+    nodes = LocalCluster.start(directory, three ? 3 : 1);
     nodes.awaitLeader(PATIENCE);
   }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Queries whose rows are read one after another: 100 MB of them. */
 @Tag("slow")
+@HibernateOnNodes.ThreeNodes
 final class HibernateStreamsIT extends HibernateOnNodes {
   private static final int ROWS = 50_000;
   private static final long HEAP_BYTES_MORE = 32L << 20;

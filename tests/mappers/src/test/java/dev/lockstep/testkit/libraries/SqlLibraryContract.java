@@ -27,15 +27,20 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a library that sits on JDBC must be able to do, on a pool and three nodes. */
+/** What a library that sits on JDBC must be able to do, on a pool of connections. */
 abstract class SqlLibraryContract {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WRITERS = 4;
   private static final int WRITES = 50;
   private static final int ATTEMPTS_MAX = 100;
+
+  /** The tag of tests that need a cluster. The others get a single node. */
+  private static final String THREE_NODES = "three-nodes";
 
   @TempDir private Path directory;
   private LocalCluster nodes;
@@ -45,8 +50,8 @@ abstract class SqlLibraryContract {
   abstract SqlLibrary open(DataSource pool);
 
   @BeforeEach
-  void start() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+  void start(TestInfo test) throws Exception {
+    nodes = LocalCluster.start(directory, test.getTags().contains(THREE_NODES) ? 3 : 1);
     nodes.awaitLeader(PATIENCE);
     TestedMode.selected().applyTo(nodes.jdbcUrl());
     HikariConfig config = new HikariConfig();
@@ -221,6 +226,8 @@ abstract class SqlLibraryContract {
   }
 
   @Test
+  @Tag("slow")
+  @Tag(THREE_NODES)
   void lostLeaderLosesAndDoublesNothing() throws Exception {
     Set<String> written = new ConcurrentSkipListSet<>();
     ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
