@@ -130,19 +130,19 @@
     <maven.test.skip>${skipTests}</maven.test.skip>
     <enforcer.skip>true</enforcer.skip>
     <spotless.check.skip>true</spotless.check.skip>
-    <!-- JVMs that run a module's test classes side by side. Modules whose tests mostly wait have more. -->
-    <test.jvms>1</test.jvms>
+    <!--
+      JVMs that run a module's test classes side by side; -Dtest.jvms=N sets their number. Four modules are built at once, and each JVM
+      has to warm up, so most modules get less than one per core. Those that others wait for, or whose tests mostly wait, get more.
+    -->
+    <test.jvms.perCore>0.5</test.jvms.perCore>
     <!-- Tests with this tag run with -Pall, or when .ci/test names them. -->
     <excludedGroups>slow</excludedGroups>
-    <!-- Generated cases, which take nothing but processor time: -Pall has more of them. -->
-    <lockstep.generator.cases>400</lockstep.generator.cases>
-    <lockstep.simulation.seeds>25</lockstep.simulation.seeds>
-    <lockstep.transactions.seeds>15</lockstep.transactions.seeds>
     <!--
       Each leaked Netty buffer is reported with the place that took it; targetRecords=20 would add who used it, slowly. The quick
       compiler alone: what runs for seconds does not earn the time of the other. A test that hangs fails, with the stacks of all threads.
+      The sizes of code cache and metaspace avoid repeated compilations and full collections while classes are loaded.
     -->
-    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -649,6 +649,8 @@
           <version>3.16.0</version>
           <configuration>
             <showWarnings>false</showWarnings>
+            <!-- Annotation processors that libraries bring along do not run. -->
+            <proc>none</proc>
           </configuration>
         </plugin>
         <plugin>
@@ -665,11 +667,6 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            <systemPropertyVariables>
-              <lockstep.generator.cases>${lockstep.generator.cases}</lockstep.generator.cases>
-              <lockstep.simulation.seeds>${lockstep.simulation.seeds}</lockstep.simulation.seeds>
-              <lockstep.transactions.seeds>${lockstep.transactions.seeds}</lockstep.transactions.seeds>
-            </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*PropertyTest.java</include>
@@ -775,6 +772,38 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>test-jvms-by-cores</id>
+            <goals>
+              <goal>cpu-count</goal>
+            </goals>
+            <configuration>
+              <cpuCount>test.jvms.byCores</cpuCount>
+              <factor>${test.jvms.perCore}</factor>
+            </configuration>
+          </execution>
+          <!-- Surefire's own "1C" has no upper limit, and each JVM may take a gigabyte. -->
+          <execution>
+            <id>at-most-five-test-jvms</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>test.jvms</name>
+              <value>${test.jvms.byCores}</value>
+              <regex>^([6-9]|\d\d+)$</regex>
+              <replacement>5</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
@@ -851,17 +880,62 @@
       </build>
     </profile>
     <!--
-      Runs all tests: also the slow ones, and more generated cases. Modules have profiles of the same name, which add
+      Runs all tests: also the slow ones. Modules have profiles of the same name, which add
       the tests of further libraries and of their other supported versions.
     -->
     <profile>
       <id>all</id>
       <properties>
         <excludedGroups>nothing</excludedGroups>
-        <lockstep.generator.cases>2000</lockstep.generator.cases>
-        <lockstep.simulation.seeds>100</lockstep.simulation.seeds>
-        <lockstep.transactions.seeds>60</lockstep.transactions.seeds>
       </properties>
+    </profile>
+    <!--
+      After "./mvnw verify", "./mvnw verify -Pall,slow-only" runs what that has left out, with the classes and archives that it has built.
+      Only the default executions are narrowed: those for other versions of libraries run as they do with -Pall.
+    -->
+    <profile>
+      <id>slow-only</id>
+      <properties>
+        <!-- Compiles only sources that are newer than their classes. By default, a repacked jar makes all its users compile again. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <slow-only.groups>slow</slow-only.groups>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <!-- Failsafe runs the few slow unit tests as well, which saves a round of JVMs in every module. -->
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default</id>
+                  <configuration>
+                    <groups>${slow-only.groups}</groups>
+                    <includes>
+                      <include>**/*IT.java</include>
+                      <include>**/*Test.java</include>
+                    </includes>
+                    <!-- A class may have tests in both runs, and keeps both reports. -->
+                    <reportsDirectory>${project.build.directory}/failsafe-reports-slow</reportsDirectory>
+                    <summaryFile>${project.build.directory}/failsafe-reports-slow/failsafe-summary.xml</summaryFile>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <!-- What Maven Central wants beside the jars; docs/RELEASING.md. -->
     <profile>

@@ -27,7 +27,6 @@
   </dependencies>
 
   <properties>
-    <test.jvms>2</test.jvms>
     <!-- In the profile release: the jar of sources holds the protocol's, under the names that they have in the jar. -->
     <shade.sources>false</shade.sources>
     <!-- Not the shaded jars of an earlier build. -->
@@ -61,7 +60,7 @@
                 <arg>--patch-module</arg>
                 <arg>dev.lockstep.jdbc=${project.build.outputDirectory}</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
+              <compilerId>javac</compilerId>
             </configuration>
           </execution>
         </executions>

@@ -15,7 +15,7 @@
   <description>A node: the replicated log, the apply loop, and the server of the client protocol.</description>
 
   <properties>
-    <test.jvms>5</test.jvms>
+    <test.jvms.perCore>1.5</test.jvms.perCore>
   </properties>
 
   <dependencies>
@@ -146,9 +146,6 @@
           <includes combine.children="append">
             <include>**/GeneratedLogPropertyTest.java</include>
           </includes>
-          <systemPropertyVariables>
-            <lockstep.generator.cases>${lockstep.generator.cases}</lockstep.generator.cases>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

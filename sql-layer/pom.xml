@@ -15,7 +15,7 @@
   <description>Deterministic execution of SQL on SQLite, and what a statement is.</description>
 
   <properties>
-    <test.jvms>2</test.jvms>
+    <test.jvms.perCore>1</test.jvms.perCore>
   </properties>
 
   <dependencies>

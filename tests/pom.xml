@@ -30,7 +30,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <test.jvms>2</test.jvms>
   </properties>
 
   <profiles>

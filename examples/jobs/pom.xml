@@ -16,8 +16,6 @@
 
   <properties>
     <spring-framework.version>7.0.10</spring-framework.version>
-    <!-- Its test takes a while: it runs with the other tests of libraries. -->
-    <skipITs>true</skipITs>
     <!-- The libraries name other versions of what they share. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -78,13 +76,4 @@
       <version>0.2.0</version>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>all</id>
-      <properties>
-        <skipITs>${skipTests}</skipITs>
-      </properties>
-    </profile>
-  </profiles>
 </project>

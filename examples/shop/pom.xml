@@ -14,10 +14,6 @@
   <name>Lockstep: example of a music shop</name>
   <description>The demonstration of the README, and tests of the project as a whole.</description>
 
-  <properties>
-    <test.jvms>2</test.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

@@ -15,7 +15,7 @@
   <description>Faults, histories, members, snapshots, repairs and security, on real and simulated clusters.</description>
 
   <properties>
-    <test.jvms>3</test.jvms>
+    <test.jvms.perCore>1.5</test.jvms.perCore>
   </properties>
 
   <dependencies>

@@ -14,6 +14,10 @@
   <name>Lockstep: tests of JDBC and SQL</name>
   <description>The driver on real nodes, with pools and tools, and the results of SQL.</description>
 
+  <properties>
+    <test.jvms.perCore>1</test.jvms.perCore>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

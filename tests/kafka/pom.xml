@@ -14,6 +14,12 @@
   <name>Lockstep: tests with Kafka</name>
   <description>The connector's plug-in archive with a real broker and worker.</description>
 
+  <properties>
+    <!-- Only -Pall builds this module, so none of its tests has run before, whatever its tags. -->
+    <slow-only.groups>any() | none()</slow-only.groups>
+    <enforcer.skip>${skipTests}</enforcer.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

@@ -15,7 +15,8 @@
   <description>Libraries that keep something in a database, with their own schemas. Built only with -Pall.</description>
 
   <properties>
-    <test.jvms>1</test.jvms>
+    <!-- Only -Pall builds this module, so none of its tests has run before, whatever its tags. -->
+    <slow-only.groups>any() | none()</slow-only.groups>
     <!-- Libraries that nobody has all at once do not agree on the versions of others. -->
     <enforcer.skip>true</enforcer.skip>
 

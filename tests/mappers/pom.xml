@@ -112,6 +112,21 @@
   </build>
 
   <profiles>
+    <!-- Kotlin's compiler does not notice that its classes are up to date. -->
+    <profile>
+      <id>slow-only</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-maven-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The tests of Hibernate once more, with the other supported version and in the standard mode. -->
     <profile>
       <id>all</id>

@@ -175,7 +175,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>liquibase &amp; !slow</groups>
+                  <groups>liquibase &amp; !default-version-only</groups>
                   <reportsDirectory>${project.build.directory}/failsafe-reports-liquibase-5</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports-liquibase-5/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>

@@ -14,10 +14,6 @@
   <name>Lockstep: table of tested versions</name>
   <description>Compares the manual with the reports of other modules. It depends on them only to be built later.</description>
 
-  <properties>
-    <test.jvms>1</test.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

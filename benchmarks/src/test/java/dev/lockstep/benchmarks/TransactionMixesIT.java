@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TPC-C and YCSB with small tables. */
+@Tag("slow")
 final class TransactionMixesIT {
   private static final Scale SMALL = new Scale(0, 200, 2, 100, 10);
 

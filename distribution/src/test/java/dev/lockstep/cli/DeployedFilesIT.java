@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The files that are delivered beside the program, as the programs see them that read them. */
 final class DeployedFilesIT {
   @Test
+  @Tag("slow")
   void alertsFireWhenTheyShould() throws Exception {
     String promtool = ToolProgram.find("promtool");
     check(promtool, "check", "config", "docs/monitoring/prometheus.yml");

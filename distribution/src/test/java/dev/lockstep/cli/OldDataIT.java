@@ -37,6 +37,7 @@ final class OldDataIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
   void theLogIsConvertedWithoutRocksDbOnTheClassPath() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("with a space")));
@@ -59,6 +60,7 @@ final class OldDataIT {
 
   /** The log has a long write, a transaction and random numbers behind its snapshot. */
   @Test
+  @Tag("slow")
   void theLogOfFormat2IsReplayed() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("home")));

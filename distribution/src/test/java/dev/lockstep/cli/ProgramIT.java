@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -189,6 +190,7 @@ final class ProgramIT {
   }
 
   @Test
+  @Tag("slow")
   void damagedClassDataArchiveIsIgnored() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("cache with a space"));
     Map<String, String> environment =
@@ -236,6 +238,7 @@ final class ProgramIT {
   }
 
   @Test
+  @Tag("slow")
   void argumentsAreReadAsTheyWereGivenAlsoWithoutALocale() throws Exception {
     assertThat(withoutLocale("gr\\303\\266\\303\\237e").err()).contains("'größe'");
 

@@ -22,6 +22,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
@@ -29,6 +30,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
  * As {@link LongTextPropertyTest}, for files that tools and nodes read, for passwords and for the
  * messages of the protocol.
  */
+@Tag("slow")
 final class LongFilePropertyTest {
   private static final int TRIES = 100;
   private static Path file;

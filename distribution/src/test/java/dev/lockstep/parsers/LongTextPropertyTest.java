@@ -11,11 +11,13 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /**
  * A text that is ten times as long costs each parser at most twelve times the steps, whatever is
  * repeated in it: nobody holds up a thread of the application or of a node with one.
  */
+@Tag("slow")
 final class LongTextPropertyTest {
   private static final int TRIES = 200;
 

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class EmbeddedNodeIT {
 
   /** SQLite merges these queries into one expression, too deep for the JVM's default stack. */
   @Test
+  @Tag("slow")
   void deeplyNestedSqlNeedsNoJvmOption() throws Exception {
     String query = "SELECT a FROM t WHERE a = 7";
     for (int level = 0; level < 25; level++) {
@@ -286,6 +288,7 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  @Tag("slow")
   void nodeStopsAWhileAfterItsLastConnection() throws Exception {
     NodeRegistry registry = NodeRegistry.INSTANCE;
     try (Connection connection = DriverManager.getConnection(url());

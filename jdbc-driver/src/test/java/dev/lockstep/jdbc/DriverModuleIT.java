@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jar as it is shipped, as a module of an application that is made of modules. */
+@Tag("slow")
 final class DriverModuleIT {
   private static final Path SOURCES = Path.of("src/test/resources/module");
 

@@ -29,6 +29,7 @@ import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -342,6 +343,7 @@ final class FailoverIT {
   }
 
   @Test
+  @Tag("slow")
   void waitingQueryLeavesANodeThatFallsSilentAfterAPing() throws SQLException {
     String sql = "SELECT * FROM job WAIT 1 HOUR";
     cluster.lay(sql, List.<Object[]>of(new Object[] {1L, "new"}));

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** An application whose replica and temporary files share a file system of 1 MiB. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class FullReplicaDiskIT extends ShopFixture {
   /** Mounts the small file system at $0, in a private namespace, and runs its arguments there. */
   private static final String SMALL_DISK =

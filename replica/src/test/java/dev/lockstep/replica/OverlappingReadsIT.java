@@ -20,11 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes and replicas reset their WAL although some transaction is always reading. */
+@Tag("slow")
 final class OverlappingReadsIT extends ShopFixture {
   private static final int READERS = 8;
   private static final String PRICES = "SELECT cents FROM price";

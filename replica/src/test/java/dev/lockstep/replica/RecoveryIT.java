@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -306,6 +307,7 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
+  @Tag("slow")
   void directoryOfAnotherProcessIsTakenOverWhenThatIsKilled() throws Exception {
     addProducts(30_000);
     Process other =
@@ -334,6 +336,7 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
+  @Tag("slow")
   void restoreEndsTheOldCopyAndNewConnectionsGetANewOne() throws Exception {
     String backup = directory.resolveSibling("backup.db").toString();
     Path data = clusterDirectory.resolve("n1");

@@ -20,6 +20,7 @@ import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code localtime} and {@code utc} of the replaced date functions against SQLite's own, in a
  * process that lives in the zone: C's local time follows the environment.
  */
+@Tag("slow")
 final class LocalTimeIT {
   private static final int CALLS = 4_000;
   private static final long SEED = 7_482_113;

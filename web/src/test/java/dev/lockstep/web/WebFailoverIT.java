@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class WebFailoverIT {
   }
 
   @Test
+  @Tag("slow")
   void noTransferIsLostDoubledOrHalfApplied(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = TestPorts.startCluster(directory, 3)) {
       // The port is told only of the node that is killed first.

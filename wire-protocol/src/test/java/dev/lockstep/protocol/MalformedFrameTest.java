@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,6 +92,7 @@ final class MalformedFrameTest {
 
   @ParameterizedTest
   @EnumSource(MessageType.class)
+  @Tag("slow")
   void randomBytesBehindAnyTypeAreAMessageOrAnError(MessageType type) {
     SplittableRandom random = new SplittableRandom(type.code());
     for (int round = 0; round < 20_000; round++) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ final class LargeTextsTest {
   }
 
   @Test
+  @Tag("slow")
   void aTextOfOneMebibyteIsLeftToSqlite() throws Exception {
     String list = String.join(",", Collections.nCopies(260_000, "123"));
     assertThat(type("SELECT x FROM t WHERE x IN (" + list + ")")).isEqualTo("INTEGER");

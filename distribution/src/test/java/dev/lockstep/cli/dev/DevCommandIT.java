@@ -26,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ final class DevCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void sampleIsLoadedOnceAndKeptWithTheNumberOfNodes() throws Exception {
     String url = printed(start("--nodes=3", "--sample", "--data=kept"), "JDBC URL");
     assertThat(query(url, "SELECT count(*) FROM Track")).isEqualTo("3503");
@@ -79,6 +81,7 @@ final class DevCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void sqlModeIsKeptWithTheDataAlsoIfThereAreUsers() throws Exception {
     String url = printed(start("--sql-mode=sqlite", "--sample", "--data=kept"), "JDBC URL");
     try (Connection connection = DriverManager.getConnection(url + "?loginTimeout=300s");
@@ -95,6 +98,7 @@ final class DevCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void slowStatementsAreListedButNotPrinted() throws Exception {
     String url = printed(start(), "JDBC URL");
     String endless =

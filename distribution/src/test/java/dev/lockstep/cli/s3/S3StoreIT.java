@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store by itself: what goes there and comes back, and what is said when it does not. */
+@Tag("slow")
 final class S3StoreIT {
   @TempDir static Path shared;
   private static S3Server server;

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jline.reader.Candidate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ final class SqlCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void lostLeaderIsASlowStatement() throws Exception {
     int rows = 2_000;
     StringBuilder script = new StringBuilder("CREATE TABLE orders (id INTEGER PRIMARY KEY);\n");

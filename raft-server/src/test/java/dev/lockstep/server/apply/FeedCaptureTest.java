@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -233,6 +234,7 @@ final class FeedCaptureTest {
   }
 
   @Test
+  @Tag("slow")
   void widestTableIsCapturedButNotAChangeAbove16MiB() throws SQLException {
     List<String> columns = IntStream.range(1, 2_000).mapToObj(i -> "c" + i).toList();
     run("CREATE TABLE wide(" + String.join(", ", columns) + ", id PRIMARY KEY)");

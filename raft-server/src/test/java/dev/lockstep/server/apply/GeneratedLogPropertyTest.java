@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,7 +26,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 45, unit = TimeUnit.MINUTES)
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
-  private static final long CASES = Long.getLong("lockstep.generator.cases", 2_000);
+  private static final long FIRST = Long.getLong("lockstep.generator.first", 0);
+  private static final long CASES = Long.getLong("lockstep.generator.cases", 150);
+
+  /** A log with feeds takes several times as long as one without. */
+  private static final long CASES_WITH_FEEDS = Math.max(10, CASES / 20);
 
   /** The reference replica takes five times as long as another, so not every log gets one. */
   private final int referenceEvery =
@@ -38,18 +43,29 @@ final class GeneratedLogPropertyTest {
 
   @Test
   void replicasAreAlikeWhateverHappensToThem() throws Exception {
-    runCases(CASES, false);
+    runCases(FIRST, CASES, false);
   }
 
   @Test
   void feedsGiveTheTablesAndAreAlikeOnAllReplicas() throws Exception {
-    // A log with feeds takes several times as long as one without.
-    runCases(Math.max(100, CASES / 20), true);
+    runCases(FIRST, CASES_WITH_FEEDS, true);
   }
 
-  private void runCases(long count, boolean withFeeds) throws Exception {
+  @Test
+  @Tag("slow")
+  void replicasAreAlikeWithFurtherSeeds() throws Exception {
+    runCases(FIRST + CASES, 1_850, false);
+  }
+
+  @Test
+  @Tag("slow")
+  void feedsAreAlikeWithFurtherSeeds() throws Exception {
+    runCases(FIRST + CASES_WITH_FEEDS, 90, true);
+  }
+
+  private void runCases(long firstSeed, long count, boolean withFeeds) throws Exception {
     Long only = Long.getLong("lockstep.generator.seed");
-    long first = only != null ? only : Long.getLong("lockstep.generator.first", 0);
+    long first = only != null ? only : firstSeed;
     long cases = only != null ? 1 : count;
     int failuresMax = Integer.getInteger("lockstep.generator.failures", 1);
     Path memory = Path.of("/dev/shm");

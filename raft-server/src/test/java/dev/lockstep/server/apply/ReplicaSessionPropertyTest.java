@@ -25,12 +25,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Sessions that are opened, used, repeated, closed, forgotten for their age and to make room: the
  * same for every replica, however its log is cut, when it restarts, and where it takes a snapshot
  * in place of the log.
  */
+@Tag("slow")
 final class ReplicaSessionPropertyTest {
   private static final SessionLimits LIMITS = new SessionLimits(6, 2, 4_000, 300, 9_000, 100, 250);
   private static final int[] SIZES = {1, 60, 200, 400, 3_000, 5_000};

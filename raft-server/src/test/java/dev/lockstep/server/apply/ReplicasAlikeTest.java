@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -297,6 +298,7 @@ final class ReplicasAlikeTest {
   }
 
   @Test
+  @Tag("slow")
   void automergeDoesNotOutliveItsRollback() throws SQLException {
     both("CREATE VIRTUAL TABLE words USING fts4(a)");
     both(

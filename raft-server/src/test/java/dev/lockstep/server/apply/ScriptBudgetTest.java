@@ -13,6 +13,7 @@ import dev.lockstep.server.execute.OperationBudget;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ final class ScriptBudgetTest {
   }
 
   @Test
+  @Tag("slow")
   void commitMayTakeAsMuchAsItsStepsTook() throws Exception {
     cluster.execute(alice, "UPDATE size SET n = 1500000");
     TestTransaction transaction = cluster.begin(alice);

@@ -14,10 +14,12 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that starts with a state that is ahead of its archive, as after kill -9. */
+@Tag("slow")
 final class RestartedArchiveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String INSERT = "INSERT INTO t DEFAULT VALUES";

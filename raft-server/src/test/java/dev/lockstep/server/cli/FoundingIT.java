@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ final class FoundingIT {
   }
 
   @Test
+  @Tag("slow")
   void nodeThatWasFirstStartedWithAnotherListIsToldToBeginAnew() throws Exception {
     Member right = members.get(0);
     Member mistyped = new Member("n1", right.host(), right.clientPort(), right.raftPort());

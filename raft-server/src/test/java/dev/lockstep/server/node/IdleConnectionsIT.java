@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What many clients cost that do nothing; prints it. */
+@Tag("slow")
 final class IdleConnectionsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

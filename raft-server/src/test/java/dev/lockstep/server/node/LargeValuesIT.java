@@ -17,10 +17,12 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The largest values, and what becomes of them beside clients and members of version 1. */
+@Tag("slow")
 final class LargeValuesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String INSERT = "INSERT INTO large VALUES (?, ?)";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -250,6 +251,7 @@ final class ReadViewTest extends TransactionFixture {
   /** Beside autocommit transfers, other transactions, revoked locks and changes of leader. */
   @ParameterizedTest(name = "pins are used up: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void openTransactionNeverSeesAWrongSum(boolean scarce) throws Exception {
     Random random = new Random(1);
     int sums = 0;

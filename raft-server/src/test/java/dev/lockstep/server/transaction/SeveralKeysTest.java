@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions that come to the same row by different keys. */
@@ -183,6 +184,7 @@ final class SeveralKeysTest extends TransactionFixture {
 
   /** A step that has seen too much or too little shows another count or error at its commit. */
   @Test
+  @Tag("slow")
   void crowdThatMovesRowsBetweenKeysLosesOnlyInDeadlocks() throws Exception {
     Random random = new Random(1);
     int roundsWithoutDeadlock = 0;

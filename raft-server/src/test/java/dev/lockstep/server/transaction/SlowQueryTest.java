@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions that run a slow query before their first write. */
@@ -72,6 +73,7 @@ final class SlowQueryTest extends TransactionFixture {
   }
 
   @Test
+  @Tag("slow")
   void otherTransactionsGetNoPriority() throws Exception {
     TestTransaction first = loseAfter(SLOW_READ);
     assertThat(begin(bob, SLOW_READ).provisional.isLong()).as("another connection").isFalse();
@@ -81,6 +83,7 @@ final class SlowQueryTest extends TransactionFixture {
   }
 
   @Test
+  @Tag("slow")
   void priorityEndsWithACommit() throws Exception {
     TestTransaction retry = follow(loseAfter(SLOW_READ), SLOW_READ);
     retry.step(INCREMENT);

@@ -18,6 +18,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ final class WriteTrialTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
   void limitsOfTransactionsDoNotCount() throws Exception {
     TransactionLimits small = new TransactionLimits(600_000, 600_000, 600_000, 10, 1_000, 1_000);
     try (LeaderAndFollower cluster =

@@ -21,6 +21,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -61,6 +62,7 @@ final class DateFunctionPropertyTest {
   }
 
   @Property(tries = 20_000, edgeCases = EdgeCasesMode.NONE)
+  @Tag("slow")
   void callsWithoutNowAreSqlitesOwn(@ForAll("pureCalls") Call call) throws SQLException {
     assertThat(value(replaced, call)).isEqualTo(value(plain, call));
   }
@@ -75,6 +77,7 @@ final class DateFunctionPropertyTest {
   }
 
   @Property(tries = 10_000, edgeCases = EdgeCasesMode.NONE)
+  @Tag("slow")
   void placeIsUtc(
       @ForAll("pureCalls") Call call, @ForAll("places") List<String> places, @ForAll int where)
       throws SQLException {

@@ -8,6 +8,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ final class ValuesRulesTest {
           SELECT view FROM (SELECT 1 AS view FROM (VALUES (1), (2) #));   (random())
           CREATE VIEW v AS VALUES (1) # UNION ALL VALUES (2);             (1)
           """)
+  @Tag("slow")
   void rowsThatSqliteCompilesRecursivelyAreLimited(String sql, String rows) throws Exception {
     assertThat(analyze(sql, rows, ValuesRules.TERMS_MAX - 2)).isOne();
     assertThatThrownBy(() -> analyze(sql, rows, 2 * ValuesRules.TERMS_MAX))
@@ -67,6 +69,7 @@ final class ValuesRulesTest {
           WITH v AS (VALUES (1), (2) #) SELECT * FROM v;        (random())
           INSERT INTO t VALUES (1) # UNION ALL VALUES (2);      (1)
           """)
+  @Tag("slow")
   void otherRowsAreNot(String sql, String rows) throws Exception {
     assertThat(analyze(sql, rows, 2 * ValuesRules.TERMS_MAX)).isOne();
   }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class SimulatedClusterPropertyTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void everySeedKeepsTheContractAndTogetherTheyShowEveryHistory() throws IOException {
     int applied = 0;
     int refused = 0;

@@ -43,6 +43,7 @@ final class ComparisonIT {
   }
 
   @Test
+  @Tag("slow")
   void newLeaderContinuesThePass() throws Exception {
     start(1);
     String leader = cluster.awaitLeader(PATIENCE);

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class FatalStatementIT {
   }
 
   @Test
+  @Tag("slow")
   void queryThatKillsLeadersIsNamedAndRefused() throws Exception {
     start(3);
 
@@ -83,6 +85,7 @@ class FatalStatementIT {
   }
 
   @Test
+  @Tag("slow")
   void queryThatKillsWhileItsRowsAreFetchedIsRefused() throws Exception {
     start(1);
 
@@ -91,6 +94,7 @@ class FatalStatementIT {
   }
 
   @Test
+  @Tag("slow")
   void transactionContinuesWithoutItsFatalStatement() throws Exception {
     start(1);
     author.setAutoCommit(false);
@@ -103,6 +107,7 @@ class FatalStatementIT {
   }
 
   @Test
+  @Tag("slow")
   void writesThatKillTheirDryRunOrTrialAreRefusedAndNotApplied() throws Exception {
     start(1);
 
@@ -114,6 +119,7 @@ class FatalStatementIT {
   }
 
   @Test
+  @Tag("slow")
   void hotQueryOutlivesLeadersThatAreKilledWhileItRuns() throws Exception {
     start(3);
     AtomicBoolean done = new AtomicBoolean();

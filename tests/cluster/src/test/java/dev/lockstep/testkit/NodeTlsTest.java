@@ -24,6 +24,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class NodeTlsTest {
 
   /** As cert-manager writes keys unless it is told otherwise, and OpenSSL did for long. */
   @Test
+  @Tag("slow")
   void keysInTheFormOfTheirOwnKindAreRead() throws Exception {
     for (String kind : new String[] {"RSA", "RSASSA-PSS", "EC"}) {
       TlsFiles files = ownAuthority(kind);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -77,6 +78,7 @@ final class VoidedWriteIT {
   }
 
   @Test
+  @Tag("slow")
   void vacuumWithoutTemporaryRoomFails() throws Exception {
     Path temporary = directory.resolve("temporary");
     try (SmallDisk disk = SmallDisk.mount(temporary, 1);

@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * was on their class path, and that they passed. A test that did not run in this build says
  * nothing. {@code -Drenew=true} writes the table anew, from the reports of a whole build.
  */
+@Tag("slow")
 final class CompatibilityIT {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
   private static final Path DOCUMENT = ROOT.resolve("docs/FRAMEWORKS.md");
@@ -86,10 +90,15 @@ final class CompatibilityIT {
   void theTableSaysWhatTheTestsHaveShown() throws IOException {
     List<Result> results = new ArrayList<>();
     for (Tested tested : ALL) {
-      Path report = report(tested);
-      if (report != null) {
-        results.add(result(tested, Files.readString(report)));
+      // A class whose slow tests have run apart from its others has two reports.
+      Set<Result> distinct = new LinkedHashSet<>();
+      for (String suffix : List.of("", "-slow")) {
+        Path report = report(tested, ROOT.resolve(tested.reports() + suffix));
+        if (report != null) {
+          distinct.add(result(tested, Files.readString(report)));
+        }
       }
+      results.addAll(distinct);
     }
     if (Boolean.getBoolean("renew")) {
       assertThat(results).as("reports of a whole build").hasSameSizeAs(ALL);
@@ -125,8 +134,7 @@ final class CompatibilityIT {
   }
 
   /** Null if the test has not run. */
-  private static Path report(Tested tested) throws IOException {
-    Path directory = ROOT.resolve(tested.reports());
+  private static Path report(Tested tested, Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return null;
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quartz.Job;
@@ -34,6 +35,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * When Quartz cannot read a trigger's job, it marks the trigger as broken for good. After a 40001,
  * which a failover can bring, that mark must not be committed.
  */
+@Tag("slow")
 final class QuartzConflictIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final TriggerKey TRIGGER = TriggerKey.triggerKey("invoice");

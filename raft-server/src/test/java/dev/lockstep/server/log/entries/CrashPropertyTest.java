@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,11 +18,21 @@ import org.junit.jupiter.api.Test;
  */
 final class CrashPropertyTest {
   private static final int CRASHES_PER_LOG = 50;
+  private static final long FIRST_SEED = Long.getLong("lockstep.crashes.seed", 1);
+  private static final int LOGS = Integer.getInteger("lockstep.crashes", 2_000) / CRASHES_PER_LOG;
 
   @Test
   void nothingSyncedIsLostAndNoHealthyLogIsRefused() {
-    long firstSeed = Long.getLong("lockstep.crashes.seed", 1);
-    int logs = Integer.getInteger("lockstep.crashes", 20_000) / CRASHES_PER_LOG;
+    runSeeds(FIRST_SEED, LOGS);
+  }
+
+  @Test
+  @Tag("slow")
+  void nothingSyncedIsLostWithFurtherSeeds() {
+    runSeeds(FIRST_SEED + LOGS, 360);
+  }
+
+  private static void runSeeds(long firstSeed, int logs) {
     for (long seed = firstSeed; seed < firstSeed + logs; seed++) {
       try {
         new History(seed).run();

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot on its way, while those at both ends come and go. */
 @Timeout(180)
+@Tag("slow")
 final class ResumedSnapshotIT {
   private static final int MEBIBYTES = 30;
 

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
  * with {@code -Dlockstep.simulation.first=N}.
  */
 final class ReplicaSimulationPropertyTest {
+  private static final long FIRST_SEED = Long.getLong("lockstep.simulation.first", 0);
+  private static final long SEEDS = Long.getLong("lockstep.simulation.seeds", 10);
+  private static final long FURTHER_SEEDS = 90;
   private static final int OPERATIONS = 120;
   private static final int EVENTS_MAX = 30_000;
 
@@ -69,14 +73,24 @@ final class ReplicaSimulationPropertyTest {
 
   @Test
   void everySeedAppliesEachWriteOnceAndAlikeOnAllReplicas() throws Exception {
+    runSeeds(FIRST_SEED, SEEDS);
+  }
+
+  @Test
+  @Tag("slow")
+  void furtherSeedsApplyEachWriteOnceAndAlikeOnAllReplicas() throws Exception {
+    runSeeds(FIRST_SEED + SEEDS, FURTHER_SEEDS);
+  }
+
+  private void runSeeds(long firstSeed, long seedCount) throws Exception {
     Long only = Long.getLong("lockstep.simulation.seed");
-    long first = only != null ? only : Long.getLong("lockstep.simulation.first", 0);
-    long seeds = only != null ? 1 : Long.getLong("lockstep.simulation.seeds", 100);
+    long first = only != null ? only : firstSeed;
+    long seeds = only != null ? 1 : seedCount;
     for (long seed = first; seed < first + seeds; seed++) {
       run(seed);
     }
     System.out.printf("seeds %d to %d: %s%n", first, first + seeds - 1, totals);
-    if (seeds >= 100) {
+    if (seeds >= FURTHER_SEEDS) {
       assertThat(totals.all()).as("%s", totals).allMatch(count -> count > seeds / 4);
     }
   }

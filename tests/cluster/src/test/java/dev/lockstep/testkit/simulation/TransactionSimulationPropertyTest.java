@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
  * dev.lockstep.testkit.ReferenceReplica}; {@code -Dlockstep.transactions.reference=1} gives it all.
  */
 final class TransactionSimulationPropertyTest {
+  private static final long FIRST_SEED = Long.getLong("lockstep.transactions.first", 0);
+  private static final long SEEDS = Long.getLong("lockstep.transactions.seeds", 8);
+  private static final long FURTHER_SEEDS = 52;
   private static final int TRANSACTIONS = 150;
   private static final int EVENTS_MAX = 60_000;
 
@@ -52,10 +56,20 @@ final class TransactionSimulationPropertyTest {
 
   @Test
   void everySeedIsStrictlySerializable() throws Exception {
-    long seeds = runSeeds(60, group -> {});
+    checkWithRanges(FIRST_SEED, SEEDS);
+  }
+
+  @Test
+  @Tag("slow")
+  void furtherSeedsAreStrictlySerializable() throws Exception {
+    checkWithRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
+  }
+
+  private void checkWithRanges(long firstSeed, long seedCount) throws Exception {
+    long seeds = runSeeds(firstSeed, seedCount, group -> {});
 
     assertThat(lostToMissedRanges).as("dependencies that key ranges have missed").isZero();
-    if (seeds >= 60) {
+    if (seeds >= FURTHER_SEEDS) {
       assertThat(List.of(committed, rolledBack, resumed, asked, fenced, waited, terms))
           .as("counts of what the seeds have come across")
           .allMatch(count -> count > seeds / 6);
@@ -65,17 +79,28 @@ final class TransactionSimulationPropertyTest {
   /** Key ranges are advice. Certification and SQLite's snapshots alone make a commit right. */
   @Test
   void historiesStayStrictlySerializableIfTheAnalysisFindsNoRanges() throws Exception {
-    runSeeds(8, ReplicaGroup::blindAnalysis);
+    checkWithoutRanges(FIRST_SEED, SEEDS);
+  }
+
+  @Test
+  @Tag("slow")
+  void furtherSeedsStayStrictlySerializableIfTheAnalysisFindsNoRanges() throws Exception {
+    checkWithoutRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
+  }
+
+  private void checkWithoutRanges(long firstSeed, long seedCount) throws Exception {
+    runSeeds(firstSeed, seedCount, ReplicaGroup::blindAnalysis);
 
     assertThat(committed).isPositive();
     assertThat(lostToMissedRanges).isPositive();
   }
 
   /** Returns how many seeds it has run. */
-  private long runSeeds(long byDefault, Consumer<ReplicaGroup> setUp) throws Exception {
+  private long runSeeds(long firstSeed, long seedCount, Consumer<ReplicaGroup> setUp)
+      throws Exception {
     Long only = Long.getLong("lockstep.transactions.seed");
-    long first = only != null ? only : Long.getLong("lockstep.transactions.first", 0);
-    long seeds = only != null ? 1 : Long.getLong("lockstep.transactions.seeds", byDefault);
+    long first = only != null ? only : firstSeed;
+    long seeds = only != null ? 1 : seedCount;
     for (long seed = first; seed < first + seeds; seed++) {
       run(seed, setUp);
     }

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ final class AutoAnalyzeIT {
   }
 
   @Test
+  @Tag("slow")
   void allNodesGetStatisticsAndTheNextLeaderKeepsThemCurrent() throws Exception {
     start(3);
     execute("CREATE TABLE t (a, b); CREATE INDEX by_b ON t (b); CREATE INDEX by_a ON t (a)");

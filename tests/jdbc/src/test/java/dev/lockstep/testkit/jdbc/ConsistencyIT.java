@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,6 +195,7 @@ final class ConsistencyIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void sessionLeavesANodeThatDoesNotCatchUp(boolean inTransactions) throws Exception {
     try (Connection reader = reader(behind, "session", inTransactions)) {
       cluster.partition(behind);
@@ -255,6 +257,7 @@ final class ConsistencyIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void linearizableLeavesANodeThatIsCutOff(boolean inTransactions) throws Exception {
     try (Connection reader = reader(behind, "linearizable", inTransactions)) {
       cluster.partition(behind);
@@ -266,6 +269,7 @@ final class ConsistencyIT {
   /** The node that served is killed, and the one that is left to serve is behind it. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void sessionNeverGoesBackWhenItsNodeIsKilled(boolean inTransactions) throws Exception {
     try (Connection reader = readerWithOneNodeBehind("session", inTransactions)) {
       cluster.kill(other);

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -583,6 +584,7 @@ final class JdbcDriverIT {
 
   /** Longer than the driver waits before it asks a silent node for a sign of life. */
   @Test
+  @Tag("slow")
   void aStatementThatTakesLongIsNotTakenForADeadNode() throws SQLException {
     update("CREATE TABLE t(id INTEGER PRIMARY KEY)");
     connection.setAutoCommit(false);

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,7 @@ final class ReadsBesideWritesIT {
   }
 
   @Test
+  @Tag("slow")
   void writeBehindLongOneStaysOutOfTheLogSoThatItsTableCanBeRead() throws Exception {
     try (Connection second = DriverManager.getConnection(cluster.jdbcUrl(leader));
         Statement statement = second.createStatement()) {
@@ -207,6 +209,7 @@ final class ReadsBesideWritesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {SLOW_WRITE, "UPDATE large SET n = 2", "CREATE INDEX i ON audit (n)"})
+  @Tag("slow")
   void readOfFeedWaitsForWriteToFedTable(String write) throws Exception {
     stall(follower);
     write(write);

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Statements as object mappers send them. No rows are lent, so a needless wait ends in an error.
  */
 @Timeout(180)
+@Tag("slow")
 final class SameRowsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

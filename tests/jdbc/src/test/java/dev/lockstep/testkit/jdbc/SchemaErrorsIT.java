@@ -16,6 +16,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,7 @@ final class SchemaErrorsIT {
   }
 
   @Test
+  @Tag("slow")
   void aBatchWithDefinitionsMayBeLongerThanAScript() throws SQLException {
     String[] entries = new String[10_002];
     Arrays.fill(entries, "INSERT INTO log VALUES (1)");

@@ -16,10 +16,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers keep the jobs that SKIP LOCKED gave them when the leader changes. */
+@Tag("slow")
 final class SkipLockedFailoverIT {
   @TempDir static Path directory;
   private static LocalCluster cluster;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ final class WalLimitIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void runningQueryEnds(boolean autoCommit) throws Exception {
     reader.connection().setAutoCommit(autoCommit);
     CompletableFuture<Void> query =
@@ -106,6 +108,7 @@ final class WalLimitIT {
   }
 
   @Test
+  @Tag("slow")
   void writingTransactionGoesOnWithANewSnapshot() throws Exception {
     reader.connection().setAutoCommit(false);
     reader.query("SELECT * FROM t");

@@ -25,11 +25,13 @@ import org.hibernate.annotations.OnDeleteAction;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The primary and foreign keys of the tables that Hibernate creates. */
+@Tag("slow")
 final class HibernateKeysIT extends HibernateOnNodes {
   @Entity(name = "Club")
   @Inheritance(strategy = InheritanceType.JOINED)

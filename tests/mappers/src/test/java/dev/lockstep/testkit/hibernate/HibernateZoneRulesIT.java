@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** HQL converts between time zones as java.time does, with each setting that chooses a zone. */
 @Tag("hibernate")
+@Tag("slow")
 final class HibernateZoneRulesIT {
   private static final TimeZone HOME = TimeZone.getDefault();
 

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A date and time without a zone is the same for Hibernate and JDBC, wherever the JVM stands. */
+@Tag("slow")
 final class HibernateZonesIT extends HibernateOnNodes {
   private static final TimeZone HOME = TimeZone.getDefault();
 

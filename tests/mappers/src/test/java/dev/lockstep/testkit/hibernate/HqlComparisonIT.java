@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs HQL's functions and predicates on PostgreSQL and in both SQL modes, in a JVM outside UTC.
  */
 @Tag("hibernate")
+@Tag("slow")
 final class HqlComparisonIT {
   private static final TimeZone HOME = TimeZone.getDefault();
 

@@ -26,7 +26,9 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.SqlSessionFactory;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class MyBatisIT extends SqlLibraryContract {
   /** What MyBatis writes the key into. */
   static final class Key {

@@ -50,6 +50,7 @@ final class CleanIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void generatedSchemasAreDropped(Tool tool) {
     long seed = Long.getLong("lockstep.clean.seed", new Random().nextLong());
     for (int i = 0; i < CASES; i++) {

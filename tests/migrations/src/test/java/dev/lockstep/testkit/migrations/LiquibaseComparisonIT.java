@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * SQL modes. The JVM is not in UTC.
  */
 @Tag("liquibase")
+@Tag("slow")
 final class LiquibaseComparisonIT {
   private static final TimeZone ORIGINAL_ZONE = TimeZone.getDefault();
 

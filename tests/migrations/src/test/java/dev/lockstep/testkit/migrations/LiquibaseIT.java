@@ -270,6 +270,7 @@ final class LiquibaseIT {
   /** As when the processes of an application are deployed together, on a fresh database. */
   @Test
   @Tag("slow")
+  @Tag("default-version-only")
   void severalThatStartTogetherApplyEachChangeSetOnce() throws Exception {
     List<Process> programs = new ArrayList<>();
     try {
