@@ -265,6 +265,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(
         "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");
+    values.put("setting.sqlModePending", initialMode.isPending() ? "standard" : "");
     values.put("workers.active", String.valueOf(workers.active()));
     values.put("workers.queued", String.valueOf(workers.queued()));
     values.put("readers.inUse", String.valueOf(readers.leased()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.server.node.Secret;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -54,7 +55,17 @@ final class InitialSqlModeIT {
 
       try (Connection connection = connect(cluster)) {
         assertThat(connection.getClientInfo("sqlMode")).isEqualTo(mode);
+        assertThat(cluster.status("n1").values()).containsEntry("setting.sqlModePending", "");
       }
+    }
+  }
+
+  @Test
+  void statusShowsASwitchThatWaitsForANewerFormat() throws Exception {
+    try (LocalCluster cluster =
+        LocalCluster.start(
+            directory, 1, node -> OtherVersion.reading(node, 1).withStandardMode(true))) {
+      assertThat(cluster.status("n1").values()).containsEntry("setting.sqlModePending", "standard");
     }
   }
 

@@ -225,6 +225,11 @@ public record ClusterReport(List<Member> members) {
         ClockReport.problems(
             members.stream().filter(member -> member.answers() && !joins(member)).toList()));
     formatProblem().ifPresent(problems::add);
+    if (leader().filter(member -> !member.text("setting.sqlModePending").isEmpty()).isPresent()) {
+      problems.add(
+          "The new database switches to the standard SQL mode as soon as all nodes run. Statements"
+              + " wait until then.");
+    }
     members.stream()
         .flatMap(member -> List.of(member.text("crash.refused").split("\t")).stream())
         .filter(reason -> !reason.isEmpty())

@@ -43,6 +43,16 @@ final class ClusterReportTest {
   }
 
   @Test
+  void pendingSwitchOfTheSqlModeIsAProblem() {
+    Member leader = member("n1", "role", "LEADER", "setting.sqlModePending", "standard");
+
+    assertThat(report(leader, FOLLOWER).problems())
+        .singleElement()
+        .asString()
+        .contains("switches to the standard SQL mode");
+  }
+
+  @Test
   void healthyClusterHasNoProblems() {
     ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
 
