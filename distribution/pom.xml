@@ -16,7 +16,7 @@
 
   <properties>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <test.jvms>3</test.jvms>
+    <test.jvms.perCore>1.5</test.jvms.perCore>
     <!-- Operators download the archive; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
