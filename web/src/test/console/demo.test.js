@@ -42,7 +42,11 @@ test("orders outlive the leader, and a new page knows what has happened", async 
 
   await page.reload();
   await see(card(page, "Recent events"), "leads in term");
-  await click(card(page, "Nodes").getByRole("row", { name: node }), "Start");
+  // The row may move between pressing and releasing the mouse.
+  await card(page, "Nodes")
+    .getByRole("row", { name: node })
+    .getByText("Start")
+    .dispatchEvent("click");
   await see(page, "3 of 3");
   await click(demo, "Stop traffic");
   await see(demo, /All [\d,]+ acknowledged orders are there exactly once/);

@@ -50,10 +50,13 @@ export class Demo {
     const hint = canFailOver
       ? "Send orders to the table sample_order, stop the leader, and see whether any order is lost."
       : "Send orders to the table sample_order. To survive a failure, start with --nodes 3.";
+    const stopped = nodes.filter((node) => !running[node]);
     const actions = [
-      ...nodes
-        .filter((node) => !running[node])
-        .map((node) => this.#button(`Start ${node}`, "start-node", node)),
+      // In a group of their own, so that a focused button keeps its meaning when a node starts.
+      h(
+        "div.actions",
+        stopped.map((node) => this.#button(`Start ${node}`, "start-node", node)),
+      ),
       traffic && traffic.state !== "stopped"
         ? this.#button([icon("pause"), "Stop traffic"], "stop-traffic", null, {
             disabled: traffic.state === "stopping",
