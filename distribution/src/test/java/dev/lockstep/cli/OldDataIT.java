@@ -3,6 +3,8 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.state.StateDirectory;
+import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +51,12 @@ final class OldDataIT {
     assertThat(startAndAsk(installation, data, COUNT)).isEqualTo("100");
 
     assertThat(data.resolve("shop/log/log")).doesNotExist();
+    // A single node switches its format at once. One with an old peer would still be at format 1.
+    for (Path state : StateDirectory.numberedIn(data.resolve("shop/state"))) {
+      try (SqliteWriter writer = SqliteWriter.open(state.resolve(StateDirectory.FILE))) {
+        writer.execute("UPDATE sqlite_lockstep_state SET format = 1");
+      }
+    }
     Path upgrade = installation.home().resolve("upgrade");
     Path away = Files.move(upgrade, directory.resolve("away"));
     assertThat(installation.lockstep("downgrade", "--data", data.toString()).err())

@@ -1,6 +1,7 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.directory.Downgrade;
 import java.io.IOException;
@@ -33,8 +34,11 @@ public final class DowngradeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      Downgrade.run(data);
-      spec.commandLine().getOut().println("the log in " + data + " is of format 1");
+      SqliteLibrary.require(data);
+      int format = Downgrade.run(data);
+      spec.commandLine()
+          .getOut()
+          .println("a version that reads format " + format + " can start on " + data);
       return ExitCodes.OK;
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
