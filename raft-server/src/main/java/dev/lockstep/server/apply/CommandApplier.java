@@ -143,9 +143,12 @@ final class CommandApplier {
     try (EntryEffects effects =
         new EntryEffects(connection.writer().connection(), pending.containsDefinition())) {
       AppliedState after = apply(pending, before);
+      if (!pending.hasFailed() && !pending.hasPlainWrites()) {
+        effects.addUnhookedTables(pending.changingTexts());
+      }
       long hash =
           Digest.of(encoded.buffer(), 0, encoded.size()).high()
-              ^ (pending.hasFailed() ? 0 : effects.hash(pending.doubtfulWrites()));
+              ^ (pending.hasFailed() ? 0 : effects.hash());
       hashes.put(pending.index(), hash == Votes.VOID ? ~hash : hash);
       return after;
     }

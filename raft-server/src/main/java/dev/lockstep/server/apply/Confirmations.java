@@ -146,6 +146,10 @@ public final class Confirmations {
             || (verdict == Verdict.VOIDED && stuck.voidUnconfirmed(next))) {
           return;
         }
+        if (verdict == Verdict.OTHER_RESULT) {
+          stuck.cannotReproduce(next, commands.get(0).index() == index);
+          return;
+        }
         if (verdict == Verdict.OUTVOTED) {
           health.condemn("a majority has another result than this node for " + stuck.name(next));
         } else {
@@ -178,7 +182,8 @@ public final class Confirmations {
         sent = own;
         sentNanos = now;
       }
-      if (verdict != Verdict.OPEN) {
+      // A member that has the chosen result needs a moment to commit it.
+      if (verdict != Verdict.OPEN && (verdict != Verdict.OTHER_RESULT || overdue)) {
         return verdict;
       }
       movedNanos = mayGetResults(own) ? now : movedNanos;

@@ -10,6 +10,7 @@ enum EntryFault {
   MEMORY("it runs out of memory"),
   DAMAGE("SQLite reports damaged data"),
   DEATH("the process ends while it runs"),
+  OTHER_RESULT("it does not give the result that the members have voted for"),
   EARLIER("it failed on all members before this node restarted");
 
   private static final int SQLITE_FULL = 13;

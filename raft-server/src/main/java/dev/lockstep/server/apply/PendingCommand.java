@@ -131,10 +131,14 @@ final class PendingCommand {
         : mark.voters();
   }
 
-  /** Returns the texts that change rows if the entry is not plain, and otherwise none. */
-  Set<String> doubtfulWrites() {
+  boolean hasPlainWrites() {
+    return mark.plainWrites();
+  }
+
+  /** Returns the texts of the statements that change rows. */
+  Set<String> changingTexts() {
     return statements().stream()
-        .filter(statement -> !mark.plain() && statement.kind() == StatementCommand.Kind.CHANGE)
+        .filter(statement -> statement.kind() == StatementCommand.Kind.CHANGE)
         .map(statement -> statement.call().sql())
         .collect(Collectors.toSet());
   }

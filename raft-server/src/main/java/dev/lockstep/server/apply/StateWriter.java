@@ -276,8 +276,9 @@ final class StateWriter {
    */
   private void takeOverWriter(PendingCommand next) throws SQLException {
     boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();
-    next.setInPlace(
-        access.takeOver(commitMatters || next.isVoided() ? null : next.entry().command()));
+    // The leader's earlier run of a marked entry has not hashed its effects.
+    boolean reusable = !commitMatters && !next.isVoided() && next.voters().isEmpty();
+    next.setInPlace(access.takeOver(reusable ? next.entry().command() : null));
   }
 
   WalCheckpoints checkpoints() {

@@ -337,11 +337,7 @@ public final class StuckEntries {
     if (!isVoidable(last) || last.isVoided()) {
       return false;
     }
-    if (failing == null) {
-      failing = new FailingEntry(last.index(), fault, 0, System.nanoTime());
-    } else {
-      failing.failedAgain(fault, System.nanoTime());
-    }
+    noteFailure(last.index(), fault);
     if (fault == EntryFault.FULL && failing.needsVerdict()) {
       writer.releaseWal();
     } else if (fault == EntryFault.DAMAGE && others().isEmpty()) {
@@ -349,6 +345,25 @@ public final class StuckEntries {
       damageCheck.checkFile();
     }
     return failing.needsVerdict() || failing.needsCopy();
+  }
+
+  /**
+   * Takes note that this member does not get the result that was chosen for a marked entry. Perhaps
+   * no member does, because an earlier entry was voided after the vote, or SQLite has changed.
+   */
+  void cannotReproduce(PendingCommand command, boolean isFirstUnapplied) {
+    aloneUpTo = Math.max(aloneUpTo, command.index());
+    if (isFirstUnapplied) {
+      noteFailure(command.index(), EntryFault.OTHER_RESULT);
+    }
+  }
+
+  private void noteFailure(long index, EntryFault fault) {
+    if (failing == null) {
+      failing = new FailingEntry(index, fault, 0, System.nanoTime());
+    } else {
+      failing.failedAgain(fault, System.nanoTime());
+    }
   }
 
   /** Forgets a failing entry once it is applied, or the state is given up. */

@@ -71,8 +71,7 @@ final class StuckStatus {
   void unconfirmed(String name, long index, List<String> absent) {
     String obstacle =
         absent.isEmpty()
-            ? "A member cannot store its vote, or none can compute the chosen result again; check"
-                + " the disks, and go back to the former SQLite if it has just changed"
+            ? "A member may be unable to store its vote; see the nodes' logs"
             : "These members do not answer: " + String.join(", ", absent);
     String text =
         "%s waits for a majority to confirm its result. %s. ".formatted(name, obstacle)
@@ -93,7 +92,7 @@ final class StuckStatus {
       case FULL -> "; free some space, and it tries again";
       case MEMORY -> "; restart it with more memory";
       case DEATH -> "; to try again, stop it, delete DIR/DATABASE/state.applying, and start it";
-      case DAMAGE, EARLIER -> "";
+      case DAMAGE, OTHER_RESULT, EARLIER -> "";
     };
   }
 

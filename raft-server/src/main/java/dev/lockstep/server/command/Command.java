@@ -64,9 +64,9 @@ public sealed interface Command
 
   CommandType type();
 
-  /** Whether all statements of this command are plain. If not, its entry gets a {@link Mark}. */
-  default boolean isPlain() {
-    return true;
+  /** Returns the mark that this command's statements need, or null. The leader adds the voters. */
+  default Mark mark() {
+    return null;
   }
 
   /**
@@ -97,8 +97,9 @@ public sealed interface Command
    */
   default byte[] encode(int expectedBytes) {
     WireWriter out = new WireWriter(expectedBytes, BYTES_MAX);
-    if (!isPlain()) {
-      Mark.NOT_PLAIN.encode(out);
+    Mark mark = mark();
+    if (mark != null) {
+      mark.encode(out);
     }
     out.writeByte(entryFormat());
     out.writeByte(type().code());

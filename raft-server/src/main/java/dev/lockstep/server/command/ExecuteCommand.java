@@ -164,8 +164,8 @@ public record ExecuteCommand(
   }
 
   @Override
-  public boolean isPlain() {
-    return StatementCommand.arePlain(statements);
+  public Mark mark() {
+    return Mark.forStatements(statements);
   }
 
   @Override

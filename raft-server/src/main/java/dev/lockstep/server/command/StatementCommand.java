@@ -171,15 +171,6 @@ public record StatementCommand(
         : new StatementCommand(call, kind, rows, maxRows, zone, numbers, schemaDigest, isPlain);
   }
 
-  static boolean arePlain(List<StatementCommand> statements) {
-    for (StatementCommand statement : statements) {
-      if (!statement.plain) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   /**
    * Returns this write, to be refused unless a table still has this digest of its key or
    * definition. Returns it unchanged if it already has a digest, which then covers the key, or if

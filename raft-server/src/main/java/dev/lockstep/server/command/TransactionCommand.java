@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
@@ -107,8 +108,8 @@ public record TransactionCommand(
   }
 
   @Override
-  public boolean isPlain() {
-    return steps.stream().allMatch(step -> StatementCommand.arePlain(step.statements()));
+  public Mark mark() {
+    return Mark.forStatements(Iterables.concat(Iterables.transform(steps, Step::statements)));
   }
 
   @Override

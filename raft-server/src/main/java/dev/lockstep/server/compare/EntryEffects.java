@@ -26,7 +26,8 @@ import org.sqlite.SQLiteUpdateListener;
 /**
  * Hashes the rows and definitions that one log entry changes, before they are committed. SQLite's
  * update hook names the rows. It misses the rows of {@code CREATE TABLE … AS} and of tables WITHOUT
- * ROWID, so these tables are hashed as a whole. Confined to the thread that holds the writer.
+ * ROWID, so these tables can only be hashed as a whole. Confined to the thread that holds the
+ * writer.
  */
 public final class EntryEffects implements AutoCloseable {
   /** Beyond this many changed rows of a table, all between the first and the last are hashed. */
@@ -39,6 +40,7 @@ public final class EntryEffects implements AutoCloseable {
   private final SQLiteConnection connection;
   private final SQLiteUpdateListener hook = (type, database, table, rowid) -> changed(table, rowid);
   private final Map<String, Rowids> changed = new TreeMap<>();
+  private final Set<String> whole = new TreeSet<>();
   private final Hasher hasher = Hashing.murmur3_128().newHasher();
 
   /** Null if the entry has no DDL. */
@@ -62,6 +64,9 @@ public final class EntryEffects implements AutoCloseable {
   }
 
   private void changed(String table, long rowid) {
+    if (isInternal(table)) {
+      return;
+    }
     Rowids rowids = changed.computeIfAbsent(table, name -> new Rowids());
     rowids.least = Math.min(rowids.least, rowid);
     rowids.greatest = Math.max(rowids.greatest, rowid);
@@ -71,20 +76,24 @@ public final class EntryEffects implements AutoCloseable {
   }
 
   /**
-   * Returns the hash. Call once, after the entry has run.
+   * Includes the tables whose changes the hook misses, which costs a scan of each.
    *
-   * @param writes the statements whose tables WITHOUT ROWID are worth a scan
+   * @param writes the statements that have changed rows
    */
-  public long hash(Set<String> writes) throws SQLException {
-    changed.keySet().removeIf(EntryEffects::isInternal);
-    Set<String> whole = new TreeSet<>();
+  public void addUnhookedTables(Set<String> writes) throws SQLException {
     for (String sql : writes) {
       whole.addAll(writtenWithoutRowid(sql));
     }
     if (definitionsBefore != null) {
+      whole.addAll(createdTables());
+    }
+  }
+
+  /** Returns the hash. Call once, after the entry has run. */
+  public long hash() throws SQLException {
+    if (definitionsBefore != null) {
       hashRows(
           "SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' ORDER BY 1, 2");
-      whole.addAll(createdTables());
     }
     if (changed.keySet().stream().anyMatch(table -> !CharMatcher.ascii().matchesAllOf(table))) {
       Set<String> tables = definitions().keySet();

@@ -16,12 +16,13 @@ public final class Marking {
 
   /** Returns a client's write as it enters the log. */
   public byte[] prepare(byte[] entry, List<ClusterMember> members) {
-    boolean plain = Mark.of(entry).plain();
-    if (plain && hasOneSqlite(members)) {
+    if (!Mark.isOn(entry) && hasOneSqlite(members)) {
       return entry;
     }
     List<String> voters = exchange.peers().voters();
-    return voters.equals(List.of(self.node())) ? entry : new Mark(plain, voters).putOn(entry);
+    return voters.equals(List.of(self.node()))
+        ? entry
+        : new Mark(Mark.of(entry).plainWrites(), voters).putOn(entry);
   }
 
   /** Whether a majority is known to run this node's SQLite, and no voter to run another. */

@@ -28,6 +28,8 @@ public final class ResultAgreement {
     VOIDED,
     /** Give up the state, because a member has committed another result. */
     OUTVOTED,
+    /** Another result is chosen, but no member is known to have committed it. */
+    OTHER_RESULT,
     OPEN
   }
 
@@ -141,10 +143,13 @@ public final class ResultAgreement {
       }
       isNext &= decision != null;
       if (!result.getValue().equals(vote)) {
-        if (isNext && vote == Votes.VOID) {
+        if (!isNext) {
+          return Verdict.OPEN;
+        }
+        if (vote == Votes.VOID) {
           return Verdict.VOIDED;
         }
-        return isNext && tally.isPassed() ? Verdict.OUTVOTED : Verdict.OPEN;
+        return tally.isPassed() ? Verdict.OUTVOTED : Verdict.OTHER_RESULT;
       }
     }
     return isNext ? Verdict.CONFIRMED : Verdict.OPEN;

@@ -64,12 +64,14 @@ final class Tally {
    * member's result is left to the periodic comparison.
    */
   private Long earlierDecision(boolean overdue) {
+    boolean heardEnough = overdue || count(report -> true) >= electorate.majority();
     for (ResultReport report : reports) {
       if (report.passed() >= index && voteOf(report) != null && voteOf(report) != Votes.VOID) {
-        return voteOf(report);
+        // A member that has passed by a snapshot may still hold a losing vote.
+        return heardEnough || voteOf(report) == result ? voteOf(report) : null;
       }
     }
-    if (!overdue && count(report -> true) < electorate.majority()) {
+    if (!heardEnough) {
       return null;
     }
     return counts.keySet().stream().filter(vote -> vote != Votes.VOID).findFirst().orElse(result);

@@ -37,6 +37,8 @@ public final class VoteLog implements Votes {
   /** The size of the file's valid part; 0 if the file must be written anew. */
   private long size;
 
+  private boolean failing;
+
   /**
    * Reads the votes, up to a torn write.
    *
@@ -84,9 +86,13 @@ public final class VoteLog implements Votes {
         records.putAll(votes);
         size = end + (long) RECORD_BYTES * votes.size();
       }
+      failing = false;
       return true;
     } catch (IOException e) {
-      LOG.debug("{} was not written", file, e);
+      if (!failing) {
+        LOG.warn("{} cannot be written: {}", file, e.toString());
+      }
+      failing = true;
       return false;
     }
   }

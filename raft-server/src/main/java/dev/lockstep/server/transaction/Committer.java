@@ -4,6 +4,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ExecutedEntry;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
@@ -14,7 +15,6 @@ import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -125,7 +125,8 @@ final class Committer {
    * log entry of its commit. Otherwise returns null. Thread-safe.
    */
   AppliedChanges.Captured capturedOf(byte[] entry) {
-    return Arrays.equals(entry, proposed) ? captured : null;
+    byte[] own = proposed;
+    return own != null && Mark.haveSameCommand(entry, own) ? captured : null;
   }
 
   /**

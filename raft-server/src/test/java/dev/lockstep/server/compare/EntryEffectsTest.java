@@ -50,7 +50,8 @@ final class EntryEffectsTest {
       connection.setAutoCommit(false);
       try (EntryEffects effects = new EntryEffects(connection, script.startsWith("CREATE"))) {
         statement.executeUpdate(script);
-        return effects.hash(Set.of(script.split(";")));
+        effects.addUnhookedTables(Set.of(script.split(";")));
+        return effects.hash();
       }
     }
   }

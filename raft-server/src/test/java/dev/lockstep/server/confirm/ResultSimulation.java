@@ -171,7 +171,7 @@ final class ResultSimulation {
         }
         case VOIDED -> voided.add(agreement.next());
         case OUTVOTED -> rebuild();
-        case OPEN -> {
+        case OTHER_RESULT, OPEN -> {
           return;
         }
       }

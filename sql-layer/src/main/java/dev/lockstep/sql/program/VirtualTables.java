@@ -194,13 +194,34 @@ public final class VirtualTables {
   private boolean reaches(Program program, Set<Integer> rootPages, Set<String> visited)
       throws SQLException {
     for (String name : named(program.virtualTables())) {
-      int place = query("SELECT name" + VIRTUAL_TABLES).indexOf(name);
-      Program content = contentQuery(query("SELECT sql" + VIRTUAL_TABLES).get(place));
+      Program content = contentOf(name);
       if (content != null && visited.add(name) && reaches(content, rootPages, visited)) {
         return true;
       }
     }
     return program.touchesOutsideTriggers(rootPages);
+  }
+
+  /** Returns the statement and the queries of all external content of its full-text tables. */
+  public List<Program> withContent(Program statement) throws SQLException {
+    List<Program> all = new ArrayList<>(List.of(statement));
+    Set<String> visited = new HashSet<>();
+    for (int i = 0; i < all.size(); i++) {
+      Set<String> used = new HashSet<>(all.get(i).virtualTables());
+      used.addAll(all.get(i).writtenVirtualTables());
+      for (String name : named(used)) {
+        Program content = visited.add(name) ? contentOf(name) : null;
+        if (content != null) {
+          all.add(content);
+        }
+      }
+    }
+    return all;
+  }
+
+  private Program contentOf(String table) throws SQLException {
+    int place = query("SELECT name" + VIRTUAL_TABLES).indexOf(table);
+    return contentQuery(query("SELECT sql" + VIRTUAL_TABLES).get(place));
   }
 
   /** Whether the statement reads or orders by the rank of a full-text search. */

@@ -47,9 +47,17 @@ public final class PlainRules {
    */
   public static boolean isPlain(Program program, VirtualTables tables, Set<Integer> shadowRoots)
       throws SQLException {
-    return program.functions().stream()
-            .allMatch(name -> FUNCTIONS.contains(name) || name.startsWith(OWN_PREFIX))
-        && !program.touches(shadowRoots)
-        && tables.areOrdinary(program.virtualTables());
+    for (Program part : tables.withContent(program)) {
+      if (!part.functions().stream().allMatch(PlainRules::isListed)
+          || part.touches(shadowRoots)
+          || !tables.areOrdinary(part.virtualTables())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isListed(String function) {
+    return FUNCTIONS.contains(function) || function.startsWith(OWN_PREFIX);
   }
 }

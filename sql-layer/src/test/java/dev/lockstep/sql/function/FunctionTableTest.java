@@ -271,6 +271,10 @@ final class FunctionTableTest {
 
   @Test
   void onlyListedThingsArePlain() throws Exception {
+    writer.execute("CREATE VIEW v AS SELECT cid, name FROM pragma_table_info('t')");
+    writer.execute("CREATE VIRTUAL TABLE outside USING fts5(name, content=v, content_rowid=cid)");
+    analyzer.close();
+    analyzer = StatementAnalyzer.open(directory.resolve("data.db"));
     for (String sql :
         List.of(
             "INSERT INTO t VALUES (random() || upper(date('now')) || ('{}' ->> 'a'))",
@@ -285,6 +289,7 @@ final class FunctionTableTest {
         List.of(
             "INSERT INTO f5 VALUES (fts5_locale('en', 'a'))",
             "INSERT INTO t SELECT root FROM f4_segdir",
+            "INSERT INTO t SELECT name FROM outside",
             "CREATE TABLE u AS SELECT name FROM pragma_table_info('t')",
             "PRAGMA table_info(t)")) {
       assertThat(analyzer.analyze(sql).statements()).as(sql).noneMatch(AnalyzedStatement::plain);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Mark;
+import dev.lockstep.server.confirm.VoteLog;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -20,9 +21,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A write that is not plain takes effect only if a majority has the same result. */
@@ -98,6 +104,7 @@ final class ConfirmedWriteIT {
   }
 
   @Test
+  @Tag("slow")
   void memberWithAnotherResultCommitsNothingAndIsRebuilt() throws Exception {
     assertThat(outcome(url, "INSERT INTO t VALUES ('a')")).isEqualTo("ok");
     await()
@@ -119,6 +126,38 @@ final class ConfirmedWriteIT {
   }
 
   @Test
+  @Tag("slow")
+  void memberCatchesUpAfterAllItsPeersWereReplaced() throws Exception {
+    cluster.stop("n3");
+    assertThat(outcome(url, AGREES)).isEqualTo("ok");
+    cluster.addNode();
+    cluster.addNode();
+    cluster.awaitMembers(PATIENCE, "n1", "n2", "n3", "n4", "n5");
+    cluster.removeNode("n1");
+    cluster.removeNode("n2");
+    cluster.start("n3");
+
+    assertRowsEverywhere(1);
+  }
+
+  @Test
+  @Tag("slow")
+  @EnabledOnOs(OS.LINUX)
+  void chosenResultThatNobodyComputesAgainIsVoided() throws Exception {
+    List<String> ids = cluster.running();
+    ids.forEach(cluster::stop);
+    for (String id : ids) {
+      new VoteLog(cluster.databaseDirectory(id).resolve("state"), () -> 0)
+          .store(LongStream.range(1, 1_000).boxed().collect(Collectors.toMap(i -> i, i -> i)));
+      cluster.start(id);
+    }
+
+    assertThat(outcome(url, AGREES)).startsWith("58000");
+    assertThat(outcome(url, "INSERT INTO t VALUES (1)")).isEqualTo("ok");
+    assertRowsEverywhere(1);
+  }
+
+  @Test
   void deferredViolationIsAnOrdinaryError() throws Exception {
     assertThat(
             outcome(
@@ -132,6 +171,7 @@ final class ConfirmedWriteIT {
   }
 
   @Test
+  @Tag("slow")
   void concurrentWritesSurviveKilledAndIsolatedLeaders() throws Exception {
     AtomicBoolean running = new AtomicBoolean(true);
     AtomicInteger acknowledged = new AtomicInteger();

@@ -395,7 +395,8 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public void ask(String member, byte[] question, Consumer<Optional<byte[]>> whenDone) {
-    PeerId peer = peers.peerOf(member);
+    // The status names a leader of unknown id by its address.
+    PeerId peer = member.contains(":") ? PeerId.parsePeer(member) : peers.peerOf(member);
     if (peer == null) {
       whenDone.accept(Optional.empty());
     } else {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Connects a replica to the other members' replicas through the Raft port. Thread-safe. */
 public final class ConfirmingPeers implements ResultPeers, AutoCloseable {
@@ -70,9 +71,15 @@ public final class ConfirmingPeers implements ResultPeers, AutoCloseable {
 
   @Override
   public List<String> others() {
-    return members.identity().alone()
-        ? List.of()
-        : members.others().stream().map(NodeConfig.Member::id).toList();
+    if (members.identity().alone() || members.isAlone()) {
+      return List.of();
+    }
+    // A member that is far behind may know none of today's members but the leader.
+    String leader = log == null ? "" : log.status().leader();
+    return Stream.concat(members.others().stream().map(NodeConfig.Member::id), Stream.of(leader))
+        .filter(id -> !id.isEmpty() && !id.equals(node))
+        .distinct()
+        .toList();
   }
 
   @Override

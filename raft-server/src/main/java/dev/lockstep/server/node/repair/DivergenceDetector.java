@@ -61,6 +61,9 @@ public final class DivergenceDetector implements AutoCloseable {
   private final StateOrigin storedOrigin;
   private volatile String origin;
 
+  /** The end of the log when this node started. */
+  private final long startIndex;
+
   /** The slices that have matched the majority's. */
   private final ContentPass compared = new ContentPass();
 
@@ -102,6 +105,7 @@ public final class DivergenceDetector implements AutoCloseable {
       throws IOException {
     this.storedOrigin = storedOrigin;
     this.origin = storedOrigin.read();
+    this.startIndex = log.lastIndexAtOpening().orElse(0);
     this.proposer = new CheckpointProposer(config, log, replica, openTransactions);
     this.search = search;
     this.config = config;
@@ -252,10 +256,11 @@ public final class DivergenceDetector implements AutoCloseable {
     boolean confirms =
         majority.equals(all)
             || majority.stream().anyMatch(member -> !originOf(member.id()).equals(origin));
+    // One checkpoint covers the results of all entries that were answered before an upgrade.
     // After a fault, the stored origin may already be that of the next copy.
     if (!origin.equals(config.node())
         && confirms
-        && confirmed.add(slice)
+        && (StateOrigin.isUpgrade(origin) ? slice.index() > startIndex : confirmed.add(slice))
         && replica.fault().isEmpty()) {
       storedOrigin.confirm();
       origin = config.node();

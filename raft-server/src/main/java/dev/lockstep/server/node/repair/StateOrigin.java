@@ -42,16 +42,20 @@ public record StateOrigin(Path file, String node) {
     if (sqlite.equals(former)) {
       return;
     }
-    if (former != null && (read().equals(node) || read().startsWith(UPGRADE))) {
+    if (former != null && (read().equals(node) || isUpgrade(read()))) {
       copiedFrom(UPGRADE + sqlite);
     }
     AtomicFile.write(stored, stored.resolveSibling("sqlite-version.new"), sqlite + "\n");
   }
 
+  static boolean isUpgrade(String origin) {
+    return origin.startsWith(UPGRADE);
+  }
+
   /** Explains why a member does not count on its own. */
   static String describe(String member, String origin) {
-    return origin.startsWith(UPGRADE)
-        ? member + " has not been fully compared since its change to " + origin
+    return isUpgrade(origin)
+        ? member + " has not been compared since its change to " + origin
         : member + " has an unconfirmed copy of the state of " + origin;
   }
 

@@ -3,8 +3,14 @@ package dev.lockstep.server.node.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.node.repair.DivergenceVerdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who is right at a checkpoint. */
 final class DivergenceVerdictTest {
@@ -56,5 +62,26 @@ final class DivergenceVerdictTest {
 
   private static DivergenceVerdict of(int members, Map<String, String> heard) {
     return DivergenceVerdict.of(7, "n1", heard, member -> member, members);
+  }
+
+  @Test
+  void upgradedMembersDoNotOverruleTheOneThatAnswered(@TempDir Path directory) throws IOException {
+    Map<String, String> origins = new HashMap<>();
+    for (String id : List.of("n1", "n2", "n3")) {
+      StateOrigin origin =
+          new StateOrigin(Files.createDirectory(directory.resolve(id)).resolve("origin"), id);
+      origin.runsWith("3.54.1");
+      origin.runsWith(id.equals("n1") ? "3.54.1" : "3.55.0");
+      origins.put(id, origin.read());
+    }
+
+    assertThat(
+            DivergenceVerdict.of(7, "n1", Map.of("n1", "a", "n2", "b", "n3", "b"), origins::get, 3)
+                .kind())
+        .isEqualTo(Kind.NO_MAJORITY);
+    assertThat(
+            DivergenceVerdict.of(7, "n3", Map.of("n1", "a", "n2", "a", "n3", "b"), origins::get, 3)
+                .kind())
+        .isEqualTo(Kind.DIVERGED);
   }
 }
