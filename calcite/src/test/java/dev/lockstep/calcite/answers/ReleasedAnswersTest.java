@@ -1,0 +1,50 @@
+package dev.lockstep.calcite.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares what the SQL layer makes of statements with the recorded {@link Answers} of the release.
+ * Even the spelling of emitted SQL matters: an expression index serves only queries that are
+ * translated alike, and a new leader translates an open transaction again.
+ *
+ * <p>For an intended difference, copy the new answer to {@code differences.txt}, below a comment
+ * that gives the reason.
+ */
+final class ReleasedAnswersTest {
+  @Test
+  void answersDifferFromTheReleaseOnlyForListedReasons(@TempDir Path directory) throws Exception {
+    Map<String, String> expected = new HashMap<>();
+    for (String answer : paragraphs(Answers.OF_RELEASE)) {
+      expected.put(statementOf(answer), answer);
+    }
+    for (String difference : paragraphs(Answers.FILES.resolve("differences.txt"))) {
+      assertThat(difference).as("a difference with its reason").startsWith("-- ");
+      String answer = difference.replaceAll("(?m)^-- .*\n", "");
+      assertThat(expected.put(statementOf(answer), answer)).isNotNull().isNotEqualTo(answer);
+    }
+
+    Map<String, String> actual = Answers.of(directory);
+
+    assertThat(actual.keySet()).hasSameElementsAs(expected.keySet());
+    assertSoftly(
+        all ->
+            actual.forEach((sql, answer) -> all.assertThat(answer).isEqualTo(expected.get(sql))));
+  }
+
+  private static String[] paragraphs(Path file) throws IOException {
+    return String.join("\n", Files.readAllLines(file)).split("\n\n");
+  }
+
+  private static String statementOf(String answer) {
+    return answer.substring(0, answer.indexOf('\n'));
+  }
+}
