@@ -7,7 +7,7 @@ import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
@@ -72,7 +72,7 @@ final class LockedTables {
    */
   static List<RowLock.Key> keys(String sql, List<String> names, Connection connection)
       throws StatementException, SQLException {
-    if (!(SqliteParser.tryParse(sql) instanceof StatementTree.Read read)) {
+    if (!(SqlParser.tryParse(sql) instanceof StatementTree.Read read)) {
       return List.of();
     }
     LockedTables tables = new LockedTables(read.query(), connection);

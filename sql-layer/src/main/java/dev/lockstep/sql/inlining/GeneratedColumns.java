@@ -1,7 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
@@ -59,7 +59,7 @@ final class GeneratedColumns {
   }
 
   private void add(String name, String expression) {
-    if (SqliteParser.tryParse("VALUES " + expression) instanceof StatementTree.Read row) {
+    if (SqlParser.tryParse("VALUES " + expression) instanceof StatementTree.Read row) {
       row.query()
           .selects()
           .get(0)

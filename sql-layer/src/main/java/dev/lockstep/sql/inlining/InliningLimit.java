@@ -1,7 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,7 +34,7 @@ public final class InliningLimit {
         GeneratedColumns.sizeAfter(shape, stored).checkLimits();
       }
       if (mayHaveChain(shape)) {
-        new StatementEstimator(stored).estimate(SqliteParser.tryParse(shape.sql())).checkLimits();
+        new StatementEstimator(stored).estimate(SqlParser.tryParse(shape.sql())).checkLimits();
       }
     } catch (StackOverflowError e) {
       throw Size.tooDeep();

@@ -2,6 +2,7 @@ package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.inlining.SourceSize.Column;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -9,7 +10,7 @@ import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
@@ -209,8 +210,8 @@ final class QueryEstimator {
     }
     String key = SqlNames.lower(name);
     if (views.putIfAbsent(key, SourceSize.UNKNOWN) == null
-        && parsedViews.computeIfAbsent(definition, SqliteParser::tryParse)
-            instanceof StatementTree.CreateView view) {
+        && parsedViews.computeIfAbsent(definition, SqlParser::tryParse)
+            instanceof Definition.CreateView view) {
       views.put(key, subquery(view.query(), new Scope()).renamed(view.columns()));
     }
     return views.get(key);

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
@@ -22,17 +23,19 @@ final class StatementEstimator {
   }
 
   private Size statement(StatementTree tree) throws StatementException, SQLException {
-    if (tree instanceof StatementTree.Read read) {
+    if (tree instanceof StatementTree.Explain explain) {
+      return statement(explain.explained());
+    } else if (tree instanceof StatementTree.Read read) {
       return queries.query(read.query(), new Scope()).total();
-    } else if (tree instanceof StatementTree.CreateView view) {
+    } else if (tree instanceof Definition.CreateView view) {
       return queries.query(view.query(), new Scope()).withLargestColumn();
-    } else if (tree instanceof StatementTree.CreateTableAs table) {
+    } else if (tree instanceof Definition.CreateTableAs table) {
       return queries.query(table.query(), new Scope()).total();
     } else if (tree instanceof StatementTree.Insert insert) {
       return insert(insert);
-    } else if (tree instanceof StatementTree.Update update) {
+    } else if (tree instanceof StatementTree.SearchedChange update) {
       return update(update);
-    } else if (tree instanceof StatementTree.CreateTrigger trigger) {
+    } else if (tree instanceof Definition.CreateTrigger trigger) {
       return trigger(trigger);
     }
     return Size.NONE;
@@ -48,7 +51,7 @@ final class StatementEstimator {
     return size.plus(queries.outputs(insert.returning(), scope).total());
   }
 
-  private Size update(StatementTree.Update update) throws StatementException, SQLException {
+  private Size update(StatementTree.SearchedChange update) throws StatementException, SQLException {
     Scope common = new Scope().with(update.target().with());
     Scope scope = new Scope(common);
     SourceSize target = queries.tableOrView(update.target().table());
@@ -66,8 +69,7 @@ final class StatementEstimator {
     return queries.expressions(assignments.stream().map(Assignment::value).toList(), scope);
   }
 
-  private Size trigger(StatementTree.CreateTrigger trigger)
-      throws StatementException, SQLException {
+  private Size trigger(Definition.CreateTrigger trigger) throws StatementException, SQLException {
     Size size =
         trigger.when() == null ? Size.NONE : queries.expression(trigger.when(), new Scope());
     for (StatementTree step : trigger.body()) {

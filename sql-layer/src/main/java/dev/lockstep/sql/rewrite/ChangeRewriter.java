@@ -83,7 +83,7 @@ final class ChangeRewriter {
   }
 
   /** Rewrites an UPDATE or DELETE, and returns the columns of its RETURNING clause. */
-  Relation update(StatementTree.Update update) throws StatementException, SQLException {
+  Relation update(StatementTree.SearchedChange update) throws StatementException, SQLException {
     NameScope joined = new NameScope(outer);
     List<Expression> conditions = queries.from(update.from(), joined, outer);
     joined.add(target.alias(), columns, List.of());

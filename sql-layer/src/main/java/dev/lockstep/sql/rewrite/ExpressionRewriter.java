@@ -128,6 +128,8 @@ final class ExpressionRewriter {
               ? dates.interval(node, operands.get(0))
               : casts.cast(node, operands.get(0));
       case CALL -> calls.call(node, operands);
+      case POSTFIX_CAST, TYPED_LITERAL, INTERVAL, QUANTIFIED, NEXT_VALUE, GROUPING, KEYWORD ->
+          throw new IllegalArgumentException("not in SQLite's dialect: " + node.form());
       case WINDOW -> window(node, operands);
       case SORT_KEY ->
           NullOrder.explicit(

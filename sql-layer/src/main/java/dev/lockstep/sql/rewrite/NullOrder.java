@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
@@ -25,14 +26,15 @@ final class NullOrder {
    */
   static Operand explicit(
       RewriteContext context, Expression key, OperandType type, boolean notNull) {
+    Detail.Order order = (Detail.Order) key.detail();
     Operand written = context.keep(key, type);
     // Rely on NOT NULL only in a statement that runs now. A view or trigger must still sort
     // correctly if the constraint is dropped later.
-    if (key.name().equals("NULLS") || (notNull && context.destination == Destination.STATEMENT)) {
+    if (order.nulls() != null || (notNull && context.destination == Destination.STATEMENT)) {
       return written;
     }
     return written.with(
-        written.sql() + (key.name().equals("DESC") ? " NULLS FIRST" : " NULLS LAST"), type);
+        written.sql() + (order.descending() ? " NULLS FIRST" : " NULLS LAST"), type);
   }
 
   /**

@@ -5,9 +5,10 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.standard.TableElements;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.syntax.SqliteParser;
-import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.SqlCatalog;
@@ -115,8 +116,8 @@ final class SchemaTypes {
    * because the view was already rewritten when it was created.
    */
   private Relation ofView(CatalogTable view) throws StatementException, SQLException {
-    SqliteParser parser = new SqliteParser(view.view());
-    QueryTree query = ((StatementTree.CreateView) parser.parseStatement()).query();
+    SqlParser parser = new SqlParser(view.view(), Dialect.UNAMBIGUOUS_SQLITE);
+    QueryTree query = ((Definition.CreateView) parser.parseStatement()).query();
     RewriteContext context = new RewriteContext(view.view(), Destination.VIEW, Set.of());
     context.isStored = true;
     return new SelectRewriter(context, this)

@@ -4,7 +4,9 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
-import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
@@ -56,12 +58,11 @@ public final class StatementRewriter {
    */
   public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
     try {
-      SqliteParser parser = new SqliteParser(sql);
-      StatementTree tree = parser.parseStatement();
-      if (tree == null
-          || (tree instanceof StatementTree.Read
-              && readsOnlySchema(parser.sources())
-              && !callsNodeFunctions(sql))) {
+      SqlParser parser = new SqlParser(sql, Dialect.UNAMBIGUOUS_SQLITE);
+      StatementTree tree = parser.parseStatement().explained();
+      if (tree instanceof StatementTree.Read
+          && readsOnlySchema(parser.sources())
+          && !callsNodeFunctions(sql)) {
         return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
       }
       return rewrite(sql, tree, Set.of());
@@ -90,10 +91,10 @@ public final class StatementRewriter {
         context.parameterChecks(),
         result.complete() ? List.copyOf(types) : List.of(),
         Set.copyOf(context.tables),
-        tree instanceof StatementTree.CreateView view && callsNodeFunctions(rewritten)
+        tree instanceof Definition.CreateView view && callsNodeFunctions(rewritten)
             ? List.of(
                 "the view "
-                    + view.name()
+                    + view.head().name().name()
                     + " needs functions of Lockstep, so other programs that open the file, such as"
                     + " sqlite3, cannot read it")
             : List.of());
@@ -129,7 +130,9 @@ public final class StatementRewriter {
     NameScope scope = new NameScope(null);
     scope.add(table.name(), SchemaTypes.relationOf(table), List.of());
     try {
-      Operand value = expressions.rewrite(new SqliteParser(expression).parseExpression(), scope);
+      Operand value =
+          expressions.rewrite(
+              new SqlParser(expression, Dialect.UNAMBIGUOUS_SQLITE).parseExpression(), scope);
       if (targetColumn != null) {
         ColumnType type = SchemaTypes.declaredType(table, table.column(targetColumn));
         context.put(expressions.casts.assign(value, type, table.name() + "." + targetColumn, true));
@@ -150,22 +153,22 @@ public final class StatementRewriter {
     } else if (tree instanceof StatementTree.Insert insert) {
       context.clockHasFraction = !OldClockChecks.areIn(schema.table(insert.target().table()), this);
       return new ChangeRewriter(context, schema, insert.target(), scope).insert(insert);
-    } else if (tree instanceof StatementTree.Update update) {
+    } else if (tree instanceof StatementTree.SearchedChange update) {
       context.clockHasFraction = !OldClockChecks.areIn(schema.table(update.target().table()), this);
       return new ChangeRewriter(context, schema, update.target(), scope).update(update);
-    } else if (tree instanceof StatementTree.CreateTableAs table) {
+    } else if (tree instanceof Definition.CreateTableAs table) {
       return queries.query(table.query(), scope);
-    } else if (tree instanceof StatementTree.CreateView view) {
+    } else if (tree instanceof Definition.CreateView view) {
       context.destination = Destination.VIEW;
       queries.query(view.query(), scope);
-    } else if (tree instanceof StatementTree.CreateIndex index) {
+    } else if (tree instanceof Definition.CreateIndex index) {
       context.destination = Destination.TABLE;
-      scope.add(index.table(), queries.table(index.table()), List.of());
-      queries.expressions.rewriteAll(index.expressions(), scope);
-    } else if (tree instanceof StatementTree.CreateTrigger trigger) {
+      scope.add(index.table().name(), queries.table(index.table().name()), List.of());
+      queries.expressions.rewriteAll(index.key().expressions(), scope);
+    } else if (tree instanceof Definition.CreateTrigger trigger) {
       context.destination = Destination.TRIGGER;
-      scope.addQualified("new", queries.table(trigger.table()));
-      scope.addQualified("old", queries.table(trigger.table()));
+      scope.addQualified("new", queries.table(trigger.table().name()));
+      scope.addQualified("old", queries.table(trigger.table().name()));
       if (trigger.when() != null) {
         queries.expressions.rewrite(trigger.when(), scope);
       }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
  * @param operands in the order of the text
  * @param clauses the expressions in ORDER BY, FILTER and OVER of a call
  * @param query the query of a subquery; otherwise null
+ * @param detail what only this form has; null for most forms
  */
 public record Expression(
     Form form,
@@ -19,7 +20,8 @@ public record Expression(
     String qualifier,
     List<Expression> operands,
     List<Expression> clauses,
-    QueryTree query) {
+    QueryTree query,
+    Detail detail) {
 
   /**
    * The kinds of expression. The kind determines what the expression's {@code name} holds. Keywords
@@ -68,8 +70,8 @@ public record Expression(
      */
     COMPARISON,
     /**
-     * A LIKE or NOT LIKE test. The operands are the tested string, the pattern and the optional
-     * ESCAPE character.
+     * A LIKE or ILIKE test, possibly with NOT. The operands are the tested string, the pattern and
+     * the optional ESCAPE character.
      */
     LIKE,
     /** A boolean operator: AND, OR, NOT, GLOB, MATCH, REGEXP, ISNULL, NOTNULL or NOT NULL. */
@@ -91,25 +93,43 @@ public record Expression(
      * an offset, the node's name is the frame type, such as RANGE.
      */
     WINDOW,
-    /**
-     * One key of an ORDER BY clause. The expression's {@code name} is "NULLS" if the key has NULLS
-     * FIRST or NULLS LAST, and otherwise "ASC" or "DESC".
-     */
+    /** One key of an ORDER BY clause or index, with its {@link Detail.Order}. */
     SORT_KEY,
     SUBQUERY,
-    EXISTS
+    EXISTS,
+
+    // Only the extended dialect has the following forms.
+
+    /** {@code x::type}. The node's name is the type as written. */
+    POSTFIX_CAST,
+    /** A string after a type, as in {@code DATE '2026-01-31'}. The node's name is the type. */
+    TYPED_LITERAL,
+    /** {@code INTERVAL x DAY}. The node's name is what follows the operand, and may be empty. */
+    INTERVAL,
+    /** ALL, ANY or SOME on the right of a comparison. The operands are a subquery or a list. */
+    QUANTIFIED,
+    /** {@code NEXT VALUE FOR name}. The node's qualifier is the sequence's schema. */
+    NEXT_VALUE,
+    /** ROLLUP, CUBE or GROUPING SETS. */
+    GROUPING,
+    /** A word in place of a value: DEFAULT, or a unit such as the YEAR in EXTRACT. */
+    KEYWORD
   }
 
   static Expression of(Form form, Span span, String name, List<Expression> operands) {
-    return new Expression(form, span, name, null, operands, List.of(), null);
+    return new Expression(form, span, name, null, operands, List.of(), null, null);
   }
 
   public static Expression ofName(Form form, Span span, String qualifier, String name) {
-    return new Expression(form, span, name, qualifier, List.of(), List.of(), null);
+    return new Expression(form, span, name, qualifier, List.of(), List.of(), null, null);
   }
 
   static Expression ofQuery(Form form, Span span, QueryTree query) {
-    return new Expression(form, span, "", null, List.of(), List.of(), query);
+    return new Expression(form, span, "", null, List.of(), List.of(), query, null);
+  }
+
+  Expression with(Detail newDetail) {
+    return new Expression(form, span, name, qualifier, operands, clauses, query, newDetail);
   }
 
   public Expression operand(int index) {

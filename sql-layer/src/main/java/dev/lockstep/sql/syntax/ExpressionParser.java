@@ -5,9 +5,7 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Parses expressions by precedence climbing, with the precedences of SQLite's {@code parse.y}. */
@@ -50,19 +48,22 @@ final class ExpressionParser {
           new Operator("<", ORDER, Form.COMPARISON),
           new Operator(">", ORDER, Form.COMPARISON));
 
-  private static final Set<String> PREDICATES =
-      Set.of("IS", "NOT", "ISNULL", "NOTNULL", "BETWEEN", "IN", "LIKE", "GLOB", "MATCH", "REGEXP");
-  private static final Set<String> WINDOW_PARTS =
-      Set.of("PARTITION", "ORDER", "ROWS", "RANGE", "GROUPS", ")");
+  private static final Set<String> NEGATABLE = Keywords.setOf("BETWEEN IN LIKE GLOB MATCH REGEXP");
+  private static final Set<String> OPERAND_STARTS = Keywords.setOf("( - + ~ NOT NULL CASE EXISTS");
 
+  final CallParser calls;
+  final ParameterNumbers parameters = new ParameterNumbers();
   private final TokenCursor tokens;
   private final QueryParser queries;
-  private final Map<String, Integer> namedParameters = new HashMap<>();
-  private int lastParameter;
+  private final TypeParser types;
+  private final StandardOperandParser standard;
 
   ExpressionParser(TokenCursor tokens, QueryParser queries) {
     this.tokens = tokens;
     this.queries = queries;
+    this.types = new TypeParser(tokens);
+    this.calls = new CallParser(tokens, this);
+    this.standard = new StandardOperandParser(tokens, this);
   }
 
   Expression expression() throws StatementException {
@@ -70,38 +71,67 @@ final class ExpressionParser {
   }
 
   private Expression expression(int precedenceMin) throws StatementException {
+    tokens.descend();
     Expression left = prefix();
     while (true) {
       Expression longer = infix(left, precedenceMin);
       if (longer == null) {
+        tokens.ascend();
         return left;
       }
       left = longer;
     }
   }
 
-  /** Parses a comma-separated list of expressions, skipping the ASC and DESC of an index. */
+  /** Parses an expression up to its first binary operator. */
+  Expression operand() throws StatementException {
+    return expression(PREFIX);
+  }
+
+  /** Parses an expression up to its first comparison, such as IN. */
+  Expression withoutComparison() throws StatementException {
+    return expression(BITS);
+  }
+
+  /** Parses a column's default, after which COLLATE and NOT NULL are constraints. */
+  Expression columnDefault() throws StatementException {
+    Expression value = operand();
+    while (tokens.isExtended()) {
+      Expression longer = symbolic(value, BITS);
+      if (longer == null) {
+        break;
+      }
+      value = longer;
+    }
+    return value;
+  }
+
+  /** Whether an expression can begin with the token so far ahead. */
+  boolean beginsOperand(int ahead) {
+    return tokens.isName(ahead)
+        || tokens.type(ahead) == SqlToken.Type.NUMBER
+        || tokens.type(ahead) == SqlToken.Type.VARIABLE
+        || OPERAND_STARTS.contains(tokens.peek(ahead));
+  }
+
+  /** Parses a comma-separated list of expressions. */
   List<Expression> list() throws StatementException {
+    // A plain loop takes less stack for each level of parentheses than TokenCursor.list.
     List<Expression> list = new ArrayList<>();
     do {
-      list.add(expression());
-      tokens.acceptAny("ASC", "DESC");
-
+      list.add(expression(OR));
     } while (tokens.accept(","));
     return list;
   }
 
-  /**
-   * Parses the expressions of the clause that starts with the given keywords. Returns an empty list
-   * if the keywords do not come next.
-   */
-  List<Expression> clause(String... keywords) throws StatementException {
-    return tokens.accept(keywords) ? list() : List.of();
+  /** Parses a keyword and its expression. Returns null if the keyword does not come next. */
+  Expression expressionAfter(String keyword) throws StatementException {
+    return tokens.accept(keyword) ? expression() : null;
   }
 
-  /** Parses a clause such as WHERE. Returns an empty list if the keyword does not come next. */
-  List<Expression> conditionAfter(String keyword) throws StatementException {
-    return tokens.accept(keyword) ? List.of(condition()) : List.of();
+  /** Parses a clause such as WHERE. Returns null if the keyword does not come next. */
+  Expression conditionAfter(String keyword) throws StatementException {
+    return tokens.accept(keyword) ? condition() : null;
   }
 
   Expression condition() throws StatementException {
@@ -118,20 +148,18 @@ final class ExpressionParser {
 
   /** Parses an ORDER BY clause. Returns an empty list if none comes next. */
   List<Expression> orderBy() throws StatementException {
-    List<Expression> keys = new ArrayList<>();
-    if (tokens.accept("ORDER", "BY")) {
-      do {
-        Expression value = expression();
-        String order = tokens.at("DESC") ? "DESC" : "ASC";
-        tokens.accept(order);
-        if (tokens.accept("NULLS")) {
-          tokens.skip(1);
-          order = "NULLS";
-        }
-        keys.add(node(Form.SORT_KEY, value.span().start(), order, value));
-      } while (tokens.accept(","));
-    }
-    return keys;
+    return tokens.accept("ORDER", "BY") ? tokens.list(this::sortKey) : List.of();
+  }
+
+  Expression sortKey() throws StatementException {
+    Expression value = expression();
+    boolean descending = !tokens.accept("ASC") && tokens.accept("DESC");
+    Detail order = new Detail.Order(descending, tokens.acceptOneOf(Detail.Nulls.values()));
+    return node(Form.SORT_KEY, value.span().start(), "", value).with(order);
+  }
+
+  IndexKey indexKey() throws StatementException {
+    return new IndexKey(tokens.listInParentheses(this::sortKey), conditionAfter("WHERE"));
   }
 
   /** Parses a parenthesized list of expressions, which may be empty. */
@@ -148,11 +176,13 @@ final class ExpressionParser {
    */
   private Expression infix(Expression left, int precedenceMin) throws StatementException {
     int start = left.span().start();
-    if (tokens.type() == SqlToken.Type.SYMBOL) {
+    if (tokens.acceptExtended(":", ":")) {
+      return node(Form.POSTFIX_CAST, start, types.standard().text(), left);
+    } else if (tokens.type() == SqlToken.Type.SYMBOL) {
       return symbolic(left, precedenceMin);
     } else if (precedenceMin <= COLLATE && tokens.accept("COLLATE")) {
-      return node(Form.COLLATE, start, tokens.next(), left);
-    } else if (precedenceMin <= EQUALITY && PREDICATES.contains(tokens.peek())) {
+      return node(Form.COLLATE, start, tokens.name(), left);
+    } else if (precedenceMin <= EQUALITY && atPredicate()) {
       return predicate(left);
     } else if (precedenceMin <= AND && tokens.accept("AND")) {
       return node(Form.PREDICATE, start, "AND", asCondition(left), asCondition(expression(NOT)));
@@ -169,11 +199,31 @@ final class ExpressionParser {
           return null;
         }
         tokens.skip(operator.symbol().length());
-        Expression right = expression(operator.precedence() + 1);
+        boolean isQuantified =
+            tokens.isExtended()
+                && operator.form() == Form.COMPARISON
+                && tokens.atAny("ALL", "ANY", "SOME")
+                && tokens.peek(1).equals("(");
+        Expression right = isQuantified ? quantified() : expression(operator.precedence() + 1);
         return node(operator.form(), left.span().start(), operator.symbol(), left, right);
       }
     }
     return null;
+  }
+
+  private Expression quantified() throws StatementException {
+    int start = tokens.start();
+    String quantifier = SqlNames.upper(tokens.next());
+    List<Expression> members = members();
+    return Expression.of(Form.QUANTIFIED, tokens.since(start), quantifier, members);
+  }
+
+  private boolean atPredicate() {
+    int word = tokens.at("NOT") ? 1 : 0;
+    return NEGATABLE.contains(tokens.peek(word))
+        || tokens.atAny("IS", "ISNULL", "NOTNULL")
+        || tokens.at("NOT", "NULL")
+        || (tokens.isExtended() && tokens.peek(word).equals("ILIKE") && beginsOperand(word + 1));
   }
 
   private Expression predicate(Expression left) throws StatementException {
@@ -181,28 +231,34 @@ final class ExpressionParser {
     String word = SqlNames.upper(tokens.next());
     List<Expression> operands = new ArrayList<>(List.of(left));
     Form form = Form.COMPARISON;
+    Detail detail = null;
     switch (word) {
       case "ISNULL", "NOTNULL", "NULL" -> form = Form.PREDICATE;
       case "IS" -> {
-        tokens.accept("NOT");
-        tokens.accept("DISTINCT", "FROM");
+        detail = new Detail.Is(tokens.accept("NOT"), tokens.accept("DISTINCT", "FROM"));
         operands.add(expression(ORDER));
       }
       case "BETWEEN" -> {
+        if (beginsOperand(1)
+            && !tokens.acceptExtended("ASYMMETRIC")
+            && tokens.acceptExtended("SYMMETRIC")) {
+          word = "BETWEEN SYMMETRIC";
+        }
         operands.add(expression(NOT));
         tokens.expect("AND");
         operands.add(expression(ORDER));
       }
       case "IN" -> operands.addAll(members());
       default -> {
-        form = word.equals("LIKE") ? Form.LIKE : Form.PREDICATE;
+        form = word.endsWith("LIKE") ? Form.LIKE : Form.PREDICATE;
         operands.add(expression(ORDER));
         if (tokens.accept("ESCAPE")) {
           operands.add(expression(ORDER));
         }
       }
     }
-    return Expression.of(form, tokens.since(left.span().start()), not + word, operands);
+    return Expression.of(form, tokens.since(left.span().start()), not + word, operands)
+        .with(detail);
   }
 
   /** Parses the right side of IN: a list, a subquery or a table name. */
@@ -222,37 +278,34 @@ final class ExpressionParser {
     } else if (tokens.accept("~")) {
       return node(Form.BITWISE, start, word, expression(PREFIX));
     } else if (tokens.acceptAny("-", "+")) {
-      return word.equals("-") && tokens.type() == SqlToken.Type.NUMBER
+      return word.equals("-")
+              && tokens.type() == SqlToken.Type.NUMBER
+              && !tokens.peek(1).equals(":")
           ? node(Form.NUMBER, start, "-" + tokens.next())
           : node(Form.SIGN, start, word, expression(PREFIX));
-    } else if (tokens.atEnd()) {
-      throw tokens.unexpected();
+    } else if (tokens.at("(")) {
+      return parenthesized();
+    } else if (tokens.peek(1).equals(".")) {
+      return column();
     }
-    return switch (tokens.type()) {
-      case NUMBER -> node(Form.NUMBER, start, tokens.next());
-      case VARIABLE -> node(Form.PARAMETER, start, Integer.toString(numberOf(tokens.next())));
-      case STRING ->
-          tokens.peek(1).equals(".")
-              ? column()
-              : node(tokens.atCharacters("'") ? Form.STRING : Form.BLOB, start, tokens.next());
-      case SYMBOL -> parenthesized();
-      case WORD, QUOTED -> named();
-    };
+    Expression value = literal();
+    if (value == null && tokens.isExtended()) {
+      value = standard.operand();
+    }
+    return value == null ? named() : value;
   }
 
-  /**
-   * Returns the 1-based number of a parameter such as {@code ?}, {@code ?3} or {@code :name},
-   * following SQLite's rules (sqlite.org/lang_expr.html, section 4).
-   */
-  private int numberOf(String parameter) {
-    if (parameter.equals("?")) {
-      return ++lastParameter;
-    } else if (!parameter.startsWith("?")) {
-      return namedParameters.computeIfAbsent(parameter, name -> ++lastParameter);
-    }
-    int number = Integer.parseInt(parameter.substring(1));
-    lastParameter = Math.max(lastParameter, number);
-    return number;
+  /** Parses a literal or parameter. Returns null if something else comes next. */
+  Expression literal() throws StatementException {
+    int start = tokens.start();
+    tokens.require(!tokens.atEnd());
+    return switch (tokens.type()) {
+      case NUMBER -> node(Form.NUMBER, start, tokens.next());
+      case VARIABLE ->
+          node(Form.PARAMETER, start, Integer.toString(parameters.next(tokens.next())));
+      case STRING -> node(tokens.atCharacters("'") ? Form.STRING : Form.BLOB, start, tokens.next());
+      case WORD, QUOTED, SYMBOL -> tokens.accept("NULL") ? node(Form.NULL, start, "NULL") : null;
+    };
   }
 
   private Expression parenthesized() throws StatementException {
@@ -268,9 +321,7 @@ final class ExpressionParser {
   private Expression named() throws StatementException {
     int start = tokens.start();
     String word = tokens.peek();
-    if (tokens.accept("NULL")) {
-      return node(Form.NULL, start, word);
-    } else if (tokens.acceptAny("CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP")) {
+    if (tokens.acceptAny("CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP")) {
       return node(Form.NOW, start, word);
     } else if (tokens.accept("CASE")) {
       return caseExpression(start);
@@ -279,24 +330,27 @@ final class ExpressionParser {
     } else if (tokens.accept("EXISTS")) {
       QueryTree query = queries.subquery();
       return Expression.ofQuery(Form.EXISTS, tokens.since(start), query);
-    } else if (tokens.accept("RAISE", "(")) {
-      tokens.skip(1);
-      List<Expression> message = clause(",");
-      tokens.expect(")");
-      return Expression.of(Form.CALL, tokens.since(start), "raise", message);
+    } else if (tokens.at("RAISE", "(")) {
+      return calls.raise();
     }
-    return tokens.peek(1).equals("(") ? call() : column();
+    return tokens.peek(1).equals("(") ? calls.call() : column();
   }
 
   private Expression column() throws StatementException {
     int start = tokens.start();
-    String qualifier = null;
-    String name = tokens.next();
-    while (tokens.accept(".")) {
-      qualifier = name;
-      name = tokens.next();
+    String schema = null;
+    String table = null;
+    while (schema == null && tokens.peek(1).equals(".")) {
+      schema = table;
+      table = tokens.name();
+      tokens.skip(1);
     }
-    return Expression.ofName(Form.COLUMN, tokens.since(start), qualifier, name);
+    int nameStart = tokens.start();
+    boolean quoted = tokens.type() != SqlToken.Type.WORD;
+    String name = table != null && tokens.isExtended() ? tokens.anyName() : tokens.name();
+    Detail detail =
+        new Detail.Column(schema, quoted ? tokens.textSince(nameStart).substring(0, 1) : "");
+    return Expression.ofName(Form.COLUMN, tokens.since(start), table, name).with(detail);
   }
 
   private Expression caseExpression(int start) throws StatementException {
@@ -305,12 +359,15 @@ final class ExpressionParser {
     if (form == Form.SIMPLE_CASE) {
       operands.add(expression());
     }
+    tokens.require(tokens.at("WHEN"));
     while (tokens.accept("WHEN")) {
       operands.add(form == Form.SEARCHED_CASE ? condition() : expression());
       tokens.expect("THEN");
       operands.add(expression());
     }
-    operands.addAll(clause("ELSE"));
+    if (tokens.accept("ELSE")) {
+      operands.add(expression());
+    }
     tokens.expect("END");
     return Expression.of(form, tokens.since(start), "CASE", operands);
   }
@@ -318,71 +375,13 @@ final class ExpressionParser {
   private Expression cast(int start) throws StatementException {
     Expression operand = expression();
     tokens.expect("AS");
-    int typeStart = tokens.start();
-    while (!tokens.at("(") && !tokens.at(")")) {
-      tokens.next();
-    }
-    if (tokens.at("(")) {
-      arguments();
-    }
-    String type = tokens.textSince(typeStart);
+    String type = types.declared().text();
     tokens.expect(")");
     return node(Form.CAST, start, type, operand);
   }
 
-  private Expression call() throws StatementException {
-    int start = tokens.start();
-    String name = SqlNames.lower(tokens.next());
-    tokens.expect("(");
-    tokens.acceptAny("DISTINCT", "ALL", "*");
-    List<Expression> arguments = tokens.at(")") || tokens.at("ORDER") ? List.of() : list();
-    List<Expression> clauses = new ArrayList<>(orderBy());
-    tokens.expect(")");
-    if (tokens.accept("FILTER", "(", "WHERE")) {
-      clauses.add(condition());
-      tokens.expect(")");
-    }
-    if (!tokens.peek(1).equals(",") && !tokens.peek(1).equals("FROM") && tokens.accept("OVER")) {
-      if (tokens.at("(")) {
-        clauses.add(window());
-      } else {
-        int windowName = tokens.start();
-        tokens.next();
-        clauses.add(node(Form.WINDOW, windowName, ""));
-      }
-    }
-    return new Expression(Form.CALL, tokens.since(start), name, null, arguments, clauses, null);
-  }
-
-  /**
-   * Parses a window definition, the parenthesized part after OVER. Frame offsets, such as the 3 in
-   * {@code ROWS 3 PRECEDING}, are stored in the returned expression's {@code clauses}.
-   */
-  Expression window() throws StatementException {
-    int start = tokens.start();
-    tokens.expect("(");
-    tokens.skip(WINDOW_PARTS.contains(tokens.peek()) ? 0 : 1);
-    List<Expression> keys = new ArrayList<>(clause("PARTITION", "BY"));
-    keys.addAll(orderBy());
-    String frame = tokens.peek();
-    List<Expression> offsets = new ArrayList<>();
-    if (tokens.acceptAny("ROWS", "RANGE", "GROUPS")) {
-      tokens.accept("BETWEEN");
-      do {
-        if (!tokens.acceptAny("UNBOUNDED", "CURRENT")) {
-          offsets.add(expression());
-        }
-        tokens.next();
-      } while (tokens.accept("AND"));
-    }
-    while (!tokens.accept(")")) {
-      tokens.next();
-    }
-    String name = offsets.isEmpty() ? "" : frame;
-    return new Expression(Form.WINDOW, tokens.since(start), name, null, keys, offsets, null);
-  }
-
-  private Expression node(Form form, int start, String name, Expression... operands) {
+  /** Returns a node that ends with the last consumed token. */
+  Expression node(Form form, int start, String name, Expression... operands) {
     return Expression.of(form, tokens.since(start), name, List.of(operands));
   }
 }

@@ -4,59 +4,49 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
+import dev.lockstep.sql.syntax.QueryTree.Connector;
 import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Limit;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Parses queries (sqlite.org/lang_select.html). */
 final class QueryParser {
-  private static final Set<String> QUERY_STARTS = Set.of("SELECT", "VALUES", "WITH");
-  private static final Set<String> JOIN_WORDS =
-      Set.of("NATURAL", "LEFT", "RIGHT", "FULL", "OUTER", "INNER", "CROSS");
-
-  /** Keywords that must not be mistaken for an alias without AS. */
-  private static final Set<String> NO_ALIASES =
-      Set.of(
-          ("FROM WHERE GROUP HAVING ORDER LIMIT UNION INTERSECT EXCEPT ON USING JOIN INDEXED NOT"
-                  + " RETURNING")
-              .split(" "));
+  private static final Set<String> QUERY_STARTS = Set.of("SELECT", "VALUES", "WITH", "TABLE");
+  private static final Set<String> AFTER_TERM =
+      Keywords.setOf("UNION INTERSECT EXCEPT MINUS ORDER LIMIT OFFSET FETCH");
 
   final ExpressionParser expressions;
+  final FromParser from;
+  final QueryEndParser endings;
   private final TokenCursor tokens;
-  private final Set<String> sources = new HashSet<>();
 
-  /** Whether to refuse queries that PostgreSQL would group differently. */
-  private final boolean standard;
-
-  QueryParser(TokenCursor tokens, boolean standard) {
-    this.standard = standard;
+  QueryParser(TokenCursor tokens) {
     this.tokens = tokens;
     this.expressions = new ExpressionParser(tokens, this);
+    this.from = new FromParser(tokens, this, expressions);
+    this.endings = new QueryEndParser(tokens, expressions);
   }
 
-  /** Returns the lower-case table names in all FROM clauses parsed so far. */
-  Set<String> sources() {
-    return sources;
-  }
-
-  boolean atQuery() {
-    return QUERY_STARTS.contains(tokens.peek());
-  }
-
+  /** Whether a query in parentheses is next, which may itself begin with one. */
   boolean atSubquery() {
-    return tokens.at("(") && QUERY_STARTS.contains(tokens.peek(1));
+    return tokens.at("(")
+        && (QUERY_STARTS.contains(tokens.peek(1))
+            || (tokens.isExtended()
+                && tokens.at("(", "(")
+                && AFTER_TERM.contains(tokens.peek(tokens.afterGroup(1)))));
   }
 
   QueryTree subquery() throws StatementException {
+    tokens.descend();
     tokens.expect("(");
     QueryTree query = query();
     tokens.expect(")");
+    tokens.ascend();
     return query;
   }
 
@@ -66,34 +56,67 @@ final class QueryParser {
 
   /** Parses the rest of a query after its WITH clause. */
   QueryTree query(int start, List<CommonTable> with) throws StatementException {
-    List<Select> selects = new ArrayList<>();
+    List<Select> selects = new ArrayList<>(List.of(term()));
+    List<Connector> connectors = new ArrayList<>();
     boolean afterUnionOrExcept = false;
-    do {
-      if (tokens.accept("VALUES")) {
-        do {
-          List<Output> row =
-              expressions.arguments().stream().map(value -> new Output(value)).toList();
-          selects.add(new Select(true, false, row, List.of(), null, List.of(), List.of()));
-        } while (tokens.accept(","));
+    while (true) {
+      if (selects.get(selects.size() - 1).isValues() && tokens.accept(",")) {
+        connectors.add(Connector.NEXT_ROW);
+        selects.add(row(tokens.start()));
+      } else if (tokens.atAny("UNION", "INTERSECT", "EXCEPT")
+          || (tokens.isExtended() && tokens.at("MINUS"))) {
+        afterUnionOrExcept |= !tokens.at("INTERSECT");
+        connectors.add(setOperator(afterUnionOrExcept));
+        selects.add(term());
       } else {
-        selects.add(select());
+        break;
       }
-      if (standard && afterUnionOrExcept && tokens.at("INTERSECT")) {
-        throw Refusal.unsupported(
-            "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
-                + " use a subquery");
-      }
-      afterUnionOrExcept |= tokens.at("UNION") || tokens.at("EXCEPT");
-    } while (tokens.accept("UNION", "ALL") || tokens.acceptAny("UNION", "INTERSECT", "EXCEPT"));
+    }
     List<Expression> orderBy = expressions.orderBy();
-    List<Expression> limits = limits();
-    return new QueryTree(tokens.since(start), with, selects, orderBy, limits);
+    // PostgreSQL accepts locking clauses before or after the limit.
+    List<LockingClause> locks = new ArrayList<>(endings.locks());
+    Limit limit = endings.limit();
+    locks.addAll(endings.locks());
+    return new QueryTree(tokens.since(start), with, selects, connectors, orderBy, limit, locks);
   }
 
-  List<Expression> limits() throws StatementException {
-    List<Expression> limits = new ArrayList<>(expressions.clause("LIMIT"));
-    limits.addAll(expressions.clause("OFFSET"));
-    return limits;
+  private Connector setOperator(boolean afterUnionOrExcept) throws StatementException {
+    if (tokens.dialect == Dialect.UNAMBIGUOUS_SQLITE
+        && afterUnionOrExcept
+        && tokens.at("INTERSECT")) {
+      throw Refusal.unsupported(
+          "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
+              + " use a subquery");
+    }
+    String word = SqlNames.upper(tokens.next());
+    boolean all = !tokens.acceptExtended("DISTINCT") && tokens.accept("ALL");
+    return switch (word) {
+      case "UNION" -> all ? Connector.UNION_ALL : Connector.UNION;
+      case "INTERSECT" -> all ? Connector.INTERSECT_ALL : Connector.INTERSECT;
+      default -> all ? Connector.EXCEPT_ALL : Connector.EXCEPT;
+    };
+  }
+
+  private Select term() throws StatementException {
+    int start = tokens.start();
+    if (tokens.accept("VALUES")) {
+      return row(start);
+    } else if (tokens.acceptExtended("TABLE")) {
+      return allOf(start, from.named());
+    } else if (tokens.isExtended() && tokens.at("(")) {
+      return allOf(start, new QueryTree.Derived(subquery(), false));
+    }
+    return select();
+  }
+
+  private Select row(int start) throws StatementException {
+    tokens.acceptExtended("ROW");
+    List<Expression> values =
+        tokens.isExtended() && !tokens.at("(")
+            ? List.of(expressions.expression())
+            : expressions.arguments();
+    return new Select(
+        tokens.since(start), true, values.stream().map(Output::new).toList(), List.of());
   }
 
   /**
@@ -101,126 +124,125 @@ final class QueryParser {
    * subquery {@code SELECT * FROM table}.
    */
   QueryTree wholeTable() throws StatementException {
-    int start = tokens.start();
-    Join table = new Join(source(), null, Set.of(), List.of(), null);
+    Select select = allOf(tokens.start(), from.named());
+    return new QueryTree(
+        select.span(), List.of(), List.of(select), List.of(), List.of(), Limit.NONE, List.of());
+  }
+
+  private Select allOf(int start, QueryTree.Source source) {
     Span span = tokens.since(start);
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"));
-    Select select =
-        new Select(false, false, List.of(star), List.of(table), null, List.of(), List.of());
-    return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
+    Join table = new Join(span, Set.of(), source, null, List.of(), null, null, List.of());
+    return new Select(span, false, List.of(star), List.of(table));
   }
 
   List<CommonTable> with() throws StatementException {
-    List<CommonTable> with = new ArrayList<>();
-    if (tokens.accept("WITH")) {
-      tokens.accept("RECURSIVE");
-      do {
-        String name = tokens.next();
-        List<String> columns = tokens.names();
-        tokens.expect("AS");
-        tokens.accept("NOT", "MATERIALIZED");
-        boolean materialized = tokens.accept("MATERIALIZED");
-        with.add(new CommonTable(name, columns, materialized, subquery()));
-      } while (tokens.accept(","));
+    if (!tokens.accept("WITH")) {
+      return List.of();
     }
-    return with;
+    boolean recursive = tokens.accept("RECURSIVE");
+    return tokens.list(() -> commonTable(recursive));
+  }
+
+  private CommonTable commonTable(boolean recursive) throws StatementException {
+    String name = tokens.name();
+    List<String> columns = tokens.names();
+    tokens.expect("AS");
+    QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
+    return new CommonTable(name, columns, recursive, hint, subquery());
   }
 
   private Select select() throws StatementException {
+    int start = tokens.start();
     tokens.expect("SELECT");
-    boolean mergesRows = tokens.accept("DISTINCT");
-    tokens.accept("ALL");
+    boolean distinct = !tokens.accept("ALL") && tokens.accept("DISTINCT");
     List<Output> outputs = outputs();
-    List<Join> from = from();
-    List<Expression> clauses = new ArrayList<>(expressions.conditionAfter("WHERE"));
-    Expression where = clauses.isEmpty() ? null : clauses.get(0);
-    mergesRows |= tokens.at("GROUP");
-    List<Expression> groupBy = expressions.clause("GROUP", "BY");
-    clauses.addAll(groupBy);
-    clauses.addAll(expressions.conditionAfter("HAVING"));
-    if (tokens.accept("WINDOW")) {
-      do {
-        tokens.next();
-        tokens.expect("AS");
-        clauses.add(expressions.window());
-      } while (tokens.accept(","));
+    List<Join> joins = from.clause();
+    Expression where = expressions.conditionAfter("WHERE");
+    boolean groups = tokens.accept("GROUP", "BY");
+    boolean distinctGroups =
+        groups && !tokens.acceptExtended("ALL") && tokens.acceptExtended("DISTINCT");
+    List<Expression> groupBy = groups ? tokens.list(this::groupingKey) : List.of();
+    Expression having = expressions.conditionAfter("HAVING");
+    List<QueryTree.NamedWindow> windows =
+        atWindows() && tokens.accept("WINDOW") ? tokens.list(this::namedWindow) : List.of();
+    Expression qualify = tokens.isExtended() ? expressions.conditionAfter("QUALIFY") : null;
+    return new Select(
+        tokens.since(start),
+        false,
+        distinct,
+        outputs,
+        joins,
+        where,
+        distinctGroups,
+        groupBy,
+        having,
+        windows,
+        qualify);
+  }
+
+  private Expression groupingKey() throws StatementException {
+    int start = tokens.start();
+    String name = tokens.at("GROUPING") ? "GROUPING SETS" : tokens.peek();
+    if (!tokens.acceptExtended("GROUPING", "SETS", "(")
+        && !tokens.acceptExtended("ROLLUP", "(")
+        && !tokens.acceptExtended("CUBE", "(")) {
+      return expressions.expression();
     }
-    return new Select(false, mergesRows, outputs, from, where, groupBy, clauses);
+    tokens.descend();
+    List<Expression> keys = tokens.list(this::groupingKey);
+    tokens.expect(")");
+    tokens.ascend();
+    return Expression.of(Form.GROUPING, tokens.since(start), name, keys);
+  }
+
+  private boolean atWindows() {
+    return tokens.at("WINDOW") && tokens.isName(1) && tokens.peek(2).equals("AS");
+  }
+
+  private QueryTree.NamedWindow namedWindow() throws StatementException {
+    String name = tokens.name();
+    tokens.expect("AS");
+    return new QueryTree.NamedWindow(name, expressions.calls.window());
   }
 
   List<Output> outputs() throws StatementException {
-    List<Output> outputs = new ArrayList<>();
-    do {
-      int start = tokens.start();
-      String table = null;
-      if (tokens.peek(1).equals(".") && tokens.peek(2).equals("*")) {
-        table = tokens.next();
-        tokens.skip(1);
-      }
-      outputs.add(
-          tokens.accept("*")
-              ? new Output(Expression.ofName(Form.STAR, tokens.since(start), table, "*"))
-              : new Output(expressions.expression(), tokens.atCharacters("["), alias()));
-    } while (tokens.accept(","));
-    return outputs;
+    return tokens.list(this::output);
   }
 
-  private String alias() throws StatementException {
+  private Output output() throws StatementException {
+    int start = tokens.start();
+    String table = null;
+    if (tokens.peek(1).equals(".") && tokens.peek(2).equals("*")) {
+      table = tokens.name();
+      tokens.skip(1);
+    }
+    if (tokens.accept("*")) {
+      return new Output(Expression.ofName(Form.STAR, tokens.since(start), table, "*"));
+    }
+    Expression value = expressions.expression();
+    boolean hasBareBrackets = tokens.atCharacters("[");
+    String alias = alias();
+    return new Output(tokens.since(start), value, hasBareBrackets, alias);
+  }
+
+  /** Parses an alias with or without AS. Returns null if none comes next. */
+  String alias() throws StatementException {
     if (tokens.accept("AS")) {
-      return tokens.next();
+      return tokens.isExtended() ? tokens.anyName() : tokens.name();
     }
-    boolean none =
-        tokens.atEnd()
-            || tokens.type() == SqlToken.Type.SYMBOL
-            || NO_ALIASES.contains(tokens.peek())
-            || JOIN_WORDS.contains(tokens.peek())
-            || (tokens.at("WINDOW") && tokens.peek(2).equals("AS"));
-    return none ? null : tokens.next();
+    boolean isKeyword =
+        Keywords.BEFORE_JOIN.contains(tokens.peek())
+            || tokens.at("INDEXED")
+            || atWindows()
+            || (tokens.isExtended() && atExtendedClause());
+    return tokens.isName(0) && !isKeyword ? tokens.next() : null;
   }
 
-  List<Join> from() throws StatementException {
-    return tokens.accept("FROM") ? joins() : List.of();
-  }
-
-  private List<Join> joins() throws StatementException {
-    List<Join> joins = new ArrayList<>();
-    Set<String> words = new HashSet<>();
-    do {
-      QueryTree.Source source = source();
-      String alias = alias();
-      skipIndexHint();
-      Expression on = tokens.accept("ON") ? expressions.condition() : null;
-      List<String> using = tokens.accept("USING") ? tokens.names() : List.of();
-      joins.add(new Join(source, alias, Set.copyOf(words), using, on));
-      words.clear();
-      while (JOIN_WORDS.contains(tokens.peek())) {
-        words.add(tokens.peek());
-        tokens.skip(1);
-      }
-    } while (tokens.acceptAny(",", "JOIN"));
-    return joins;
-  }
-
-  void skipIndexHint() {
-    tokens.skip(tokens.at("INDEXED", "BY") ? 3 : 0);
-    tokens.accept("NOT", "INDEXED");
-  }
-
-  private QueryTree.Source source() throws StatementException {
-    if (atSubquery()) {
-      return new QueryTree.Derived(subquery());
-    } else if (tokens.accept("(")) {
-      List<Join> joins = joins();
-      tokens.expect(")");
-      return new QueryTree.Nested(joins);
-    }
-    String schema = null;
-    String name = tokens.next();
-    if (tokens.accept(".")) {
-      schema = name;
-      name = tokens.next();
-    }
-    sources.add(SqlNames.lower(name));
-    return new QueryTree.Named(schema, name, tokens.at("(") ? expressions.arguments() : List.of());
+  /** Whether a word that SQLite would take for an alias begins a clause. */
+  private boolean atExtendedClause() {
+    return tokens.atAny("OFFSET", "FETCH", "QUALIFY", "FOR", "WAIT", "PIVOT", "UNPIVOT", "MINUS")
+        && (expressions.beginsOperand(1)
+            || Set.of("UPDATE", "SELECT", "ALL").contains(tokens.peek(1)));
   }
 }

@@ -1,61 +1,143 @@
 package dev.lockstep.sql.syntax;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The syntax tree of a query.
  *
  * @param selects the query's SELECT, or several if they are combined with UNION, INTERSECT or
- *     EXCEPT. Each row of a VALUES clause counts as one SELECT
- * @param limits the expressions of LIMIT and OFFSET
+ *     EXCEPT. Each row of a VALUES clause counts as one SELECT. {@code TABLE t} and a query in
+ *     parentheses are read as {@code SELECT * FROM} them
+ * @param connectors what stands between each SELECT and the next
  */
 public record QueryTree(
     Span span,
     List<CommonTable> with,
     List<Select> selects,
+    List<Connector> connectors,
     List<Expression> orderBy,
-    List<Expression> limits) {
+    Limit limit,
+    List<LockingClause> locks) {
 
-  /** A common table expression. {@code columns} is empty if there is no explicit column list. */
-  public record CommonTable(
-      String name, List<String> columns, boolean materialized, QueryTree query) {}
+  /** A set operator, or the comma between two rows of VALUES. */
+  public enum Connector {
+    NEXT_ROW,
+    UNION_ALL,
+    UNION,
+    INTERSECT_ALL,
+    INTERSECT,
+    EXCEPT_ALL,
+    EXCEPT
+  }
+
+  /** LIMIT, OFFSET and FETCH. The count and the offset may be null. */
+  public record Limit(Expression count, Expression offset, boolean withTies) {
+    static final Limit NONE = new Limit(null, null, false);
+
+    /** Returns the count and the offset, as far as they are given, in the order of the text. */
+    public List<Expression> expressions() {
+      return Stream.of(count, offset)
+          .filter(Objects::nonNull)
+          .sorted(Comparator.comparingInt(each -> each.span().start()))
+          .toList();
+    }
+  }
+
+  /** The hint after the AS of a common table. */
+  public enum Materialization {
+    MATERIALIZED,
+    NOT_MATERIALIZED
+  }
 
   /**
-   * One SELECT, or one row of VALUES.
+   * A common table expression.
    *
-   * @param mergesRows whether it has DISTINCT or GROUP BY
-   * @param where the condition of WHERE, or null
-   * @param clauses the expressions of WHERE, GROUP BY, HAVING and WINDOW
+   * @param recursive whether its WITH clause says RECURSIVE
+   */
+  public record CommonTable(
+      String name, List<String> columns, boolean recursive, Materialization hint, QueryTree query) {
+    public boolean materialized() {
+      return hint == Materialization.MATERIALIZED;
+    }
+  }
+
+  /**
+   * One SELECT, or one row of VALUES. The span of a first row includes the word VALUES.
+   *
+   * @param distinctGroups whether it says GROUP BY DISTINCT
    */
   public record Select(
+      Span span,
       boolean isValues,
-      boolean mergesRows,
+      boolean distinct,
       List<Output> outputs,
       List<Join> from,
       Expression where,
+      boolean distinctGroups,
       List<Expression> groupBy,
-      List<Expression> clauses) {}
+      Expression having,
+      List<NamedWindow> windows,
+      Expression qualify) {
+    Select(Span span, boolean isValues, List<Output> outputs, List<Join> from) {
+      this(span, isValues, false, outputs, from, null, false, List.of(), null, List.of(), null);
+    }
+
+    /** Whether it has DISTINCT or GROUP BY. */
+    public boolean mergesRows() {
+      return distinct || !groupBy.isEmpty();
+    }
+
+    /** Returns the expressions of WHERE, GROUP BY, HAVING, WINDOW and QUALIFY. */
+    public List<Expression> clauses() {
+      List<Expression> all = new ArrayList<>();
+      all.add(where);
+      all.addAll(groupBy);
+      all.add(having);
+      windows.forEach(window -> all.add(window.definition()));
+      all.add(qualify);
+      all.removeIf(Objects::isNull);
+      return all;
+    }
+  }
+
+  /** An entry of the WINDOW clause. */
+  public record NamedWindow(String name, Expression definition) {}
 
   /**
    * An entry in the list of SELECT or RETURNING. The alias may be null.
    *
    * @param hasBareBrackets whether the alias stands in square brackets, without AS
    */
-  public record Output(Expression expression, boolean hasBareBrackets, String alias) {
+  public record Output(Span span, Expression expression, boolean hasBareBrackets, String alias) {
     Output(Expression expression) {
-      this(expression, false, null);
+      this(expression.span(), expression, false, null);
     }
   }
 
+  /** {@code INDEXED BY index}, or NOT INDEXED if the index is null. */
+  public record IndexHint(String index) {}
+
   /**
    * A table or subquery in a FROM clause, together with how it is joined to the preceding ones.
-   * {@code alias} and the ON condition may be null.
    *
-   * @param words the keywords before JOIN, such as NATURAL and LEFT
+   * @param span from the source to the end of ON or USING
+   * @param words the keywords before the source, such as LEFT and JOIN; empty after a comma
+   * @param columns the names in parentheses after the alias
    */
   public record Join(
-      Source source, String alias, Set<String> words, List<String> using, Expression on) {
+      Span span,
+      Set<String> words,
+      Source source,
+      String alias,
+      List<String> columns,
+      IndexHint hint,
+      Expression on,
+      List<String> using) {
     public boolean natural() {
       return words.contains("NATURAL");
     }
@@ -81,10 +163,31 @@ public record QueryTree(
   public record Named(String schema, String name, List<Expression> arguments) implements Source {}
 
   /** A subquery. */
-  public record Derived(QueryTree query) implements Source {}
+  public record Derived(QueryTree query, boolean lateral) implements Source {}
 
   /** Joins in parentheses. */
   public record Nested(List<Join> joins) implements Source {}
+
+  /** {@code input PIVOT (aggregates FOR keys IN (values))}. */
+  public record Pivot(Join input, List<Output> aggregates, List<String> keys, List<Output> values)
+      implements Source {}
+
+  /** {@code input UNPIVOT (measures FOR keys IN (groups))}. */
+  public record Unpivot(
+      Join input,
+      boolean includesNulls,
+      List<String> measures,
+      List<String> keys,
+      List<UnpivotGroup> groups)
+      implements Source {}
+
+  /** The columns that UNPIVOT turns into one row, and the value after AS. */
+  public record UnpivotGroup(List<String> columns, Expression key) {}
+
+  /** Returns the expressions of LIMIT and OFFSET. */
+  public List<Expression> limits() {
+    return limit.expressions();
+  }
 
   /**
    * Returns whether the expressions in the select list can be rewritten without affecting the rest

@@ -1,77 +1,172 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.syntax.QueryTree.CommonTable;
+import dev.lockstep.sql.syntax.QueryTree.IndexHint;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Limit;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * The syntax tree of an SQL statement. Only kinds of statement that contain expressions have a
- * tree.
- */
-public sealed interface StatementTree {
+/** The syntax tree of an SQL statement. */
+public sealed interface StatementTree
+    permits StatementTree.Read,
+        StatementTree.Insert,
+        StatementTree.SearchedChange,
+        StatementTree.Merge,
+        StatementTree.Truncate,
+        StatementTree.Explain,
+        Definition,
+        AccessCommand,
+        Command {
+  /** Returns the statement without EXPLAIN. */
+  default StatementTree explained() {
+    return this;
+  }
+
+  /** A statement after EXPLAIN. Without a subject, EXPLAIN lists the bytecode. */
+  record Explain(Subject subject, StatementTree explained) implements StatementTree {
+    /** The words after EXPLAIN. */
+    public enum Subject {
+      QUERY_PLAN,
+      LOCKSTEP
+    }
+  }
+
   /** SELECT or VALUES. */
-  record Read(QueryTree query) implements StatementTree {}
+  record Read(QueryTree query, Wait waiting) implements StatementTree {}
+
+  /** {@code WAIT amount unit [FOR CHANGE [FROM fingerprint]]}, with the unit in upper case. */
+  record Wait(Expression amount, String unit, boolean forChange, Expression fingerprint) {}
 
   /**
    * INSERT or REPLACE.
    *
-   * @param columns empty if the statement names none
+   * @param source the span of the rows, or of DEFAULT VALUES
    * @param rows null for DEFAULT VALUES
    */
   record Insert(
       Target target,
       List<String> columns,
+      Span source,
       QueryTree rows,
       List<Upsert> upserts,
-      List<QueryTree.Output> returning)
+      List<Output> returning)
       implements StatementTree {}
 
-  /**
-   * An UPDATE or DELETE statement. For a DELETE, {@code assignments} is empty.
-   *
-   * @param clauses the expressions of WHERE, ORDER BY and LIMIT
-   * @param limited whether it has a LIMIT
-   */
+  /** UPDATE or DELETE, which change the rows that a condition finds. */
+  sealed interface SearchedChange extends StatementTree {
+    Target target();
+
+    default List<Assignment> assignments() {
+      return List.of();
+    }
+
+    default List<Join> from() {
+      return List.of();
+    }
+
+    Expression where();
+
+    List<Output> returning();
+
+    List<Expression> orderBy();
+
+    Limit limit();
+
+    default boolean limited() {
+      return limit().count() != null;
+    }
+
+    /** Returns the expressions of WHERE, ORDER BY and LIMIT. */
+    default List<Expression> clauses() {
+      List<Expression> all = new ArrayList<>(Stream.ofNullable(where()).toList());
+      all.addAll(orderBy());
+      all.addAll(limit().expressions());
+      return all;
+    }
+  }
+
+  /** UPDATE. */
   record Update(
       Target target,
       List<Assignment> assignments,
-      List<QueryTree.Join> from,
-      List<Expression> clauses,
-      List<QueryTree.Output> returning,
-      boolean limited)
-      implements StatementTree {}
+      List<Join> from,
+      Expression where,
+      List<Output> returning,
+      List<Expression> orderBy,
+      Limit limit)
+      implements SearchedChange {}
 
-  /** CREATE VIEW. {@code columns} is empty if there is no explicit column list. */
-  record CreateView(String name, List<String> columns, QueryTree query) implements StatementTree {}
-
-  /** CREATE TABLE … AS. */
-  record CreateTableAs(String name, QueryTree query) implements StatementTree {}
+  /** DELETE. */
+  record Delete(
+      Target target,
+      Expression where,
+      List<Output> returning,
+      List<Expression> orderBy,
+      Limit limit)
+      implements SearchedChange {}
 
   /**
-   * A CREATE INDEX statement.
+   * MERGE.
    *
-   * @param expressions the indexed expressions and, for a partial index, the WHERE condition
+   * @param source what follows USING, including the ON condition
+   * @param assignments those of WHEN MATCHED
+   * @param values the row of WHEN NOT MATCHED, for the {@code columns}
    */
-  record CreateIndex(String table, List<Expression> expressions) implements StatementTree {}
-
-  /** CREATE TRIGGER. The condition may be null. */
-  record CreateTrigger(String table, Expression when, List<StatementTree> body)
+  record Merge(
+      Target target,
+      Join source,
+      List<Assignment> assignments,
+      List<String> columns,
+      QueryTree values)
       implements StatementTree {}
 
+  /** TRUNCATE. */
+  record Truncate(ObjectName table, boolean restartsIdentity) implements StatementTree {}
+
   /**
-   * The target table of an INSERT, UPDATE or DELETE, with the statement's WITH clause.
+   * The table that a statement changes, with the statement's WITH clause.
    *
+   * @param span from the verb, such as INSERT, to the end of the table's alias and hint
    * @param alias the table's name if it has no alias
-   * @param orIgnore whether rows that violate a constraint are skipped
    */
-  record Target(List<QueryTree.CommonTable> with, String table, String alias, boolean orIgnore) {}
+  record Target(
+      Span span,
+      List<CommonTable> with,
+      Resolution resolution,
+      ObjectName name,
+      String alias,
+      IndexHint hint) {
+    public String table() {
+      return name.name();
+    }
 
-  /** One assignment in a SET clause. */
-  record Assignment(List<String> columns, Expression value) {}
+    /** Whether rows that violate a constraint are skipped. */
+    public boolean orIgnore() {
+      return resolution == Resolution.IGNORE;
+    }
+  }
+
+  /** One assignment in a SET clause. Only the extended dialect lets a table qualify the column. */
+  record Assignment(Span span, String qualifier, List<String> columns, Expression value) {}
 
   /**
    * The ON CONFLICT clause of an INSERT.
    *
-   * @param index the expressions of the conflict target, which identify a unique index
-   * @param clauses the WHERE condition of DO UPDATE, if it has one
+   * @param key identifies a unique index
+   * @param assignments empty for DO NOTHING
    */
-  record Upsert(List<Expression> index, List<Assignment> assignments, List<Expression> clauses) {}
+  record Upsert(IndexKey key, List<Assignment> assignments, Expression where) {
+    /** Returns the expressions that identify the index. */
+    public List<Expression> index() {
+      return key == null ? List.of() : key.expressions();
+    }
+
+    /** Returns the WHERE condition of DO UPDATE, if it has one. */
+    public List<Expression> clauses() {
+      return Stream.ofNullable(where).toList();
+    }
+  }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -8,18 +9,80 @@ import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The tokens of a statement, and the position up to which the parsers have read them. */
 final class TokenCursor {
-  private final String sql;
-  private final List<SqlToken> tokens;
-  private final String[] keywords;
-  private int position;
+  /** The size of the stack of SQLite's parser, so that SQLite refuses deeper nesting too. */
+  static final int DEPTH_MAX = 2_500;
 
-  TokenCursor(String sql) {
+  /** One for each byte of the longest statement. SQLite limits the texts of its own dialect. */
+  static final int EXTENDED_TOKENS_MAX = 1 << 20;
+
+  private static final Pattern REST_OF_WORD = Pattern.compile("[\\w$\\P{ASCII}]*");
+
+  /** A rule of the grammar. */
+  interface Rule<T> {
+    T parse() throws StatementException;
+  }
+
+  final Dialect dialect;
+  private final String sql;
+  private final List<SqlToken> tokens = new ArrayList<>();
+  private final String[] keywords;
+
+  /** For each opening parenthesis, the index of the token after the closing one. */
+  private final int[] groupEnds;
+
+  private int position;
+  private int depth;
+
+  TokenCursor(String sql, Dialect dialect) throws StatementException {
     this.sql = sql;
-    this.tokens = SqlTokens.of(sql);
-    this.keywords = tokens.stream().map(token -> keyword(sql, token)).toArray(String[]::new);
+    this.dialect = dialect;
+    tokenize();
+    keywords = new String[tokens.size()];
+    groupEnds = new int[tokens.size()];
+    int[] open = new int[tokens.size()];
+    int opened = 0;
+    for (int i = 0; i < keywords.length; i++) {
+      keywords[i] = keyword(sql, tokens.get(i));
+      if (keywords[i].equals("(")) {
+        groupEnds[i] = keywords.length;
+        open[opened++] = i;
+      } else if (keywords[i].equals(")") && opened > 0) {
+        groupEnds[open[--opened]] = i + 1;
+      }
+    }
+  }
+
+  private void tokenize() throws StatementException {
+    // Mask "::", which SQLite's rules would read as part of a named parameter.
+    SqlTokens lexer =
+        new SqlTokens(SqlTokens.withoutVerticalTabs(isExtended() ? sql.replace("::", "~~") : sql));
+    int end = 0;
+    for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+      if (token.start() >= end) {
+        SqlToken whole = withByteOrderMarks(token);
+        tokens.add(whole);
+        end = whole.end();
+      }
+      if (isExtended() && tokens.size() > EXTENDED_TOKENS_MAX) {
+        throw Refusal.of(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "a statement has at most " + EXTENDED_TOKENS_MAX + " tokens");
+      }
+    }
+  }
+
+  /** The lexer ends a word at a byte order mark, but for SQLite the mark is part of the word. */
+  private SqlToken withByteOrderMarks(SqlToken token) {
+    if (token.type() != SqlToken.Type.WORD || !sql.startsWith("\ufeff", token.end())) {
+      return token;
+    }
+    Matcher rest = REST_OF_WORD.matcher(sql);
+    return rest.find(token.end()) ? new SqlToken(token.type(), token.start(), rest.end()) : token;
   }
 
   /** Returns a word or symbol token in upper case, or an empty string for any other token. */
@@ -27,6 +90,10 @@ final class TokenCursor {
     return token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.SYMBOL
         ? SqlNames.upper(sql.substring(token.start(), token.end()))
         : "";
+  }
+
+  boolean isExtended() {
+    return dialect == Dialect.EXTENDED;
   }
 
   /** Returns the {@link #keyword} of the next token. */
@@ -40,11 +107,28 @@ final class TokenCursor {
 
   /** Returns the next token's type; null at the end. */
   SqlToken.Type type() {
-    return atEnd() ? null : tokens.get(position).type();
+    return type(0);
   }
 
+  SqlToken.Type type(int ahead) {
+    return position + ahead < keywords.length ? tokens.get(position + ahead).type() : null;
+  }
+
+  /**
+   * Looks past the parentheses that open so many tokens ahead. Returns {@code ahead} if none do.
+   */
+  int afterGroup(int ahead) {
+    return peek(ahead).equals("(") ? groupEnds[position + ahead] - position : ahead;
+  }
+
+  /** Returns the number of tokens consumed. */
+  int position() {
+    return position;
+  }
+
+  /** Whether the statement ends here. */
   boolean atEnd() {
-    return position >= tokens.size();
+    return type() == null || at(";");
   }
 
   boolean at(String... words) {
@@ -56,11 +140,23 @@ final class TokenCursor {
     return true;
   }
 
+  boolean atAny(String... words) {
+    return Arrays.asList(words).contains(peek());
+  }
+
   /**
    * Returns whether the remaining SQL starts with these characters, which may span several tokens.
    */
   boolean atCharacters(String characters) {
     return sql.startsWith(characters, start());
+  }
+
+  /** Whether a token can be a name. For SQLite, a string can. */
+  boolean isName(int ahead) {
+    SqlToken.Type type = type(ahead);
+    return type == SqlToken.Type.WORD
+        ? !Keywords.RESERVED.contains(peek(ahead))
+        : type == SqlToken.Type.QUOTED || type == SqlToken.Type.STRING;
   }
 
   /**
@@ -72,13 +168,47 @@ final class TokenCursor {
     return found;
   }
 
+  /** Like {@link #accept}, for words that only the extended dialect has in this place. */
+  boolean acceptExtended(String... words) {
+    return isExtended() && accept(words);
+  }
+
   /** Consumes the next token if it is one of the given words, and returns whether it was. */
   boolean acceptAny(String... words) {
-    return Arrays.stream(words).anyMatch(this::accept);
+    boolean found = atAny(words);
+    skip(found ? 1 : 0);
+    return found;
+  }
+
+  /**
+   * Consumes the first choice whose name spells the next words, as SET_NULL does, or returns null.
+   */
+  <E extends Enum<E>> E acceptOneOf(E[] choices) {
+    for (E choice : choices) {
+      if (type() == SqlToken.Type.WORD
+          && choice.name().startsWith(peek())
+          && accept(choice.name().split("_"))) {
+        return choice;
+      }
+    }
+    return null;
+  }
+
+  <E extends Enum<E>> E expectOneOf(E[] choices) throws StatementException {
+    E choice = acceptOneOf(choices);
+    require(choice != null);
+    return choice;
   }
 
   void expect(String... words) throws StatementException {
-    if (!accept(words)) {
+    for (String word : words) {
+      require(accept(word));
+    }
+  }
+
+  /** Reports a syntax error at the next token unless the condition holds. */
+  void require(boolean condition) throws StatementException {
+    if (!condition) {
       throw unexpected();
     }
   }
@@ -89,36 +219,82 @@ final class TokenCursor {
 
   /** Reads a token, and returns it without quotes. */
   String next() throws StatementException {
-    if (atEnd()) {
-      throw unexpected();
-    }
+    require(type() != null);
     return tokens.get(position++).unquoted(sql);
   }
 
-  /** Reads {@code [schema.]name}, and returns the name. */
-  String objectName() throws StatementException {
-    String first = next();
-    return accept(".") ? next() : first;
+  String name() throws StatementException {
+    require(isName(0));
+    return next();
   }
 
-  /**
-   * Consumes a list of names such as {@code (a, b)} and returns the names. Returns an empty list if
-   * the next token is not an opening parenthesis.
-   */
+  /** Reads a name where no keyword could stand, so that even a reserved word needs no quotes. */
+  String anyName() throws StatementException {
+    return type() == SqlToken.Type.WORD ? next() : name();
+  }
+
+  /** Reads {@code [schema.]name}. */
+  ObjectName objectName() throws StatementException {
+    return objectName(this::name);
+  }
+
+  ObjectName objectName(Rule<String> part) throws StatementException {
+    int start = start();
+    String first = part.parse();
+    String second = accept(".") ? part.parse() : null;
+    return second == null
+        ? new ObjectName(since(start), null, first)
+        : new ObjectName(since(start), first, second);
+  }
+
+  /** Reads {@code (a, b)}. Returns an empty list unless a parenthesis comes next. */
   List<String> names() throws StatementException {
-    List<String> names = new ArrayList<>();
-    if (accept("(")) {
-      do {
-        names.add(next());
-      } while (accept(","));
-      expect(")");
+    return at("(") ? listInParentheses(this::name) : List.of();
+  }
+
+  /** Reads {@code a} or {@code (a, b)}. */
+  List<String> nameOrNames() throws StatementException {
+    return at("(") ? names() : List.of(name());
+  }
+
+  /** Reads one item or more, separated by commas. */
+  <T> List<T> list(Rule<T> item) throws StatementException {
+    List<T> items = new ArrayList<>();
+    do {
+      items.add(item.parse());
+    } while (accept(","));
+    return items;
+  }
+
+  <T> List<T> listInParentheses(Rule<T> item) throws StatementException {
+    return inParentheses(() -> list(item));
+  }
+
+  <T> T inParentheses(Rule<T> content) throws StatementException {
+    expect("(");
+    T parsed = content.parse();
+    expect(")");
+    return parsed;
+  }
+
+  /** Counts a level of nesting until {@link #ascend}. Every cycle of the grammar must call this. */
+  void descend() throws StatementException {
+    if (++depth > DEPTH_MAX) {
+      throw tooDeep();
     }
-    return names;
+  }
+
+  void ascend() {
+    depth--;
+  }
+
+  static StatementException tooDeep() {
+    return Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
   }
 
   /** Returns the character offset of the next token, or the SQL's length if no token is left. */
   int start() {
-    return atEnd() ? sql.length() : tokens.get(position).start();
+    return type() == null ? sql.length() : tokens.get(position).start();
   }
 
   /** Returns the span from offset {@code start} to the end of the last consumed token. */
@@ -127,13 +303,21 @@ final class TokenCursor {
   }
 
   String textSince(int start) {
-    return sql.substring(start, since(start).end());
+    return since(start).in(sql);
   }
 
+  /** Whether the last token lacks its closing quote, and so would swallow any further text. */
+  boolean endsInsideQuotes() {
+    SqlToken last = tokens.get(tokens.size() - 1);
+    return SqlTokens.of(sql.substring(last.start(), last.end()) + " x").size() == 1;
+  }
+
+  /** Returns a syntax error at the next token, in SQLite's words. */
   StatementException unexpected() {
-    String rest = sql.substring(start(), Math.min(sql.length(), start() + 30));
-    return Refusal.unsupported(
-        "the standard mode cannot read the statement "
-            + (atEnd() ? "at its end" : "near \"" + rest + "\""));
+    return Refusal.of(
+        Refusal.SYNTAX,
+        type() == null
+            ? "incomplete input"
+            : "near \"" + sql.substring(start(), tokens.get(position).end()) + "\": syntax error");
   }
 }

@@ -1,5 +1,7 @@
 /**
- * Parses SQL statements into syntax trees. Each tree node records its position in the SQL string.
- * The statements must already have passed SQLite's syntax check.
+ * Parses SQL into syntax trees; {@link dev.lockstep.sql.syntax.SqlParser} is the entry. A tree
+ * holds all that a statement means, so nothing has to be looked up in the text. A clause that the
+ * text omits is null, or an empty list. Spans let a translator replace a node and keep the rest as
+ * it was written.
  */
 package dev.lockstep.sql.syntax;

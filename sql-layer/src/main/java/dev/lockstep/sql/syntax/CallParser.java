@@ -1,0 +1,107 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Detail.Bound;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Parses calls of functions, and windows (sqlite.org/windowfunctions.html). */
+final class CallParser {
+  private final TokenCursor tokens;
+  private final ExpressionParser expressions;
+
+  CallParser(TokenCursor tokens, ExpressionParser expressions) {
+    this.tokens = tokens;
+    this.expressions = expressions;
+  }
+
+  Expression call() throws StatementException {
+    int start = tokens.start();
+    String name = SqlNames.lower(tokens.name());
+    tokens.expect("(");
+    boolean distinct = tokens.at("DISTINCT");
+    boolean star = tokens.at("*");
+    tokens.acceptAny("DISTINCT", "ALL", "*");
+    List<Expression> arguments =
+        star || tokens.atAny(")", "ORDER") ? List.of() : expressions.list();
+    List<Expression> clauses = new ArrayList<>(expressions.orderBy());
+    tokens.expect(")");
+    boolean ignoresNulls =
+        !tokens.acceptExtended("RESPECT", "NULLS") && tokens.acceptExtended("IGNORE", "NULLS");
+    boolean withinGroup =
+        clauses.isEmpty() && tokens.acceptExtended("WITHIN", "GROUP", "(", "ORDER", "BY");
+    if (withinGroup) {
+      clauses.addAll(tokens.list(expressions::sortKey));
+      tokens.expect(")");
+    }
+    if (tokens.accept("FILTER", "(", "WHERE")) {
+      clauses.add(expressions.condition());
+      tokens.expect(")");
+    }
+    // Before anything else, OVER is an alias.
+    if ((tokens.peek(1).equals("(") || tokens.isName(1)) && tokens.accept("OVER")) {
+      clauses.add(tokens.at("(") ? window() : windowName());
+    }
+    Detail detail = new Detail.Call(distinct, star, withinGroup, ignoresNulls);
+    return new Expression(
+        Form.CALL, tokens.since(start), name, null, arguments, clauses, null, detail);
+  }
+
+  Expression raise() throws StatementException {
+    int start = tokens.start();
+    tokens.expect("RAISE", "(");
+    Detail detail = new Detail.Raise(tokens.expectOneOf(Resolution.values()));
+    List<Expression> message = tokens.accept(",") ? List.of(expressions.expression()) : List.of();
+    tokens.expect(")");
+    return Expression.of(Form.CALL, tokens.since(start), "raise", message).with(detail);
+  }
+
+  private Expression windowName() throws StatementException {
+    int start = tokens.start();
+    Detail detail = new Detail.WindowName(tokens.name());
+    return expressions.node(Form.WINDOW, start, "").with(detail);
+  }
+
+  /**
+   * Parses a window definition, the parenthesized part after OVER. Frame offsets, such as the 3 in
+   * {@code ROWS 3 PRECEDING}, are stored in the returned expression's {@code clauses}.
+   */
+  Expression window() throws StatementException {
+    int start = tokens.start();
+    tokens.expect("(");
+    String base =
+        tokens.atAny("PARTITION", "ORDER", "ROWS", "RANGE", "GROUPS", ")") ? null : tokens.name();
+    List<Expression> keys =
+        new ArrayList<>(tokens.accept("PARTITION", "BY") ? expressions.list() : List.of());
+    keys.addAll(expressions.orderBy());
+    Detail.FrameUnit unit = tokens.acceptOneOf(Detail.FrameUnit.values());
+    List<Bound> bounds = new ArrayList<>();
+    List<Expression> offsets = new ArrayList<>();
+    if (unit != null) {
+      if (tokens.accept("BETWEEN")) {
+        bounds.add(bound(offsets));
+        tokens.expect("AND");
+      }
+      bounds.add(bound(offsets));
+    }
+    Detail.Exclusion exclusion =
+        unit != null && tokens.accept("EXCLUDE")
+            ? tokens.expectOneOf(Detail.Exclusion.values())
+            : null;
+    tokens.expect(")");
+    String name = offsets.isEmpty() ? "" : unit.name();
+    Detail detail = new Detail.Window(base, unit, bounds, exclusion);
+    return new Expression(
+        Form.WINDOW, tokens.since(start), name, null, keys, offsets, null, detail);
+  }
+
+  private Bound bound(List<Expression> offsets) throws StatementException {
+    if (!tokens.atAny("UNBOUNDED", "CURRENT")) {
+      offsets.add(expressions.expression());
+      tokens.require(tokens.atAny("PRECEDING", "FOLLOWING"));
+    }
+    return tokens.expectOneOf(Bound.values());
+  }
+}

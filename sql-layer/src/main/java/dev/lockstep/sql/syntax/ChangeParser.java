@@ -1,0 +1,162 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.QueryTree.CommonTable;
+import dev.lockstep.sql.syntax.QueryTree.IndexHint;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.StatementTree.Assignment;
+import dev.lockstep.sql.syntax.StatementTree.Target;
+import dev.lockstep.sql.syntax.StatementTree.Upsert;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Parses the statements that change rows. */
+final class ChangeParser {
+  private final TokenCursor tokens;
+  private final QueryParser queries;
+  private final ExpressionParser expressions;
+
+  ChangeParser(TokenCursor tokens, QueryParser queries) {
+    this.tokens = tokens;
+    this.queries = queries;
+    this.expressions = queries.expressions;
+  }
+
+  /** Also parses queries, since a WITH clause can begin either. */
+  StatementTree queryOrChange() throws StatementException {
+    if (tokens.acceptExtended("TRUNCATE")) {
+      return truncate();
+    }
+    int start = tokens.start();
+    List<CommonTable> with = queries.with();
+    if (tokens.atAny("INSERT", "REPLACE")) {
+      return insert(target(with, "INTO"));
+    } else if (tokens.at("UPDATE")) {
+      return update(target(with));
+    } else if (tokens.at("DELETE")) {
+      return delete(target(with, "FROM"));
+    } else if (tokens.isExtended() && tokens.at("MERGE")) {
+      return merge(target(with, "INTO"));
+    }
+    QueryTree query = queries.query(start, with);
+    return new StatementTree.Read(
+        query, queries.endings.atWait() ? queries.endings.waiting() : null);
+  }
+
+  private Target target(List<CommonTable> with, String... beforeTable) throws StatementException {
+    int start = tokens.start();
+    Resolution resolution =
+        switch (SqlNames.upper(tokens.next())) {
+          case "REPLACE" -> Resolution.REPLACE;
+          case "INSERT", "UPDATE" ->
+              tokens.accept("OR") ? tokens.expectOneOf(Resolution.values()) : null;
+          default -> null;
+        };
+    tokens.expect(beforeTable);
+    ObjectName table = tokens.objectName();
+    String alias =
+        tokens.at("AS") || (tokens.isExtended() && !tokens.at("WITH")) ? queries.alias() : null;
+    IndexHint hint = queries.from.indexHint();
+    return new Target(
+        tokens.since(start), with, resolution, table, alias == null ? table.name() : alias, hint);
+  }
+
+  private StatementTree insert(Target target) throws StatementException {
+    // A column may be named "with".
+    boolean atRows =
+        tokens.isExtended() && queries.atSubquery() && !Set.of(",", ")").contains(tokens.peek(2));
+    List<String> columns = atRows ? List.of() : tokens.names();
+    int start = tokens.start();
+    QueryTree rows = tokens.accept("DEFAULT", "VALUES") ? null : queries.query();
+    Span source = tokens.since(start);
+    List<Upsert> upserts = new ArrayList<>();
+    while (tokens.accept("ON", "CONFLICT")) {
+      upserts.add(upsert());
+    }
+    return new StatementTree.Insert(target, columns, source, rows, upserts, returning());
+  }
+
+  private Upsert upsert() throws StatementException {
+    IndexKey key = tokens.at("(") ? expressions.indexKey() : null;
+    tokens.expect("DO");
+    if (tokens.accept("NOTHING")) {
+      return new Upsert(key, List.of(), null);
+    }
+    tokens.expect("UPDATE");
+    return new Upsert(key, assignments(), expressions.conditionAfter("WHERE"));
+  }
+
+  private StatementTree update(Target target) throws StatementException {
+    return new StatementTree.Update(
+        target,
+        assignments(),
+        queries.from.clause(),
+        expressions.conditionAfter("WHERE"),
+        returning(),
+        expressions.orderBy(),
+        queries.endings.limit());
+  }
+
+  private StatementTree delete(Target target) throws StatementException {
+    return new StatementTree.Delete(
+        target,
+        expressions.conditionAfter("WHERE"),
+        returning(),
+        expressions.orderBy(),
+        queries.endings.limit());
+  }
+
+  private StatementTree merge(Target target) throws StatementException {
+    tokens.expect("USING");
+    Join source = queries.from.join(Set.of());
+    tokens.require(source.on() != null && tokens.at("WHEN"));
+    List<Assignment> assignments = List.of();
+    List<String> columns = List.of();
+    QueryTree values = null;
+    while (tokens.accept("WHEN")) {
+      if (assignments.isEmpty() && tokens.accept("MATCHED")) {
+        tokens.expect("THEN", "UPDATE");
+        assignments = assignments();
+      } else {
+        tokens.require(values == null);
+        tokens.expect("NOT", "MATCHED", "THEN", "INSERT");
+        columns = queries.atSubquery() ? List.of() : tokens.names();
+        values = queries.query();
+      }
+    }
+    return new StatementTree.Merge(target, source, assignments, columns, values);
+  }
+
+  private StatementTree truncate() throws StatementException {
+    tokens.accept("TABLE");
+    ObjectName table = tokens.objectName(tokens::anyName);
+    return new StatementTree.Truncate(
+        table, !tokens.accept("CONTINUE", "IDENTITY") && tokens.accept("RESTART", "IDENTITY"));
+  }
+
+  private List<Assignment> assignments() throws StatementException {
+    tokens.expect("SET");
+    return tokens.list(this::assignment);
+  }
+
+  private Assignment assignment() throws StatementException {
+    int start = tokens.start();
+    String qualifier = null;
+    if (tokens.isExtended() && tokens.peek(1).equals(".")) {
+      qualifier = tokens.name();
+      tokens.skip(1);
+    }
+    List<String> columns = tokens.nameOrNames();
+    tokens.expect("=");
+    tokens.accept("=");
+    Expression value = expressions.expression();
+    return new Assignment(tokens.since(start), qualifier, columns, value);
+  }
+
+  private List<Output> returning() throws StatementException {
+    return tokens.accept("RETURNING") ? queries.outputs() : List.of();
+  }
+}

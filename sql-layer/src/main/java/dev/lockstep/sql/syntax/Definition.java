@@ -1,0 +1,109 @@
+package dev.lockstep.sql.syntax;
+
+import java.util.List;
+
+/** A statement that changes the schema. */
+public sealed interface Definition extends StatementTree {
+  /** What every CREATE says about its object. Only an index can be without a name. */
+  record Head(boolean orReplace, boolean temporary, boolean ifNotExists, ObjectName name) {}
+
+  /** CREATE TABLE with a list of columns. */
+  record CreateTable(
+      Head head,
+      List<Column> columns,
+      List<Constraint> constraints,
+      boolean strict,
+      boolean withoutRowid)
+      implements Definition {}
+
+  /** The definition of a column. */
+  record Column(Span span, String name, TypeName type, List<Constraint> constraints) {}
+
+  /** CREATE TABLE … AS. */
+  record CreateTableAs(Head head, QueryTree query) implements Definition {}
+
+  /**
+   * CREATE VIRTUAL TABLE. The arguments stay as written, in parentheses, for the module to parse.
+   */
+  record CreateVirtualTable(Head head, String module, String arguments) implements Definition {}
+
+  /** CREATE VIEW. */
+  record CreateView(Head head, List<String> columns, QueryTree query) implements Definition {}
+
+  /** CREATE INDEX. The method is the name after USING. */
+  record CreateIndex(Head head, boolean unique, ObjectName table, String method, IndexKey key)
+      implements Definition {}
+
+  /** CREATE TRIGGER. The columns are those of UPDATE OF. */
+  record CreateTrigger(
+      Head head,
+      Timing timing,
+      Event event,
+      List<String> columns,
+      ObjectName table,
+      boolean forEachRow,
+      Expression when,
+      List<StatementTree> body)
+      implements Definition {}
+
+  /** When a trigger runs. */
+  enum Timing {
+    BEFORE,
+    AFTER,
+    INSTEAD_OF
+  }
+
+  /** The change to which a trigger or foreign key reacts. */
+  enum Event {
+    INSERT,
+    UPDATE,
+    DELETE
+  }
+
+  /** CREATE SEQUENCE. */
+  record CreateSequence(Head head, List<SequenceOption> options) implements Definition {}
+
+  /** ALTER SEQUENCE. */
+  record AlterSequence(boolean ifExists, ObjectName name, List<SequenceOption> options)
+      implements Definition {}
+
+  /** ALTER TABLE. ONLY leaves no trace, because no table inherits from another. */
+  record AlterTable(boolean ifExists, ObjectName name, List<Alteration> actions)
+      implements Definition {}
+
+  /** DROP. */
+  record Drop(ObjectKind kind, boolean ifExists, ObjectName name, DropBehavior behavior)
+      implements Definition {}
+
+  /** What happens to the objects that depend on a dropped one. */
+  enum DropBehavior {
+    CASCADE,
+    RESTRICT
+  }
+
+  /** What DROP or COMMENT ON refers to. */
+  enum ObjectKind {
+    TABLE,
+    VIEW,
+    INDEX,
+    TRIGGER,
+    SEQUENCE,
+    COLUMN,
+    CONSTRAINT
+  }
+
+  /**
+   * COMMENT ON.
+   *
+   * @param member the column, constraint or trigger of the table {@code object}, or null
+   * @param text null to remove the comment
+   */
+  record Comment(ObjectKind kind, ObjectName object, String member, String text)
+      implements Definition {}
+
+  /**
+   * CREATE, ALTER or DROP FEED. Replicas parse the text with {@code FeedStatement}, so its grammar
+   * is part of the log format, and must not change with this parser.
+   */
+  record Feed(String text) implements Definition {}
+}

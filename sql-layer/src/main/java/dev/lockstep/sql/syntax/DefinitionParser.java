@@ -1,0 +1,165 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Definition.Head;
+import dev.lockstep.sql.syntax.Definition.ObjectKind;
+import dev.lockstep.sql.text.SqlToken;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Parses CREATE, ALTER, DROP and COMMENT ON. */
+final class DefinitionParser {
+  private final TokenCursor tokens;
+  private final QueryParser queries;
+  private final TableParser tables;
+
+  DefinitionParser(TokenCursor tokens, QueryParser queries) {
+    this.tokens = tokens;
+    this.queries = queries;
+    this.tables = new TableParser(tokens, queries.expressions);
+  }
+
+  Definition definition() throws StatementException {
+    if (tokens.isExtended() && tokens.peek(1).equals("FEED")) {
+      return feed();
+    } else if (tokens.accept("CREATE")) {
+      return create();
+    } else if (tokens.accept("DROP")) {
+      return drop();
+    } else if (tokens.acceptExtended("COMMENT", "ON")) {
+      return comment();
+    } else if (tokens.acceptExtended("ALTER", "SEQUENCE")) {
+      return new Definition.AlterSequence(
+          tokens.accept("IF", "EXISTS"),
+          tokens.objectName(tokens::anyName),
+          new SequenceParser(tokens).options());
+    }
+    tokens.expect("ALTER", "TABLE");
+    return tables.alter();
+  }
+
+  private Definition create() throws StatementException {
+    boolean orReplace = tokens.acceptExtended("OR", "REPLACE");
+    tokens.require(!orReplace || tokens.at("VIEW"));
+    boolean temporary = tokens.acceptAny("TEMP", "TEMPORARY");
+    boolean unique = tokens.at("UNIQUE", "INDEX") && tokens.accept("UNIQUE");
+    boolean virtual = tokens.at("VIRTUAL", "TABLE") && tokens.accept("VIRTUAL");
+    ObjectKind kind = objectKind();
+    boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
+    boolean unnamed = tokens.isExtended() && kind == ObjectKind.INDEX && tokens.at("ON");
+    Head head =
+        new Head(
+            orReplace, temporary, ifNotExists, unnamed ? null : tokens.objectName(tokens::anyName));
+    return switch (kind) {
+      case TABLE -> virtual ? virtualTable(head) : table(head);
+      case VIEW -> view(head);
+      case INDEX -> index(head, unique);
+      case TRIGGER -> trigger(head);
+      default -> new Definition.CreateSequence(head, new SequenceParser(tokens).options());
+    };
+  }
+
+  private ObjectKind objectKind() throws StatementException {
+    tokens.require(
+        tokens.atAny("TABLE", "VIEW", "INDEX", "TRIGGER")
+            || (tokens.isExtended() && tokens.at("SEQUENCE")));
+    return tokens.expectOneOf(ObjectKind.values());
+  }
+
+  private Definition table(Head head) throws StatementException {
+    return tokens.accept("AS")
+        ? new Definition.CreateTableAs(head, queries.query())
+        : tables.create(head);
+  }
+
+  private Definition virtualTable(Head head) throws StatementException {
+    tokens.expect("USING");
+    String module = tokens.name();
+    int start = tokens.start();
+    if (tokens.at("(")) {
+      tokens.skip(tokens.afterGroup(0) - 1);
+      tokens.expect(")");
+    }
+    return new Definition.CreateVirtualTable(head, module, tokens.textSince(start));
+  }
+
+  private Definition view(Head head) throws StatementException {
+    List<String> columns = tokens.names();
+    tokens.expect("AS");
+    return new Definition.CreateView(head, columns, queries.query());
+  }
+
+  private Definition index(Head head, boolean unique) throws StatementException {
+    tokens.expect("ON");
+    ObjectName table = tokens.objectName();
+    String method = tokens.acceptExtended("USING") ? tokens.name() : null;
+    return new Definition.CreateIndex(head, unique, table, method, queries.expressions.indexKey());
+  }
+
+  private Definition trigger(Head head) throws StatementException {
+    Definition.Timing timing = tokens.acceptOneOf(Definition.Timing.values());
+    Definition.Event event = tokens.expectOneOf(Definition.Event.values());
+    List<String> columns =
+        event == Definition.Event.UPDATE && tokens.accept("OF")
+            ? tokens.list(tokens::name)
+            : List.of();
+    tokens.expect("ON");
+    ObjectName table = tokens.objectName();
+    boolean forEachRow = tokens.accept("FOR", "EACH", "ROW");
+    Expression when = queries.expressions.conditionAfter("WHEN");
+    tokens.expect("BEGIN");
+    List<StatementTree> body = new ArrayList<>();
+    do {
+      body.add(new ChangeParser(tokens, queries).queryOrChange());
+      tokens.expect(";");
+    } while (!tokens.accept("END"));
+    return new Definition.CreateTrigger(
+        head, timing, event, columns, table, forEachRow, when, body);
+  }
+
+  private Definition drop() throws StatementException {
+    ObjectKind kind = objectKind();
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    ObjectName name = tokens.objectName(tokens::anyName);
+    ifExists |= tokens.acceptExtended("IF", "EXISTS");
+    return new Definition.Drop(kind, ifExists, name, tables.dropBehavior());
+  }
+
+  private Definition comment() throws StatementException {
+    ObjectKind kind = tokens.expectOneOf(ObjectKind.values());
+    String member = null;
+    if (tokens.peek(1).equals("ON") && kind != ObjectKind.COLUMN) {
+      member = tokens.anyName();
+      tokens.skip(1);
+    }
+    ObjectName object = commentedObject(kind == ObjectKind.COLUMN);
+    if (kind == ObjectKind.COLUMN) {
+      tokens.expect(".");
+      member = tokens.anyName();
+    }
+    tokens.expect("IS");
+    tokens.require(tokens.at("NULL") || tokens.type() == SqlToken.Type.STRING);
+    return new Definition.Comment(
+        kind, object, member, tokens.accept("NULL") ? null : tokens.next());
+  }
+
+  /** Parses {@code [[database.]schema.]name}. There is one database, so its name is ignored. */
+  private ObjectName commentedObject(boolean beforeColumn) throws StatementException {
+    int start = tokens.start();
+    String schema = null;
+    String name = tokens.anyName();
+    while ((!beforeColumn || tokens.peek(2).equals(".")) && tokens.accept(".")) {
+      schema = name;
+      name = tokens.anyName();
+    }
+    return new ObjectName(tokens.since(start), schema, name);
+  }
+
+  private Definition feed() {
+    int start = tokens.start();
+    while (!tokens.atEnd()) {
+      tokens.skip(1);
+    }
+    return new Definition.Feed(tokens.textSince(start));
+  }
+}

@@ -1,0 +1,14 @@
+package dev.lockstep.sql.syntax;
+
+/**
+ * The grammar by which a text is read. It matters where a text has two readings: to SQLite, {@code
+ * SELECT date 'x'} is a column with an alias. Operators have SQLite's precedence in all dialects.
+ */
+public enum Dialect {
+  /** Reads whatever SQLite accepts as SQLite does. Stored and translated SQL is in this dialect. */
+  SQLITE,
+  /** Like {@link #SQLITE}, but refuses set operations that PostgreSQL would group differently. */
+  UNAMBIGUOUS_SQLITE,
+  /** Adds the standard SQL that Lockstep translates, and Lockstep's own statements. */
+  EXTENDED
+}

@@ -1,0 +1,146 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.QueryTree.IndexHint;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Parses FROM clauses. */
+final class FromParser {
+  private final TokenCursor tokens;
+  private final QueryParser queries;
+  private final ExpressionParser expressions;
+  private final Set<String> sources = new HashSet<>();
+
+  FromParser(TokenCursor tokens, QueryParser queries, ExpressionParser expressions) {
+    this.tokens = tokens;
+    this.queries = queries;
+    this.expressions = expressions;
+  }
+
+  /** Returns the lower-case table names in all FROM clauses parsed so far. */
+  Set<String> sources() {
+    return sources;
+  }
+
+  /** Parses a FROM clause. Returns an empty list if none comes next. */
+  List<Join> clause() throws StatementException {
+    return tokens.accept("FROM") ? joins() : List.of();
+  }
+
+  private List<Join> joins() throws StatementException {
+    List<Join> joins = new ArrayList<>();
+    do {
+      joins.add(join(Set.of()));
+      while (tokens.at("JOIN") || Keywords.BEFORE_JOIN.contains(tokens.peek())) {
+        joins.add(join(joinWords()));
+      }
+    } while (tokens.accept(","));
+    return joins;
+  }
+
+  private Set<String> joinWords() throws StatementException {
+    Set<String> words = new HashSet<>();
+    while (Keywords.BEFORE_JOIN.contains(tokens.peek())) {
+      words.add(SqlNames.upper(tokens.next()));
+    }
+    words.add(tokens.peek());
+    tokens.require(tokens.accept("JOIN") || tokens.acceptExtended("APPLY"));
+    return Set.copyOf(words);
+  }
+
+  /** Parses one source with its alias and its condition. */
+  Join join(Set<String> words) throws StatementException {
+    int start = tokens.start();
+    Join table = aliased(start, source());
+    if (tokens.acceptExtended("PIVOT")) {
+      table = aliased(start, pivot(table));
+    } else if (tokens.acceptExtended("UNPIVOT")) {
+      table = aliased(start, unpivot(table));
+    }
+    boolean atUpsert =
+        tokens.isExtended()
+            && (tokens.at("ON", "CONFLICT", "(") || tokens.at("ON", "CONFLICT", "DO"));
+    Expression on = atUpsert ? null : expressions.conditionAfter("ON");
+    List<String> using =
+        on == null && tokens.accept("USING") ? tokens.listInParentheses(tokens::name) : List.of();
+    return new Join(
+        tokens.since(start),
+        words,
+        table.source(),
+        table.alias(),
+        table.columns(),
+        table.hint(),
+        on,
+        using);
+  }
+
+  private Join aliased(int start, QueryTree.Source source) throws StatementException {
+    String alias = queries.alias();
+    List<String> columns = alias != null && tokens.isExtended() ? tokens.names() : List.of();
+    IndexHint hint = indexHint();
+    return new Join(tokens.since(start), Set.of(), source, alias, columns, hint, null, List.of());
+  }
+
+  IndexHint indexHint() throws StatementException {
+    if (tokens.accept("INDEXED", "BY")) {
+      return new IndexHint(tokens.name());
+    }
+    return tokens.accept("NOT", "INDEXED") ? new IndexHint(null) : null;
+  }
+
+  private QueryTree.Source source() throws StatementException {
+    boolean lateral = tokens.at("LATERAL", "(") && tokens.acceptExtended("LATERAL");
+    if (lateral || queries.atSubquery()) {
+      return new QueryTree.Derived(queries.subquery(), lateral);
+    } else if (!tokens.at("(")) {
+      return named();
+    }
+    tokens.descend();
+    List<Join> joins = tokens.inParentheses(this::joins);
+    tokens.ascend();
+    return new QueryTree.Nested(joins);
+  }
+
+  QueryTree.Named named() throws StatementException {
+    ObjectName table = tokens.objectName();
+    sources.add(SqlNames.lower(table.name()));
+    return new QueryTree.Named(
+        table.schema(), table.name(), tokens.at("(") ? expressions.arguments() : List.of());
+  }
+
+  private QueryTree.Pivot pivot(Join input) throws StatementException {
+    tokens.expect("(");
+    List<Output> aggregates = queries.outputs();
+    List<String> keys = pivotKeys();
+    List<Output> values = tokens.inParentheses(queries::outputs);
+    tokens.expect(")");
+    return new QueryTree.Pivot(input, aggregates, keys, values);
+  }
+
+  private QueryTree.Unpivot unpivot(Join input) throws StatementException {
+    boolean includesNulls = !tokens.accept("EXCLUDE", "NULLS") && tokens.accept("INCLUDE", "NULLS");
+    tokens.expect("(");
+    List<String> measures = tokens.nameOrNames();
+    List<String> keys = pivotKeys();
+    List<QueryTree.UnpivotGroup> groups = tokens.listInParentheses(this::unpivotGroup);
+    tokens.expect(")");
+    return new QueryTree.Unpivot(input, includesNulls, measures, keys, groups);
+  }
+
+  private QueryTree.UnpivotGroup unpivotGroup() throws StatementException {
+    return new QueryTree.UnpivotGroup(tokens.nameOrNames(), expressions.expressionAfter("AS"));
+  }
+
+  private List<String> pivotKeys() throws StatementException {
+    tokens.expect("FOR");
+    List<String> keys = tokens.nameOrNames();
+    tokens.expect("IN");
+    return keys;
+  }
+}

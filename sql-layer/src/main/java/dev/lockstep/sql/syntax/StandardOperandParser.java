@@ -1,0 +1,135 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Parses the operands that standard SQL has and SQLite lacks. Their keywords are not reserved, so
+ * the following tokens decide whether a word such as INTERVAL is a column.
+ */
+final class StandardOperandParser {
+  private static final Set<String> UNITS =
+      Keywords.setOf("YEAR QUARTER MONTH WEEK DAY HOUR MINUTE SECOND MILLISECOND MICROSECOND");
+
+  private final TokenCursor tokens;
+  private final ExpressionParser expressions;
+  private final TypeParser types;
+
+  StandardOperandParser(TokenCursor tokens, ExpressionParser expressions) {
+    this.tokens = tokens;
+    this.expressions = expressions;
+    this.types = new TypeParser(tokens);
+  }
+
+  /** Parses an operand. Returns null, and consumes nothing, unless one of standard SQL is next. */
+  Expression operand() throws StatementException {
+    return switch (tokens.peek()) {
+      case "DEFAULT" -> keyword();
+      case "N" -> nationalString();
+      case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
+          typedLiteral();
+      case "INTERVAL" -> interval();
+      case "NEXT", "NEXTVAL" -> nextValue();
+      default -> tokens.peek(1).equals("(") ? call() : null;
+    };
+  }
+
+  private Expression keyword() throws StatementException {
+    return expressions.node(Form.KEYWORD, tokens.start(), SqlNames.upper(tokens.anyName()));
+  }
+
+  private Expression nationalString() throws StatementException {
+    if (!tokens.atCharacters("N'") && !tokens.atCharacters("n'")) {
+      return null;
+    }
+    int start = tokens.start();
+    tokens.skip(1);
+    return expressions.node(Form.STRING, start, tokens.next());
+  }
+
+  private Expression typedLiteral() throws StatementException {
+    int afterPrecision = tokens.type(2) == SqlToken.Type.NUMBER ? tokens.afterGroup(1) : 1;
+    return tokens.type(types.afterZone(afterPrecision)) == SqlToken.Type.STRING
+        ? expressions.node(
+            Form.TYPED_LITERAL, tokens.start(), types.standard().text(), expressions.literal())
+        : null;
+  }
+
+  private Expression interval() throws StatementException {
+    int value = Set.of("-", "+").contains(tokens.peek(1)) ? 2 : 1;
+    int unit =
+        tokens.peek(value + 1).equals(".")
+            ? value + 3
+            : Math.max(value + 1, tokens.afterGroup(value));
+    if (tokens.type(1) != SqlToken.Type.STRING
+        && !(expressions.beginsOperand(value) && isUnit(unit))) {
+      return null;
+    }
+    int start = tokens.start();
+    tokens.skip(1);
+    Expression amount = expressions.operand();
+    String fields = isUnit(0) ? types.standard().text() : "";
+    if (!fields.isEmpty() && isUnit(1) && tokens.accept("TO")) {
+      fields += " TO " + types.standard().text();
+    }
+    return expressions.node(Form.INTERVAL, start, SqlNames.upper(fields), amount);
+  }
+
+  private boolean isUnit(int ahead) {
+    return UNITS.contains(tokens.peek(ahead).replaceFirst("S$", ""));
+  }
+
+  private Expression nextValue() throws StatementException {
+    int start = tokens.start();
+    if (!tokens.accept("NEXT", "VALUE", "FOR") && !tokens.accept("NEXTVAL", "FOR")) {
+      return null;
+    }
+    ObjectName sequence = tokens.objectName(tokens::anyName);
+    return Expression.ofName(
+        Form.NEXT_VALUE, tokens.since(start), sequence.schema(), sequence.name());
+  }
+
+  private Expression call() throws StatementException {
+    return switch (tokens.peek()) {
+      case "CURRENT_TIME", "CURRENT_TIMESTAMP", "CURRENT_DATE" -> expressions.calls.call();
+      case "EXTRACT", "TIMESTAMPADD", "TIMESTAMPDIFF" -> keywordCall(this::keyword, "FROM");
+      case "POSITION" -> keywordCall(expressions::withoutComparison, "IN", "FROM");
+      case "SUBSTRING" -> keywordCall(expressions::expression, "FROM", "FOR");
+      case "OVERLAY" -> keywordCall(expressions::expression, "PLACING", "FROM", "FOR");
+      case "TRIM" -> keywordCall(expressions::expression, "FROM");
+      case "FLOOR", "CEIL", "CEILING" -> keywordCall(expressions::expression, "TO");
+      default -> null;
+    };
+  }
+
+  /** Parses a call whose operands are separated by commas or by the given words. */
+  private Expression keywordCall(TokenCursor.Rule<Expression> first, String... separators)
+      throws StatementException {
+    int start = tokens.start();
+    String name = SqlNames.lower(tokens.next());
+    tokens.expect("(");
+    List<String> words = new ArrayList<>(List.of(name.equals("trim") ? trimmedSide() : ""));
+    List<Expression> operands = new ArrayList<>(List.of(first.parse()));
+    while (tokens.at(",") || tokens.atAny(separators)) {
+      String word = SqlNames.upper(tokens.next());
+      words.add(word);
+      operands.add(word.equals("TO") ? keyword() : expressions.expression());
+    }
+    tokens.expect(")");
+    return Expression.of(Form.CALL, tokens.since(start), name, operands)
+        .with(new Detail.Keywords(words));
+  }
+
+  private String trimmedSide() throws StatementException {
+    boolean hasSide =
+        tokens.atAny("LEADING", "TRAILING", "BOTH")
+            && (tokens.peek(1).equals("FROM") || expressions.beginsOperand(1));
+    String side = hasSide ? SqlNames.upper(tokens.next()) : "";
+    return tokens.accept("FROM") ? (side + " FROM").strip() : side;
+  }
+}

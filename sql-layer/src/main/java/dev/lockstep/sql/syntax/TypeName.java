@@ -1,0 +1,4 @@
+package dev.lockstep.sql.syntax;
+
+/** A type as it was written, since SQLite accepts any words. Both parts are empty for no type. */
+public record TypeName(Span span, String text) {}
