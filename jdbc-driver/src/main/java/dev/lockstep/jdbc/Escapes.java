@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -56,7 +57,7 @@ final class Escapes {
     int start = position;
     StringBuilder plain = new StringBuilder();
     while (position < sql.length()) {
-      int end = SqlText.endOfOpaque(sql, position);
+      int end = DriverSqlToken.endOfOpaque(sql, position);
       char c = sql.charAt(position);
       if (end > position) {
         plain.append(sql, position, end);
@@ -84,7 +85,7 @@ final class Escapes {
     }
     position++;
     skipSpace();
-    int end = SqlText.endOfName(sql, position);
+    int end = DriverSqlToken.endOfName(sql, position);
     String keyword = sql.substring(position, end).toLowerCase(Locale.ROOT);
     position = end;
     String content = plain(true).strip();
@@ -173,7 +174,7 @@ final class Escapes {
   // ---- functions
 
   private String function(int start, String content) throws SQLException {
-    int end = SqlText.endOfName(content, 0);
+    int end = DriverSqlToken.endOfName(content, 0);
     if (end == 0) {
       throw malformed(start, "needs the name of a function");
     }

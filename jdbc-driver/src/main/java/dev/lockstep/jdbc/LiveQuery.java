@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.StatementResult;
@@ -70,7 +71,7 @@ public final class LiveQuery implements AutoCloseable {
     for (int i = 0; i < sql.length(); ) {
       char c = sql.charAt(i);
       boolean comment = sql.startsWith("--", i) || sql.startsWith("/*", i);
-      i = Math.max(i + 1, SqlText.endOfOpaque(sql, i));
+      i = Math.max(i + 1, DriverSqlToken.endOfOpaque(sql, i));
       if (!comment && c != ';' && c > ' ') {
         end = i;
       }

@@ -1,16 +1,13 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Helpers for scanning SQL, mainly to find its parameters. The SQL is not parsed: the scanner only
- * knows how to skip string literals, quoted names and comments. {@link Escapes} handles JDBC
- * escapes.
- */
+/** Finds the parameters of SQL, and folds and quotes names. */
 final class SqlText {
   /** The largest parameter number that SQLite accepts in {@code ?NNN}. */
   private static final int PARAMETER_NUMBER_MAX = 32_766;
@@ -33,38 +30,28 @@ final class SqlText {
   static List<String> parameterNames(String sql) {
     List<String> names = new ArrayList<>();
     Set<String> seen = new HashSet<>();
-    for (int i = 0; i < sql.length(); ) {
-      int end = endOfOpaque(sql, i);
-      if (end > i) {
-        i = end;
-        continue;
-      }
-      char c = sql.charAt(i);
-      if (isNameCharacter(c) && c != '$') {
-        // Skip the whole identifier: a dollar sign inside it does not start a parameter.
-        i = endOfName(sql, i);
-      } else if (c == '?') {
-        end = endOfDigits(sql, i + 1);
-        if (end == i + 1) {
+    DriverSqlToken token = DriverSqlToken.next(sql, 0);
+    while (token != null) {
+      int start = token.start();
+      int end = token.end();
+      if (token.is("?")) {
+        end = endOfDigits(sql, end);
+        if (end == start + 1) {
           names.add(null);
         } else {
-          addNumbered(names, sql.substring(i, end));
+          addNumbered(names, sql.substring(start, end));
         }
-        i = end;
-      } else if (c == ':' && sql.startsWith("::", i)) {
-        // Skip the cast operator, so that the type in x::type is not mistaken for a parameter
-        // :type.
-        i += 2;
-      } else if ((c == ':' || c == '@' || c == '$') && endOfName(sql, i + 1) > i + 1) {
-        end = endOfName(sql, i + 1);
-        String name = sql.substring(i, end);
-        if (seen.add(name)) {
+      } else if (sql.startsWith("::", start)) {
+        // Skip the cast operator, so that the type in x::type is not mistaken for a parameter.
+        end++;
+      } else if (":@$".indexOf(sql.charAt(start)) >= 0) {
+        end = DriverSqlToken.endOfName(sql, start + 1);
+        String name = sql.substring(start, end);
+        if (name.length() > 1 && seen.add(name)) {
           names.add(name);
         }
-        i = end;
-      } else {
-        i++;
       }
+      token = DriverSqlToken.next(sql, end);
     }
     return names;
   }
@@ -83,57 +70,12 @@ final class SqlText {
         : Math.min(PARAMETER_NUMBER_MAX, Integer.parseInt(digits));
   }
 
-  /**
-   * Returns the index after the string literal, quoted name or comment that begins at {@code
-   * start}. Returns {@code start} if none begins there.
-   */
-  static int endOfOpaque(String sql, int start) {
-    char c = sql.charAt(start);
-    if (c == '\'' || c == '"' || c == '`') {
-      // An escaped quote needs no special handling: 'it''s' is skipped as the two literals 'it' and
-      // 's'.
-      return after(sql, String.valueOf(c), start + 1);
-    }
-    if (c == '[') {
-      return after(sql, "]", start + 1);
-    }
-    if (c == '-' && sql.startsWith("--", start)) {
-      return after(sql, "\n", start + 2);
-    }
-    if (c == '/' && sql.startsWith("/*", start)) {
-      return after(sql, "*/", start + 2);
-    }
-    return start;
-  }
-
-  private static int after(String sql, String end, int from) {
-    int index = sql.indexOf(end, from);
-    return index < 0 ? sql.length() : index + end.length();
-  }
-
   private static int endOfDigits(String sql, int start) {
     int end = start;
     while (end < sql.length() && sql.charAt(end) >= '0' && sql.charAt(end) <= '9') {
       end++;
     }
     return end;
-  }
-
-  static int endOfName(String sql, int start) {
-    int end = start;
-    while (end < sql.length() && isNameCharacter(sql.charAt(end))) {
-      end++;
-    }
-    return end;
-  }
-
-  static boolean isNameCharacter(char c) {
-    return (c >= 'a' && c <= 'z')
-        || (c >= 'A' && c <= 'Z')
-        || (c >= '0' && c <= '9')
-        || c == '_'
-        || c == '$'
-        || c >= 0x80;
   }
 
   /** Lowercases ASCII letters only, as SQLite does when it compares names. */

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +14,7 @@ final class TopLevelSplitter {
     int depth = 0;
     int start = 0;
     for (int i = 0; i < text.length(); ) {
-      int end = SqlText.endOfOpaque(text, i);
+      int end = DriverSqlToken.endOfOpaque(text, i);
       if (end > i) {
         i = end;
         continue;
@@ -46,18 +47,18 @@ final class TopLevelSplitter {
   static List<String> around(String text, String word) {
     int depth = 0;
     for (int i = 0; i < text.length(); ) {
-      int end = SqlText.endOfOpaque(text, i);
+      int end = DriverSqlToken.endOfOpaque(text, i);
       if (end > i) {
         i = end;
         continue;
       }
       char c = text.charAt(i);
       depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      if (!SqlText.isNameCharacter(c)) {
+      if (!DriverSqlToken.isNameCharacter(c)) {
         i++;
         continue;
       }
-      end = SqlText.endOfName(text, i);
+      end = DriverSqlToken.endOfName(text, i);
       if (depth == 0 && text.substring(i, end).equalsIgnoreCase(word)) {
         List<String> parts = new ArrayList<>();
         parts.add(part(text, 0, i));

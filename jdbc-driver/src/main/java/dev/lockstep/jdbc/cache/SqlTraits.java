@@ -1,25 +1,21 @@
 package dev.lockstep.jdbc.cache;
 
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The properties of an SQL text that decide how the driver executes it. Each is computed on first
  * use. Thread-safe: threads that race compute the same value.
  */
 public final class SqlTraits {
-  /** The keywords that distinguish a write from a query in a statement that starts with WITH. */
-  private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
+  /** The words that end a WITH clause. INTO stands for REPLACE, which can also be a name. */
+  private static final Set<String> VERBS = Set.of("SELECT", "VALUES", "INTO", "UPDATE", "DELETE");
 
-  /**
-   * Matches SQL that locks rows (such as FOR UPDATE) or uses a sequence (such as NEXTVAL). A
-   * read-only transaction can do neither.
-   */
-  private static final Pattern NEEDS_WRITER =
-      Pattern.compile(
-          "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
-          Pattern.CASE_INSENSITIVE);
+  /** The words after the FOR of a locking clause. */
+  private static final Set<String> LOCKS = Set.of("UPDATE", "SHARE", "KEY", "NO");
 
   private static final SqlCache<SqlTraits> CACHE = new SqlCache<>();
 
@@ -89,50 +85,54 @@ public final class SqlTraits {
     return false;
   }
 
-  /**
-   * Returns whether the SQL is certainly a single query. Returns false if a semicolon occurs before
-   * the end, since a second statement might follow.
-   */
+  /** Returns whether the SQL is certainly a single query. */
   private static boolean isSingleQuery(String sql) {
-    String text = withoutLeadingComments(sql);
-    int semicolon = text.indexOf(';');
-    boolean single = semicolon < 0 || semicolon == text.length() - 1;
-    return single
-        && (isAt(text, 0, "SELECT")
-            || isAt(text, 0, "WITH")
-                && WRITING.stream().noneMatch(text.toUpperCase(Locale.ROOT)::contains));
+    DriverSqlToken first = DriverSqlToken.next(sql, 0);
+    boolean isQuery =
+        first != null && (first.is("SELECT") || (first.is("WITH") && hasQueryAfterWith(sql)));
+    return isQuery && (sql.indexOf(';') < 0 || !hasPair(sql, (token, next) -> token.is(";")));
+  }
+
+  private static boolean hasQueryAfterWith(String sql) {
+    int depth = 0;
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
+      depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+      if (depth == 0 && VERBS.contains(token.keyword())) {
+        return token.is("SELECT") || token.is("VALUES");
+      }
+    }
+    // The query itself stands in parentheses.
+    return true;
+  }
+
+  /** Returns whether two consecutive tokens pass a test. */
+  private static boolean hasPair(String sql, BiPredicate<DriverSqlToken, DriverSqlToken> test) {
+    List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
+    return IntStream.range(1, tokens.size())
+        .anyMatch(i -> test.test(tokens.get(i - 1), tokens.get(i)));
+  }
+
+  private static boolean isLockOrSequence(DriverSqlToken token, DriverSqlToken next) {
+    return (token.is("FOR") && LOCKS.contains(next.keyword()))
+        || (token.is("NEXT") && next.is("VALUE"))
+        || (next.isName()
+            && (next.text().equalsIgnoreCase("nextval") || next.text().equalsIgnoreCase("setval")));
   }
 
   private static boolean isAt(String sql, int index, String word) {
     return sql.regionMatches(true, index, word, 0, word.length());
   }
 
-  private static String withoutLeadingComments(String sql) {
-    int start = 0;
-    while (start < sql.length()) {
-      if (Character.isWhitespace(sql.charAt(start))) {
-        start++;
-      } else if (sql.startsWith("--", start) || sql.startsWith("/*", start)) {
-        String closing = sql.charAt(start) == '-' ? "\n" : "*/";
-        int end = sql.indexOf(closing, start + 2);
-        start = end < 0 ? sql.length() : end + closing.length();
-      } else {
-        break;
-      }
-    }
-    return sql.substring(start).stripTrailing();
-  }
-
   /**
    * Returns whether the SQL locks rows or uses a sequence. A substring check comes first, which
-   * usually avoids the slow regex {@link #NEEDS_WRITER}.
+   * usually avoids tokenizing.
    */
   private static boolean locksRowsOrUsesSequence(String sql) {
     for (int i = 0; i < sql.length(); i++) {
       char c = sql.charAt(i);
       if (((c == 'F' || c == 'f') && isAt(sql, i, "FOR"))
           || ((c == 'V' || c == 'v') && isAt(sql, i, "VAL"))) {
-        return NEEDS_WRITER.matcher(sql).find();
+        return hasPair(sql, SqlTraits::isLockOrSequence);
       }
     }
     return false;

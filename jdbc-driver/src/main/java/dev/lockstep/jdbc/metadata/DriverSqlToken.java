@@ -23,17 +23,44 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
   /** Tokenizes SQL. An unterminated quote or comment extends to the end of the text. */
   public static List<DriverSqlToken> of(String sql) {
     List<DriverSqlToken> tokens = new ArrayList<>();
-    int i = 0;
-    while (i < sql.length()) {
-      int next = afterBlank(sql, i);
-      if (next == i) {
-        DriverSqlToken token = at(sql, i);
-        tokens.add(token);
-        next = token.end();
-      }
-      i = next;
+    for (DriverSqlToken token = next(sql, 0); token != null; token = next(sql, token.end)) {
+      tokens.add(token);
     }
     return tokens;
+  }
+
+  /** Returns the first token at or after an index, or null if there is none. */
+  public static DriverSqlToken next(String sql, int from) {
+    int start = from;
+    while (start < sql.length()) {
+      int next = afterBlank(sql, start);
+      if (next == start) {
+        return at(sql, start);
+      }
+      start = next;
+    }
+    return null;
+  }
+
+  /**
+   * Returns the index after the string literal, quoted name or comment that begins at {@code
+   * start}. Returns {@code start} if none begins there.
+   */
+  public static int endOfOpaque(String sql, int start) {
+    return switch (sql.charAt(start)) {
+      case '\'', '"', '`', '[' -> at(sql, start).end;
+      case '-', '/' -> afterBlank(sql, start);
+      default -> start;
+    };
+  }
+
+  /** Returns the index after the characters of a name, or {@code start} if none stands there. */
+  public static int endOfName(String sql, int start) {
+    int end = start;
+    while (end < sql.length() && isNameCharacter(sql.charAt(end))) {
+      end++;
+    }
+    return end;
   }
 
   /** Skips one white space character or comment. Returns {@code start} if there is none. */
@@ -64,12 +91,9 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
       int end = close < 0 ? sql.length() : close + 1;
       return new DriverSqlToken(sql.substring(start + 1, inside), Kind.QUOTED_NAME, start, end);
     }
-    int end = start + 1;
-    if (!isNamePart(c)) {
-      return new DriverSqlToken(sql.substring(start, end), Kind.SYMBOL, start, end);
-    }
-    while (end < sql.length() && isNamePart(sql.charAt(end))) {
-      end++;
+    int end = endOfName(sql, start);
+    if (end == start) {
+      return new DriverSqlToken(String.valueOf(c), Kind.SYMBOL, start, start + 1);
     }
     Kind kind = c >= '0' && c <= '9' ? Kind.LITERAL : Kind.WORD;
     return new DriverSqlToken(sql.substring(start, end), kind, start, end);
@@ -94,7 +118,7 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
   }
 
   /** Returns whether an identifier may contain the character. SQLite allows all non-ASCII ones. */
-  private static boolean isNamePart(char c) {
+  public static boolean isNameCharacter(char c) {
     return c >= 0x80
         || c == '_'
         || c == '$'
@@ -105,7 +129,7 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
 
   /** Returns whether this token is the given unquoted word or symbol, ignoring case. */
   public boolean is(String wordOrSymbol) {
-    return !keyword().isEmpty() && text.equalsIgnoreCase(wordOrSymbol);
+    return (kind == Kind.WORD || kind == Kind.SYMBOL) && text.equalsIgnoreCase(wordOrSymbol);
   }
 
   /** Returns a word or symbol in upper case, or an empty string for literals and quoted names. */

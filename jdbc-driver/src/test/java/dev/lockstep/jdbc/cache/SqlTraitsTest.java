@@ -17,6 +17,18 @@ final class SqlTraitsTest {
   }
 
   @Test
+  void namesStringsAndCommentsAreNoKeywords() {
+    check(
+        "WITH a AS (SELECT updated_at, deleted FROM t) SELECT * FROM a", true, false, false, false);
+    check("WITH replace AS (SELECT 'insert') VALUES (1)", true, false, false, false);
+    check("WITH a AS (SELECT 1) REPLACE INTO t SELECT * FROM a", false, false, false, false);
+    check("SELECT ';', 'for update', 'nextval'; -- done", true, false, false, false);
+    check("SELECT a FROM t FOR /* now */ UPDATE", true, true, false, false);
+    check("SELECT `nextval`('s')", true, true, false, false);
+    check("SELECT NEXT VALUE FOR s", true, true, false, false);
+  }
+
+  @Test
   void lookupDoesNotFillTheCache() {
     SqlTraits first = SqlTraits.of("SELECT 'never prepared'");
     assertThat(SqlTraits.of("SELECT 'never prepared'")).isNotSameAs(first);
