@@ -6,8 +6,12 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Privilege;
+import dev.lockstep.sql.syntax.AccessCommand;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.Connection;
@@ -16,14 +20,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Translates CREATE USER, GRANT and related statements in PostgreSQL's syntax into DML on the
  * internal access table. Each becomes a single statement, so it is replicated exactly once and is
- * transactional like any write. An instance parses one statement.
+ * transactional like any write.
  */
 public final class AccessStatements {
   /**
@@ -47,8 +50,7 @@ public final class AccessStatements {
       "the password has changed since this login: log in again to change users, rights or settings";
 
   private static final String SET_VERIFIER = "verifier = excluded.verifier";
-  private static final int NAMES_MAX = 1_000;
-  private static final int NAME_CHARACTERS_MAX = 63;
+
   private static final String INSERT_INTO = "INSERT INTO " + TABLE;
   private static final String UPDATE = "UPDATE " + TABLE;
   private static final String DELETE_FROM = "DELETE FROM " + TABLE;
@@ -61,14 +63,7 @@ public final class AccessStatements {
   private static final String ADD_RIGHTS =
       " ON CONFLICT DO UPDATE SET rights = rights | excluded.rights";
 
-  private final Connection connection;
-  private final StatementShape shape;
-  private int next;
-
-  private AccessStatements(Connection connection, StatementShape shape) {
-    this.connection = connection;
-    this.shape = shape;
-  }
+  private AccessStatements() {}
 
   static boolean isMeantBy(StatementShape shape) {
     return switch (shape.word(0)) {
@@ -124,54 +119,25 @@ public final class AccessStatements {
 
   static AnalyzedStatement analyze(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
-    return new AccessStatements(connection, shape).analyze();
+    StatementTree tree = new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement();
+    if (tree instanceof AccessCommand.CreateUser create) {
+      return create(create);
+    } else if (tree instanceof AccessCommand.AlterUser alter) {
+      return alter(alter.name(), alter.options());
+    } else if (tree instanceof AccessCommand.DropUser drop) {
+      return drop(drop.name(), drop.ifExists());
+    } else if (tree instanceof AccessCommand.Membership roles) {
+      return roles(roles.grants(), roles.roles(), roles.grantees());
+    } else if (tree instanceof AccessCommand.CreateRight right) {
+      return createRight(right.grants(), right.grantees());
+    } else if (tree instanceof AccessCommand.TableRights rights) {
+      return tableRights(rights, connection);
+    }
+    return DatabaseSettings.analyze((AccessCommand.Setting) tree);
   }
 
-  private AnalyzedStatement analyze() throws StatementException, SQLException {
-    for (SqlToken token : shape.tokens()) {
-      if ((token.type() == SqlToken.Type.QUOTED || token.type() == SqlToken.Type.STRING)
-          && !isClosed(shape.sql().substring(token.start(), token.end()))) {
-        throw Refusal.of(Refusal.SYNTAX, shape.word(0) + ": a quote is not closed");
-      }
-    }
-    if (DatabaseSettings.isMeantBy(shape)) {
-      return DatabaseSettings.analyze(shape);
-    }
-    String verb = shape.word(next++);
-    return switch (verb) {
-      case "GRANT", "REVOKE" -> rights(verb.equals("GRANT"));
-      case "DROP" -> drop();
-      default -> define(verb.equals("CREATE"));
-    };
-  }
-
-  /**
-   * Whether a quoted token has its closing quote. The check is needed because statements such as
-   * GRANT never reach SQLite's parser.
-   */
-  private static boolean isClosed(String quoted) {
-    char close = quoted.charAt(0) == '[' ? ']' : quoted.charAt(0);
-    int at = 1;
-    while (at < quoted.length()) {
-      if (quoted.charAt(at) != close) {
-        at++;
-      } else if (close != ']' && at + 1 < quoted.length() && quoted.charAt(at + 1) == close) {
-        at += 2;
-      } else {
-        return at + 1 == quoted.length();
-      }
-    }
-    return false;
-  }
-
-  private AnalyzedStatement drop() throws StatementException {
-    next++;
-    boolean ifExists = takes("IF") && takes("EXISTS");
-    String name = name("a user");
-    expectEnd();
-    if (name.equals(EVERYBODY)) {
-      throw everybody();
-    }
+  private static AnalyzedStatement drop(String name, boolean ifExists) throws StatementException {
+    refuseEverybody(name);
     String literal = literal(name);
     String roles = " OR (kind = 'role' AND object = " + literal + ")";
     return statement(
@@ -181,133 +147,85 @@ public final class AccessStatements {
         new AccessChange("DROP USER " + name, name, null, false));
   }
 
-  private static StatementException everybody() {
-    return Refusal.of(SqlState.RESERVED_NAME, "the name " + EVERYBODY + " stands for all users");
+  private static void refuseEverybody(String name) throws StatementException {
+    if (name.equals(EVERYBODY)) {
+      throw Refusal.of(SqlState.RESERVED_NAME, "the name " + EVERYBODY + " stands for all users");
+    }
   }
 
-  private AnalyzedStatement define(boolean creates) throws StatementException {
-    next++;
-    boolean ifNotExists = creates && takes("IF") && takes("NOT") && takes("EXISTS");
-    String name = name("a user");
-    if (name.equals(EVERYBODY)) {
-      throw everybody();
+  private static AnalyzedStatement create(AccessCommand.CreateUser user) throws StatementException {
+    String name = user.name();
+    refuseEverybody(name);
+    // Along with the first user, store a random secret. If a client tries to log in as a user
+    // that does not exist, the node builds the login challenge from that secret.
+    String sql =
+        INSERT_INTO
+            + "(grantee, kind, object, rights, verifier) SELECT "
+            + userRow(literal(name), user.options())
+            + " UNION ALL SELECT '', 'secret', '', 0, hex(randomblob(32)) WHERE NOT EXISTS"
+            + " (SELECT 1 FROM "
+            + TABLE
+            + " WHERE kind = 'secret')"
+            + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "");
+    String summary = "CREATE USER " + name + user.options();
+    return statement(sql, new AccessChange(summary, name, user.options().password(), false));
+  }
+
+  private static AnalyzedStatement alter(String name, AccessCommand.UserOptions options)
+      throws StatementException {
+    refuseEverybody(name);
+    List<String> changes = new ArrayList<>();
+    if (options.setsPassword()) {
+      changes.add(SET_VERIFIER);
     }
-    takes("WITH");
-    String password = null;
-    boolean noPassword = false;
-    Boolean superuser = null;
-    while (next < shape.tokens().size()) {
-      if (takes("SUPERUSER")) {
-        superuser = true;
-      } else if (takes("NOSUPERUSER")) {
-        superuser = false;
-      } else {
-        takes("ENCRYPTED");
-        expect("PASSWORD");
-        if (takes("NULL")) {
-          noPassword = true;
-        } else {
-          password = password();
-        }
-      }
+    if (options.superuser() != null) {
+      changes.add("rights = excluded.rights");
     }
-    if (!creates && password == null && !noPassword && superuser == null) {
+    if (changes.isEmpty()) {
       throw Refusal.of(Refusal.SYNTAX, "ALTER USER " + name + " does not say what to change");
     }
-    String summary =
-        (creates ? "CREATE USER " : "ALTER USER ")
-            + name
-            + (superuser == null ? "" : superuser ? " SUPERUSER" : " NOSUPERUSER")
-            + (password == null ? noPassword ? " PASSWORD NULL" : "" : " PASSWORD …");
-    int rights = Boolean.TRUE.equals(superuser) ? Privilege.SUPERUSER.bit() : 0;
-    String verifier = password == null ? "NULL" : "?";
-    String row = ", 'user', '', " + rights + ", " + verifier;
-    String sql;
-    if (creates) {
-      // Along with the first user, store a random secret. If a client tries to log in as a user
-      // that does not exist, the node builds the login challenge from that secret.
-      sql =
-          INSERT_INTO
-              + "(grantee, kind, object, rights, verifier) SELECT "
-              + literal(name)
-              + row
-              + " UNION ALL SELECT '', 'secret', '', 0, hex(randomblob(32)) WHERE NOT EXISTS"
-              + " (SELECT 1 FROM "
-              + TABLE
-              + " WHERE kind = 'secret')"
-              + (ifNotExists ? " ON CONFLICT DO NOTHING" : "");
-    } else {
-      List<String> changes = new ArrayList<>();
-      if (password != null || noPassword) {
-        changes.add(SET_VERIFIER);
-      }
-      if (superuser != null) {
-        changes.add("rights = excluded.rights");
-      }
-      sql = INSERT + "(" + existing(name) + row + ") ON CONFLICT DO UPDATE SET ";
-      sql += String.join(", ", changes);
-    }
+    String row = userRow(existing(name), options);
+    boolean passwordOnly = options.superuser() == null && options.password() != null;
     return statement(
-        sql,
-        new AccessChange(
-            summary, name, password, !creates && superuser == null && password != null));
+        INSERT + "(" + row + ") ON CONFLICT DO UPDATE SET " + String.join(", ", changes),
+        new AccessChange("ALTER USER " + name + options, name, options.password(), passwordOnly));
   }
 
-  private AnalyzedStatement rights(boolean grants) throws StatementException, SQLException {
-    int on = find("ON");
-    if (on < 0 && !shape.word(next).equals("CREATE")) {
-      return roles(grants);
-    }
-    int rights = 0;
-    if (takes("CREATE")) {
-      rights = Privilege.CREATE.bit();
-      if (takes("ON")) {
-        // The name is parsed but ignored, because there is only one database and one schema.
-        if (!takes("DATABASE")) {
-          expect("SCHEMA");
-        }
-        name("a database");
-      }
-      List<String> grantees = grantees(grants);
-      return statement(
-          grants
-              ? grant(grantees, "database", List.of(""), rights)
-              : revoke(grantees, "kind = 'database'", rights),
-          change(grants, "CREATE", grantees));
-    }
-    if (takes("ALL")) {
-      takes("PRIVILEGES");
-      rights = Privilege.ALL_ON_TABLES;
-    } else {
-      do {
-        int right = Privilege.onTable(shape.word(next));
-        if (right == 0) {
-          throw syntax("SELECT, INSERT, UPDATE, DELETE or ALL");
-        }
-        rights |= right;
-        next++;
-      } while (takesComma());
-    }
-    expect("ON");
-    if (shape.word(next).equals("ALL") && shape.word(next + 1).equals("TABLES")) {
-      next += 2;
-      if (takes("IN")) {
-        expect("SCHEMA");
-        name("a schema");
-      }
-      List<String> grantees = grantees(grants);
+  private static String userRow(String grantee, AccessCommand.UserOptions options) {
+    int rights = Boolean.TRUE.equals(options.superuser()) ? Privilege.SUPERUSER.bit() : 0;
+    return grantee + ", 'user', '', " + rights + ", " + (options.password() == null ? "NULL" : "?");
+  }
+
+  private static AnalyzedStatement createRight(boolean grants, List<String> grantees) {
+    int rights = Privilege.CREATE.bit();
+    return statement(
+        grants
+            ? grant(grantees, "database", List.of(""), rights)
+            : revoke(grantees, "kind = 'database'", rights),
+        change(grants, "CREATE", grantees));
+  }
+
+  private static AnalyzedStatement tableRights(
+      AccessCommand.TableRights command, Connection connection)
+      throws StatementException, SQLException {
+    boolean grants = command.grants();
+    List<String> grantees = command.grantees();
+    int rights =
+        command.privileges().stream()
+            .mapToInt(Privilege::onTable)
+            .reduce((some, more) -> some | more)
+            .orElse(Privilege.ALL_ON_TABLES);
+    if (command.tables().isEmpty()) {
       return statement(
           grants
               ? grant(grantees, "database", List.of(""), rights)
               : revoke(grantees, "kind IN ('database', 'table')", rights),
           change(grants, Privilege.describe(rights) + " ON ALL TABLES", grantees));
     }
-    takes("TABLE");
     List<String> tables = new ArrayList<>();
-    do {
-      tables.add(table());
-    } while (takesComma());
-    List<String> grantees = grantees(grants);
+    for (ObjectName table : command.tables()) {
+      tables.add(existingTable(table, connection));
+    }
     return statement(
         grants
             ? grant(grantees, "table", tables, rights)
@@ -315,12 +233,8 @@ public final class AccessStatements {
         change(grants, Privilege.describe(rights) + " ON " + String.join(", ", tables), grantees));
   }
 
-  private AnalyzedStatement roles(boolean grants) throws StatementException {
-    List<String> roles = new ArrayList<>();
-    do {
-      roles.add(name("a role"));
-    } while (takesComma());
-    List<String> grantees = grantees(grants);
+  private static AnalyzedStatement roles(
+      boolean grants, List<String> roles, List<String> grantees) {
     if (grants) {
       return statement(
           rows(grantees, "role", roles.stream().map(AccessStatements::existing).toList(), 0)
@@ -436,42 +350,10 @@ public final class AccessStatements {
     return AnalyzedStatement.changingAccess(sql, change);
   }
 
-  // ---- parsing
-
-  private List<String> grantees(boolean grants) throws StatementException {
-    expect(grants ? "TO" : "FROM");
-    List<String> grantees = new ArrayList<>();
-    do {
-      grantees.add(name("a user"));
-    } while (takesComma());
-    expectEnd();
-    return grantees;
-  }
-
-  /** Consumes a name, folded to lower case unless quoted, as in PostgreSQL. */
-  private String name(String what) throws StatementException {
-    if (next >= shape.tokens().size() || !shape.tokens().get(next).isName()) {
-      throw syntax(what);
-    }
-    boolean quoted = shape.tokens().get(next).type() == SqlToken.Type.QUOTED;
-    String text = shape.text(next++);
-    if (text.isBlank() || text.length() > NAME_CHARACTERS_MAX) {
-      throw Refusal.of(
-          SqlState.INVALID_NAME,
-          "a name has 1 to " + NAME_CHARACTERS_MAX + " characters, not " + text.length());
-    }
-    return quoted ? text : text.toLowerCase(Locale.ROOT);
-  }
-
-  /** Consumes the name of an existing table or view and returns it in lower case. */
-  private String table() throws StatementException, SQLException {
-    if (next >= shape.tokens().size() || !shape.tokens().get(next).isName()) {
-      throw syntax("a table");
-    }
-    if (shape.isSymbol(next + 1, '.')) {
-      next += 2;
-    }
-    String name = SqlNames.lower(shape.text(next++));
+  /** Returns the name of a table or view in lower case, or throws if there is none. */
+  private static String existingTable(ObjectName table, Connection connection)
+      throws StatementException, SQLException {
+    String name = SqlNames.lower(table.name());
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT 1 FROM sqlite_schema WHERE type IN ('table', 'view') AND lower(name) = ?"
@@ -484,73 +366,5 @@ public final class AccessStatements {
       }
     }
     return name;
-  }
-
-  private String password() throws StatementException {
-    if (next >= shape.tokens().size()
-        || shape.tokens().get(next).type() != SqlToken.Type.STRING
-        || !shape.sql().startsWith("'", shape.tokens().get(next).start())) {
-      throw Refusal.of(Refusal.SYNTAX, "write the password in single quotes");
-    }
-    String password = shape.text(next++);
-    if (password.isEmpty()) {
-      throw Refusal.of(
-          SqlState.INVALID_PARAMETER_VALUE,
-          "a password cannot be empty; use PASSWORD NULL to remove it");
-    }
-    return password;
-  }
-
-  private int find(String word) {
-    for (int i = next; i < shape.tokens().size(); i++) {
-      if (shape.word(i).equals(word)) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  private boolean takes(String word) {
-    if (!shape.word(next).equals(word)) {
-      return false;
-    }
-    next++;
-    return true;
-  }
-
-  private boolean takesComma() throws StatementException {
-    if (!shape.isSymbol(next, ',')) {
-      return false;
-    }
-    if (next > NAMES_MAX) {
-      throw Refusal.of(
-          SqlState.PROGRAM_LIMIT_EXCEEDED, "more than " + NAMES_MAX + " names and signs");
-    }
-    next++;
-    return true;
-  }
-
-  private void expect(String word) throws StatementException {
-    if (!takes(word)) {
-      throw syntax(word);
-    }
-  }
-
-  private void expectEnd() throws StatementException {
-    if (next < shape.tokens().size()) {
-      throw syntax("nothing more");
-    }
-  }
-
-  /** Returns a syntax error that does not quote the offending token, which may be a password. */
-  private StatementException syntax(String expected) {
-    return Refusal.of(
-        Refusal.SYNTAX,
-        shape.word(0)
-            + (isUser(shape.word(1)) ? " " + shape.word(1) : "")
-            + ": "
-            + expected
-            + " is expected as word "
-            + (next + 1));
   }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.AccessCommand;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
@@ -136,14 +137,9 @@ public record DatabaseSettings(Map<String, String> values) {
     return shape.word(0).equals("ALTER") && shape.word(1).equals("DATABASE");
   }
 
-  static AnalyzedStatement analyze(StatementShape shape) throws StatementException {
-    if (shape.tokens().size() != 6
-        || !shape.word(2).equals("SET")
-        || !(shape.isSymbol(4, '=') || shape.word(4).equals("TO"))) {
-      throw Refusal.of(Refusal.SYNTAX, "write ALTER DATABASE SET name = value");
-    }
-    String name = SqlNames.lower(shape.text(3));
-    String value = SqlNames.lower(shape.text(5));
+  static AnalyzedStatement analyze(AccessCommand.Setting setting) throws StatementException {
+    String name = SqlNames.lower(setting.name());
+    String value = SqlNames.lower(setting.value());
     List<String> choices = CHOICES.get(name);
     if (choices == null) {
       throw Refusal.of(

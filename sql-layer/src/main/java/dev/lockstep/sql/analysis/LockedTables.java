@@ -7,8 +7,6 @@ import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -70,13 +68,11 @@ final class LockedTables {
    *
    * @param names the aliases, tables or columns after OF; empty for all tables
    */
-  static List<RowLock.Key> keys(String sql, List<String> names, Connection connection)
+  static List<RowLock.Key> keys(QueryTree query, List<String> names, Connection connection)
       throws StatementException, SQLException {
-    if (!(SqlParser.tryParse(sql) instanceof StatementTree.Read read)) {
-      return List.of();
-    }
-    LockedTables tables = new LockedTables(read.query(), connection);
-    tables.add(read.query().selects().get(0).from());
+
+    LockedTables tables = new LockedTables(query, connection);
+    tables.add(query.selects().get(0).from());
     List<Source> named = new ArrayList<>();
     for (String name : names) {
       named.addAll(tables.named(name));

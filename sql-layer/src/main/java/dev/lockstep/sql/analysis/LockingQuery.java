@@ -4,15 +4,22 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.statement.RowLock;
-import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.LockingClause;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,8 +39,6 @@ record LockingQuery(
     RowLock.WhenTaken whenTaken,
     int timeoutMillis,
     List<String> tables) {
-  private static final Set<String> ENDS_OF_SOURCE =
-      Set.of("WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
 
   /**
    * Parses the locking clause; returns null if there is none.
@@ -51,53 +56,51 @@ record LockingQuery(
     while (begin > 0 && !shape.word(begin).equals("FOR")) {
       begin--;
     }
-    int at = begin + 1;
-    if (shape.word(at).equals("NO") && shape.word(at + 1).equals("KEY")) {
-      at += 2;
-    } else if (shape.word(at).equals("KEY")) {
-      at++;
-    }
-    if (begin == 0 || !Set.of("UPDATE", "SHARE").contains(shape.word(at))) {
+    if (begin <= 0) {
       return null;
     }
-    boolean shared = shape.word(at).equals("SHARE");
-    at++;
-    List<String> tables = new ArrayList<>();
-    if (shape.word(at).equals("OF")) {
-      do {
-        boolean qualified = shape.isSymbol(at + 2, '.');
-        tables.add(shape.text(at + 1));
-        // Advance past this item of the FOR UPDATE OF list. The item is a table name or, in
-        // Oracle's and H2's syntax, may be "table.column".
-        at += qualified ? 4 : 2;
-      } while (shape.isSymbol(at, ','));
+    // Parse only the clause, because Calcite accepts some queries that the parser does not know.
+    String end = shape.sql().substring(shape.tokens().get(begin).start());
+    LockingClause clause;
+    try {
+      clause = new SqlParser(end, Dialect.EXTENDED).parseLockingClause();
+    } catch (StatementException anotherUseOfFor) {
+      return null;
     }
-    RowLock.WhenTaken whenTaken = RowLock.WhenTaken.WAIT;
-    int timeoutMillis = 0;
-    if (shape.word(at).equals("WAIT")) {
-      timeoutMillis = millis(shape.text(at + 1));
-      whenTaken = timeoutMillis == 0 ? RowLock.WhenTaken.FAIL : whenTaken;
-      at += 2;
-    } else if (shape.word(at).equals("NOWAIT")) {
-      whenTaken = RowLock.WhenTaken.FAIL;
-      at++;
-    } else if (shape.word(at).equals("SKIP") && shape.word(at + 1).equals("LOCKED")) {
-      whenTaken = RowLock.WhenTaken.SKIP;
-      at += 2;
-    }
-    int size = shape.tokens().size();
+    int timeoutMillis = clause.policy() == LockingClause.Policy.WAIT ? millis(clause.seconds()) : 0;
+    String rest = fromFirstToken(end.substring(clause.span().end()));
     // PostgreSQL accepts LIMIT, OFFSET and FETCH before or after the locking clause.
-    if (at < size && !Set.of("LIMIT", "OFFSET", "FETCH").contains(shape.word(at))) {
+    if (!rest.isEmpty()
+        && !Set.of("LIMIT", "OFFSET", "FETCH").contains(StatementShape.of(rest).word(0))) {
       return null;
     }
     String before = shape.sql().substring(0, shape.tokens().get(begin - 1).end());
-    String query = at < size ? before + " " + text(shape, at, size) : before;
-    return new LockingQuery(query, shared, whenTaken, timeoutMillis, tables)
+    String query = rest.isEmpty() ? before : before + " " + rest;
+    // A qualified name is "table.column".
+    List<String> tables =
+        clause.targets().stream()
+            .map(target -> Objects.requireNonNullElse(target.schema(), target.name()))
+            .toList();
+    return new LockingQuery(
+            query,
+            clause.isShared(),
+            whenTaken(clause.policy(), timeoutMillis),
+            timeoutMillis,
+            tables)
         .after(of(StatementShape.of(query)));
   }
 
+  private static RowLock.WhenTaken whenTaken(LockingClause.Policy policy, int timeoutMillis) {
+    if (policy == null || timeoutMillis > 0) {
+      return RowLock.WhenTaken.WAIT;
+    }
+    return policy == LockingClause.Policy.SKIP_LOCKED
+        ? RowLock.WhenTaken.SKIP
+        : RowLock.WhenTaken.FAIL;
+  }
+
   private static int millis(String seconds) throws StatementException {
-    if (!seconds.matches("\\d{1,9}(\\.\\d{1,3})?")) {
+    if (seconds == null || !seconds.matches("\\d{1,9}(\\.\\d{1,3})?")) {
       throw Refusal.unsupported("this WAIT of a locking clause; give seconds, as in WAIT 2.5");
     }
     return (int) Math.min(Math.round(Double.parseDouble(seconds) * 1000), Integer.MAX_VALUE);
@@ -143,31 +146,28 @@ record LockingQuery(
   /**
    * Describes the rows that the query locks.
    *
-   * @param shape the query in SQLite's dialect
+   * @param sql the query in SQLite's dialect
    * @throws StatementException if the result rows cannot be traced to table rows
    */
-  RowLock lock(StatementShape shape, Connection connection)
-      throws StatementException, SQLException {
-    int from = next(shape, shape.verb() + 1, Set.of("FROM"));
-    // The FROM in IS DISTINCT FROM does not start the FROM clause.
-    while (shape.word(from).equals("FROM") && shape.word(from - 1).equals("DISTINCT")) {
-      from = next(shape, from + 1, Set.of("FROM"));
+  RowLock lock(String sql, Connection connection) throws StatementException, SQLException {
+    if (!(SqlParser.tryParse(sql) instanceof StatementTree.Read read)
+        || !hasRowsOfSources(read.query())) {
+      throw Refusal.unsupported("FOR UPDATE of rows that are made of several");
     }
-    int sourceEnd = next(shape, from, ENDS_OF_SOURCE);
-    boolean where = shape.word(sourceEnd).equals("WHERE");
-    int conditionEnd = where ? next(shape, sourceEnd + 1, ENDS_OF_SOURCE) : sourceEnd;
-    int size = shape.tokens().size();
-    checkRows(shape, from, conditionEnd);
-    List<RowLock.Key> keys = LockedTables.keys(shape.sql(), tables, connection);
+    QueryTree tree = read.query();
+    Select select = tree.selects().get(0);
+    int itemsEnd = select.outputs().get(select.outputs().size() - 1).span().end();
+    int sourceEnd = select.from().get(select.from().size() - 1).span().end();
+    List<RowLock.Key> keys = LockedTables.keys(tree, tables, connection);
     RowLock lock =
         new RowLock(
             whenTaken,
             timeoutMillis,
             keys,
-            text(shape, 0, from),
-            text(shape, from, sourceEnd),
-            where ? text(shape, sourceEnd + 1, conditionEnd) : "",
-            text(shape, conditionEnd, size),
+            sql.substring(tree.span().start(), itemsEnd),
+            fromFirstToken(sql.substring(itemsEnd, sourceEnd)),
+            select.where() == null ? "" : select.where().span().in(sql),
+            fromFirstToken(sql.substring(select.span().end(), tree.span().end())),
             null);
     if (keys.isEmpty() || !new SchemaReader(connection).compiles(lock.withKeys(Map.of()))) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
@@ -175,76 +175,21 @@ record LockingQuery(
     return lock;
   }
 
-  private static void checkRows(StatementShape shape, int from, int rest)
-      throws StatementException {
-    int size = shape.tokens().size();
-    if (hasAggregate(shape, from)
-        || !shape.word(shape.verb()).equals("SELECT")
-        || shape.word(shape.verb() + 1).equals("DISTINCT")
-        || from == size
-        || Set.of("GROUP", "HAVING", "WINDOW").contains(shape.word(rest))
-        || next(shape, shape.verb(), Set.of("UNION", "EXCEPT", "INTERSECT")) < size) {
-      throw Refusal.unsupported("FOR UPDATE of rows that are made of several");
-    }
+  /** Whether each result row stands for one row of the FROM clause. */
+  private static boolean hasRowsOfSources(QueryTree query) {
+    Select select = query.selects().get(0);
+    return query.selects().size() == 1
+        && !select.from().isEmpty()
+        && !select.mergesRows()
+        && select.having() == null
+        && select.windows().isEmpty()
+        && select.outputs().stream()
+            .noneMatch(output -> output.expression().contains(Expression::isAggregateCall));
   }
 
-  /** Whether the select list has an aggregate outside subqueries. */
-  private static boolean hasAggregate(StatementShape shape, int from) {
-    int[] ends = shape.endsOfParentheses();
-    for (int i = shape.verb(); i < from; i++) {
-      if (shape.isSymbol(i, '(') && Set.of("SELECT", "WITH").contains(shape.word(i + 1))) {
-        i = ends[i];
-      } else if (shape.isSymbol(i + 1, '(')) {
-        boolean extreme = Set.of("MIN", "MAX").contains(shape.word(i));
-        if (extreme
-            ? hasOneArgument(shape, i + 1, ends)
-            : AggregateNames.ALL.contains(SqlNames.lower(shape.text(i)))) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static boolean hasOneArgument(StatementShape shape, int open, int[] ends) {
-    int i = open + 1;
-    while (i < ends[open] && !shape.isSymbol(i, ',')) {
-      i = shape.isSymbol(i, '(') ? ends[i] + 1 : i + 1;
-    }
-    return i >= ends[open];
-  }
-
-  /**
-   * Returns the index of the first token from {@code begin} on that is one of the words and is
-   * outside parentheses, or the token count if there is none.
-   */
-  private static int next(StatementShape shape, int begin, Set<String> words) {
-    int depth = 0;
-    for (int i = begin; i < shape.tokens().size(); i++) {
-      if (shape.isSymbol(i, '(')) {
-        depth++;
-      } else if (shape.isSymbol(i, ')')) {
-        depth--;
-      } else if (depth == 0 && words.contains(shape.word(i)) && !isColumn(shape, i)) {
-        return i;
-      }
-    }
-    return shape.tokens().size();
-  }
-
-  /**
-   * Whether the token is the word WINDOW used as a column name. SQLite treats WINDOW as a keyword
-   * only when a name and AS follow.
-   */
-  private static boolean isColumn(StatementShape shape, int index) {
-    return shape.word(index).equals("WINDOW") && !shape.word(index + 2).equals("AS");
-  }
-
-  private static String text(StatementShape shape, int begin, int end) {
-    return begin >= end
-        ? ""
-        : shape
-            .sql()
-            .substring(shape.tokens().get(begin).start(), shape.tokens().get(end - 1).end());
+  /** Removes leading blanks and comments. */
+  private static String fromFirstToken(String sql) {
+    SqlToken first = new SqlTokens(sql).next();
+    return first == null ? "" : sql.substring(first.start());
   }
 }

@@ -134,7 +134,7 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
     int begin = shape.tokens().get(open + 1).start();
     int end = shape.tokens().get(shape.endsOfParentheses()[open] - 1).end();
     String subquery = shape.sql().substring(begin, end);
-    RowLock lock = query.lock(StatementShape.of(subquery), connection);
+    RowLock lock = query.lock(subquery, connection);
     LockingWrite.Use use =
         followsColumnAndEquals(shape, open)
             ? LockingWrite.Use.VALUE

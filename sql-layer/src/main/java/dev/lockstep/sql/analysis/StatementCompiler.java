@@ -180,7 +180,7 @@ public final class StatementCompiler {
     StatementShape typed = StatementShape.of(sql);
     WindowRules.check(typed, connection);
     CompoundRules.check(typed, connection);
-    WaitParser waiting = WaitParser.of(typed);
+    WaitingQuery waiting = WaitingQuery.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));
     }
@@ -301,7 +301,7 @@ public final class StatementCompiler {
               + " as system tables; lock the rows by their keys");
     }
     return !locking.shared() && query.systemRead() == null && !query.writes()
-        ? query.withLock(locking.lock(StatementShape.of(query.sql()), connection))
+        ? query.withLock(locking.lock(query.sql(), connection))
         : query;
   }
 

@@ -1,5 +1,8 @@
 package dev.lockstep.sql.inlining;
 
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -19,52 +22,29 @@ final class GeneratedColumns {
   /** Returns the size of all virtual columns if the statement defines one. */
   static Size sizeAfter(StatementShape shape, StoredSources stored) throws SQLException {
     GeneratedColumns columns = new GeneratedColumns();
-    if (shape.word(0).equals("CREATE")) {
-      columns.readTable(shape);
-    } else if (shape.word(0).equals("ALTER")) {
-      int table = shape.isSymbol(3, '.') ? 4 : 2;
-      columns.readColumns(shape, table + (shape.word(table + 2).equals("COLUMN") ? 3 : 2));
+    StatementTree tree = SqlParser.tryParse(shape.sql());
+    columns.addAll(tree);
+    if (tree instanceof Definition.AlterTable alter
+        && alter.actions().get(0) instanceof Alteration.AddColumn add) {
+      columns.add(add.column());
       if (!columns.expressions.isEmpty()) {
-        columns.readTable(StatementShape.of(stored.tableDefinition(shape.text(table))));
+        columns.addAll(SqlParser.tryParse(stored.tableDefinition(alter.name().name())));
       }
     }
     return columns.expressions.keySet().stream().map(columns::column).reduce(Size.NONE, Size::plus);
   }
 
-  private void readTable(StatementShape shape) {
-    for (int i = 0; i < shape.tokens().size() && !shape.word(i).equals("AS"); i++) {
-      if (shape.isSymbol(i, '(')) {
-        readColumns(shape, i + 1);
-        return;
-      }
+  private void addAll(StatementTree tree) {
+    if (tree instanceof Definition.CreateTable table) {
+      table.columns().forEach(this::add);
     }
   }
 
-  private void readColumns(StatementShape shape, int first) {
-    int[] closing = shape.endsOfParentheses();
-    int name = first;
-    for (int i = first; i < closing.length; i = Math.max(i, closing[i]) + 1) {
-      if (shape.isSymbol(i, ',')) {
-        name = i + 1;
-      } else if (shape.isSymbol(i, '(')
-          && shape.word(i - 1).equals("AS")
-          && !shape.word(closing[i] + 1).equals("STORED")) {
-        add(
-            shape.text(name),
-            shape
-                .sql()
-                .substring(shape.tokens().get(i).start(), shape.tokens().get(closing[i]).end()));
+  private void add(Definition.Column column) {
+    for (Constraint constraint : column.constraints()) {
+      if (constraint.rule() instanceof Constraint.Generated generated && !generated.stored()) {
+        expressions.put(SqlNames.lower(column.name()), generated.value());
       }
-    }
-  }
-
-  private void add(String name, String expression) {
-    if (SqlParser.tryParse("VALUES " + expression) instanceof StatementTree.Read row) {
-      row.query()
-          .selects()
-          .get(0)
-          .outputs()
-          .forEach(value -> expressions.put(SqlNames.lower(name), value.expression()));
     }
   }
 

@@ -4,7 +4,6 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.AggregateNames;
 import java.util.function.Predicate;
 
 /** Where SQLite copies the expressions of a subquery's columns (sqlite.org/optoverview.html). */
@@ -28,13 +27,8 @@ enum Inlining {
             && query.orderBy().isEmpty()
             && !select.mergesRows()
             && !select.from().isEmpty()
-            && !has(select, Inlining::isAggregate);
+            && !has(select, Expression::isAggregateCall);
     return isFlattened ? EVERYWHERE : IN_CONDITIONS;
-  }
-
-  static boolean isAggregate(Expression call) {
-    boolean isScalar = (call.isCallOf("min") || call.isCallOf("max")) && call.operands().size() > 1;
-    return call.form() == Form.CALL && !isScalar && AggregateNames.ALL.contains(call.name());
   }
 
   private static boolean isWindowCall(Expression call) {

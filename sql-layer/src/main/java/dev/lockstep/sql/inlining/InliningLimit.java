@@ -5,6 +5,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.stream.IntStream;
 
 /**
  * Refuses statements that would exhaust the memory or the stack of SQLite's compiler.
@@ -30,7 +31,7 @@ public final class InliningLimit {
   /** Checks a statement before SQLite compiles it. Leaves syntax errors to SQLite. */
   public void check(StatementShape shape) throws StatementException, SQLException {
     try {
-      if (shape.word(1).equals("TABLE")) {
+      if (mayGenerateColumn(shape)) {
         GeneratedColumns.sizeAfter(shape, stored).checkLimits();
       }
       if (mayHaveChain(shape)) {
@@ -39,6 +40,12 @@ public final class InliningLimit {
     } catch (StackOverflowError e) {
       throw Size.tooDeep();
     }
+  }
+
+  private static boolean mayGenerateColumn(StatementShape shape) {
+    return shape.word(1).equals("TABLE")
+        && IntStream.range(0, shape.tokens().size())
+            .anyMatch(i -> shape.word(i).equals("AS") && shape.isSymbol(i + 1, '('));
   }
 
   /** Whether the statement has a view or several subqueries. Others are not worth parsing. */

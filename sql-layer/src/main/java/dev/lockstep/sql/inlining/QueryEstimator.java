@@ -109,8 +109,7 @@ final class QueryEstimator {
     boolean isPushed =
         !scope.spansSources(term)
             && !term.contains(
-                part ->
-                    part.query() != null || part.isVolatileCall() || Inlining.isAggregate(part));
+                part -> part.query() != null || part.isVolatileCall() || part.isAggregateCall());
     return isPushed ? size : size.withoutPushDown();
   }
 

@@ -126,23 +126,14 @@ public final class ColumnDeclarations {
 
   private static boolean hasNullableKey(TableElements table) {
     return table.rowidAlias() == null
-        && !table.words().are(table.words().size() - 2, "WITHOUT", "ROWID")
+        && table.hasRowid()
         && table.clauses(TableElements.Kind.PRIMARY_KEY).stream()
             .flatMap(key -> key.columns().stream())
             .anyMatch(column -> !isNotNull(table, column));
   }
 
   private static boolean isNotNull(TableElements table, String column) {
-    return table.clauses().stream()
-        .anyMatch(
-            clause ->
-                clause.covers(column)
-                    && table
-                        .words()
-                        .are(
-                            clause.tokens().begin() + (clause.name() == null ? 0 : 2),
-                            "NOT",
-                            "NULL"));
+    return table.clauses().stream().anyMatch(clause -> clause.covers(column) && clause.isNotNull());
   }
 
   /** Returns the token index of the column's SERIAL, AUTO_INCREMENT or IDENTITY keyword, or -1. */

@@ -9,6 +9,13 @@ import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.SqlCatalog;
 import dev.lockstep.sql.value.ColumnType;
@@ -55,53 +62,46 @@ public final class TypedDefinitions implements ColumnTyping {
    * @return the statements to run instead, or null unless the statement is CREATE or ALTER TABLE
    */
   public List<String> rewrite(String sql) throws StatementException, SQLException {
-    Words words = Words.of(sql);
-    if (words.are(0, "ALTER", "TABLE")) {
-      return List.of(alteration(words));
+    StatementTree tree = new SqlParser(sql, Dialect.SQLITE).parseStatement();
+    if (tree instanceof Definition.AlterTable alter) {
+      return List.of(alteration(Words.of(sql), alter.name().name(), alter.actions().get(0)));
+    } else if (tree instanceof Definition.CreateTable table) {
+      return List.of(
+          schema.isUsed(table.head().name().name()) ? sql : new TypedTable(sql, rewriter).sql());
+    } else if (tree instanceof Definition.CreateTableAs table) {
+      return schema.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
     }
-    if (!words.are(0, "CREATE", "TABLE")) {
-      return null;
-    }
-    int body = afterName(words, words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2);
-    if (schema.isUsed(words.unquoted(body - 1))) {
-      return List.of(sql);
-    }
-    return words.are(body, "AS")
-        ? tableFromQuery(words, body)
-        : List.of(new TypedTable(sql, rewriter).sql());
+    return null;
   }
 
-  /** Returns the token index after a table name, which may be qualified or a string literal. */
-  private static int afterName(Words words, int name) {
-    return name + (words.isSymbol(name + 1, '.') ? 3 : 1);
-  }
-
-  private String alteration(Words words) throws StatementException, SQLException {
-    int add = afterName(words, 2);
-    if (!words.are(add, "ADD")) {
-      return words.sql();
-    }
-    String present = schema.definition(words.unquoted(add - 1)).sql();
-    int check = words.are(add + 1, "CONSTRAINT") ? add + 3 : add + 1;
-    if (words.are(check, "CHECK")) {
-      Words.Range condition = new Words.Range(check + 2, words.close(check + 1));
+  private String alteration(Words words, String table, Alteration action)
+      throws StatementException, SQLException {
+    if (action instanceof Alteration.AddConstraint add
+        && add.constraint().rule() instanceof Constraint.Check check) {
+      Words.Range condition = words.range(check.condition().span());
       return words.replace(
-          condition, new TypedTable(present, rewriter).condition(words.text(condition)));
+          condition,
+          new TypedTable(schema.definition(table).sql(), rewriter)
+              .condition(words.text(condition)));
+    } else if (action instanceof Alteration.AddColumn add) {
+      Words.Range column = words.range(add.column().span());
+      String extended =
+          new TableElements(schema.definition(table).sql()).withColumn(words.text(column));
+      TableElements typed = new TableElements(new TypedTable(extended, rewriter).sql());
+      return words.replace(
+          column, typed.words().text(typed.columns().get(typed.columns().size() - 1).tokens()));
     }
-    Words.Range column =
-        new Words.Range(words.are(add + 1, "COLUMN") ? add + 2 : add + 1, words.size());
-    String extended = new TableElements(present).withColumn(words.text(column));
-    TableElements typed = new TableElements(new TypedTable(extended, rewriter).sql());
-    return words.replace(
-        column, typed.words().text(typed.columns().get(typed.columns().size() - 1).tokens()));
+    return words.sql();
   }
 
   /**
    * Splits CREATE TABLE … AS SELECT into a CREATE TABLE with explicit column types and an INSERT.
    * If SQLite chose the types, date and decimal columns would get its generic numeric type NUM.
    */
-  private List<String> tableFromQuery(Words words, int as) throws StatementException, SQLException {
-    RewrittenStatement query = rewriter.rewrite(words.text(as + 1, words.size()));
+  private List<String> tableFromQuery(String sql, Definition.CreateTableAs table)
+      throws StatementException, SQLException {
+    RewrittenStatement query = rewriter.rewrite(table.query().span().in(sql));
+    ObjectName name = table.head().name();
     List<String> labels;
     try {
       labels = schema.labels("SELECT * FROM (" + query.sql() + ")");
@@ -116,8 +116,11 @@ public final class TypedDefinitions implements ColumnTyping {
           SqlNames.quoted(labels.get(i)) + (type.equals(ColumnType.ANY) ? "" : " " + type.sql()));
     }
     return List.of(
-        new TypedTable(words.text(0, as) + " (" + String.join(", ", columns) + ")", rewriter).sql(),
-        "INSERT INTO " + Words.name(words.unquoted(as - 1)) + " " + query.sql());
+        new TypedTable(
+                sql.substring(0, name.span().end()) + " (" + String.join(", ", columns) + ")",
+                rewriter)
+            .sql(),
+        "INSERT INTO " + Words.name(name.name()) + " " + query.sql());
   }
 
   @Override

@@ -8,14 +8,19 @@ import dev.lockstep.sql.standard.SequenceUpdate;
 import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.standard.TableElements.Kind;
 import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Span;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.TypeCheck;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -44,7 +49,7 @@ final class TypedTable {
    */
   TypedTable(String createTable, StatementRewriter rewriter)
       throws StatementException, SQLException {
-    this.table = new TableElements(createTable);
+    this.table = TableElements.parse(createTable);
     this.words = table.words();
     this.name = table.name();
     this.rewriter = rewriter;
@@ -114,9 +119,7 @@ final class TypedTable {
     boolean lacksNotNull =
         facts.notNull()
             && table.clauses().stream()
-                .noneMatch(
-                    clause ->
-                        clause.covers(column.name()) && words.are(keyword(clause), "NOT", "NULL"));
+                .noneMatch(clause -> clause.covers(column.name()) && clause.isNotNull());
     Span last = span(column.type().end() - 1, column.type().end());
     edited.replace(
         last,
@@ -127,19 +130,16 @@ final class TypedTable {
 
   private void rewrite(TableElements.Clause clause) throws StatementException, SQLException {
     Words.Range tokens = clause.tokens();
-    int keyword = keyword(clause);
+
     if (TypeCheck.isTypeCheck(words.text(tokens))) {
       int start = words.tokens().get(tokens.begin() - 1).end();
       edited.replace(new Span(start, span(tokens.begin(), tokens.end()).end()), "");
-    } else if (words.are(keyword, "CHECK")) {
-      rewriteCheck(span(keyword + 2, words.close(keyword + 1)));
-    } else if (clause.kind() == Kind.DEFAULT) {
-      rewriteDefault(keyword + 1, tokens.end(), clause.columns().get(0));
-    } else if (clause.kind() == Kind.GENERATED) {
-      int open = keyword + (words.are(keyword, "AS") ? 1 : 3);
-      int close = words.close(open);
-      rewriteGenerated(
-          span(open + 1, close), words.are(close + 1, "STORED"), clause.columns().get(0));
+    } else if (clause.rule() instanceof Constraint.Check check) {
+      rewriteCheck(check.condition().span());
+    } else if (clause.rule() instanceof Constraint.Default given) {
+      rewriteDefault(given.value(), clause.columns().get(0));
+    } else if (clause.rule() instanceof Constraint.Generated generated) {
+      rewriteGenerated(generated.value().span(), generated.stored(), clause.columns().get(0));
     }
   }
 
@@ -160,22 +160,15 @@ final class TypedTable {
     return rewritten.sql();
   }
 
-  private void rewriteDefault(int begin, int end, String column)
+  private void rewriteDefault(Expression given, String column)
       throws StatementException, SQLException {
-    boolean parenthesized = words.isSymbol(begin, '(');
+    boolean parenthesized = given.form() == Form.GROUP;
+    Span span = (parenthesized ? given.operand(0) : given).span();
+    String written = edited.original(span);
     // SQLite treats an identifier after DEFAULT as a string literal.
     boolean isName =
-        words.tokens().get(begin).isName()
-            && !words.isOneOf(
-                begin,
-                "NULL",
-                "TRUE",
-                "FALSE",
-                "CURRENT_DATE",
-                "CURRENT_TIME",
-                "CURRENT_TIMESTAMP");
-    Span span = parenthesized ? span(begin + 1, words.close(begin)) : span(begin, end);
-    String original = isName ? Words.string(words.unquoted(begin)) : edited.original(span);
+        given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
+    String original = isName ? Words.string(given.name()) : written;
     String value = rewriter.rewriteExpression(original, catalogTable, column).sql();
     boolean standsAlone = parenthesized || value.equals(original) || Words.of(value).size() == 1;
     edited.replace(span, standsAlone ? value : "(" + value + ")");
@@ -218,11 +211,6 @@ final class TypedTable {
             + what
             + " needs a function that only Lockstep has, so other programs could not use the file; "
             + advice);
-  }
-
-  /** Returns the index of a clause's first token after the optional {@code CONSTRAINT name}. */
-  private static int keyword(TableElements.Clause clause) {
-    return clause.tokens().begin() + (clause.name() == null ? 0 : 2);
   }
 
   private Span span(int begin, int end) {

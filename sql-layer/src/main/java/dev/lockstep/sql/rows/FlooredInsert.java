@@ -71,12 +71,11 @@ public final class FlooredInsert {
     if (text.rows.isEmpty() || insert.keyPlace() < 0) {
       return Math.max(text.rows.size(), text.branches.size());
     }
-    int[] numbers = text.parameterNumbers();
     int unbound = 0;
     for (List<Value> row : text.rows) {
       Value key = row.get(insert.keyPlace());
-      if (key.end() == key.token() + 1 && numbers[key.token()] > 0) {
-        boundKeys.add(numbers[key.token()] - 1);
+      if (key.parameter() > 0) {
+        boundKeys.add(key.parameter() - 1);
       } else if (!key.isNumber()) {
         unbound++;
       }

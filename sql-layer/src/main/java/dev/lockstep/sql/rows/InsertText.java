@@ -1,6 +1,13 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Connector;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
@@ -27,9 +34,11 @@ final class InsertText {
    *
    * @param token the index of its first token
    * @param end the index after its last token
+   * @param parameter the 1-based number if the value is a parameter, otherwise 0
    * @param sequence the sequence name if the value is a {@code nextval()} call, otherwise null
    */
-  record Value(int token, int end, boolean isNull, boolean isNumber, String sequence) {}
+  record Value(
+      int token, int end, boolean isNull, boolean isNumber, int parameter, String sequence) {}
 
   /** An INSERT statement, split at the position where a key will be added. */
   record Gap(String before, String behind) {
@@ -60,16 +69,16 @@ final class InsertText {
   private final List<SqlToken> tokens;
   private final int verb;
 
-  String table;
+  final String table;
 
   /** The INSERT's column list, or null if it has none. */
-  List<String> columns;
+  final List<String> columns;
 
   /** The rows of the VALUES clause; empty if the source is a query. */
   final List<List<Value>> rows = new ArrayList<>();
 
   /** Whether the statement has conflict handling: REPLACE, INSERT OR or ON CONFLICT. */
-  boolean resolvesConflicts;
+  final boolean resolvesConflicts;
 
   /** The token indexes of the source's outermost SELECT and VALUES keywords. */
   final List<Integer> branches = new ArrayList<>();
@@ -77,33 +86,44 @@ final class InsertText {
   /** The most rows in any VALUES clause other than that of {@link #rows}. */
   int mostNestedRows;
 
-  private int startOfSource;
-  private int startOfTail;
+  private final int startOfSource;
+  private final int startOfTail;
 
-  private InsertText(StatementShape shape) {
+  private InsertText(StatementShape shape, StatementTree.Insert insert) {
     sql = shape.sql();
     tokens = shape.tokens();
     verb = shape.verb();
+    table = SqlNames.lower(insert.target().table());
+    resolvesConflicts = insert.target().resolution() != null || !insert.upserts().isEmpty();
+    startOfSource = insert.source().firstToken(tokens);
+    startOfTail = insert.source().endToken(tokens);
+    if (insert.rows() == null) {
+      columns = List.of();
+      rows.add(List.of());
+      branches.add(startOfTail - 1);
+    } else {
+      columns =
+          insert.columns().isEmpty()
+              ? null
+              : insert.columns().stream().map(SqlNames::lower).toList();
+      readSource(insert.rows());
+    }
+    countNestedRows(shape);
   }
 
   /** Parses an INSERT or REPLACE. Returns null for other statements. */
   static InsertText of(String sql) {
     StatementShape shape = StatementShape.of(sql);
-    InsertText text = new InsertText(shape);
-    if (!text.is(text.verb, "insert") && !text.is(text.verb, "replace")) {
-      return null;
-    }
-    text.parseHead();
-    int[] closing = shape.endsOfParentheses();
-    text.parseSource(closing);
-    text.countNestedRows(shape, closing);
-    return text;
+    return Set.of("INSERT", "REPLACE").contains(shape.word(shape.verb()))
+            && SqlParser.tryParse(sql) instanceof StatementTree.Insert insert
+        ? new InsertText(shape, insert)
+        : null;
   }
 
   /** Returns the statement if the value is a parameter that occurs nowhere else, otherwise null. */
   Parameterized boundAt(Value value) {
-    int[] numbers = parameterNumbers();
-    int number = value.end() == value.token() + 1 ? numbers[value.token()] : 0;
+    int[] numbers = SqlTokens.parameterNumbers(sql, tokens);
+    int number = value.parameter();
     return number > 0 && IntStream.of(numbers).filter(each -> each == number).count() == 1
         ? new Parameterized(sql, number - 1)
         : null;
@@ -134,77 +154,37 @@ final class InsertText {
             .anyMatch(i -> is(i, "select") || (is(i, "in") && !is(i + 1, "(")));
   }
 
-  private void parseHead() {
-    resolvesConflicts = is(verb, "replace") || is(verb + 1, "or");
-    int i = verb + (is(verb + 1, "or") ? 4 : 2);
-    i += is(i + 1, ".") ? 2 : 0;
-    table = name(i++);
-    i += is(i, "as") ? 2 : 0;
-    if (is(i, "(")) {
-      columns = new ArrayList<>();
-      for (; !is(i, ")"); i += 2) {
-        columns.add(name(i + 1));
-      }
-      i++;
-    }
-    startOfSource = i;
-  }
-
-  private void parseSource(int[] closing) {
-    int i = startOfSource;
-    for (; i < tokens.size() && !startsTail(i); i = after(i, closing)) {
-      if (is(i, "select") || is(i, "values")) {
-        branches.add(i);
+  private void readSource(QueryTree query) {
+    for (int i = 0; i < query.selects().size(); i++) {
+      if (i == 0 || query.connectors().get(i - 1) != Connector.NEXT_ROW) {
+        branches.add(query.selects().get(i).span().firstToken(tokens));
       }
     }
-    startOfTail = i;
-    resolvesConflicts |= is(i, "on");
-    if (is(startOfSource, "default")) {
-      columns = List.of();
-      rows.add(List.of());
-    } else if (branches.size() == 1 && is(branches.get(0), "values")) {
-      for (int row = branches.get(0) + 1; row < startOfTail; row = closing[row] + 2) {
-        rows.add(parseRow(row, closing));
-      }
+    if (branches.size() == 1 && query.selects().get(0).isValues()) {
+      query.selects().forEach(row -> rows.add(row.outputs().stream().map(this::valueOf).toList()));
     }
   }
 
-  private void countNestedRows(StatementShape shape, int[] closing) {
+  private Value valueOf(Output output) {
+    Expression value = output.expression();
+    int first = value.span().firstToken(tokens);
+    int end = value.span().endToken(tokens);
+    return new Value(
+        first,
+        end,
+        value.form() == Form.NULL,
+        value.form() == Form.NUMBER && !value.name().startsWith("-"),
+        value.form() == Form.PARAMETER ? Integer.parseInt(value.name()) : 0,
+        NextValueFunction.calledAt(sql, tokens, first, end));
+  }
+
+  private void countNestedRows(StatementShape shape) {
+    int[] closing = shape.endsOfParentheses();
     for (int i = 0; i < tokens.size(); i++) {
       if (is(i, "values") && (rows.isEmpty() || i != branches.get(0))) {
         mostNestedRows = Math.max(mostNestedRows, shape.rowsOfValues(i, closing));
       }
     }
-  }
-
-  private boolean startsTail(int i) {
-    return is(i, "returning")
-        || is(i, ";")
-        || (is(i, "on") && is(i + 1, "conflict") && (is(i + 2, "(") || is(i + 2, "do")));
-  }
-
-  private List<Value> parseRow(int parenthesis, int[] closing) {
-    List<Value> row = new ArrayList<>();
-    int first = parenthesis + 1;
-    for (int i = first; i <= closing[parenthesis]; i = after(i, closing)) {
-      if (i == closing[parenthesis] || is(i, ",")) {
-        boolean alone = i == first + 1;
-        row.add(
-            new Value(
-                first,
-                i,
-                alone && is(first, "null"),
-                alone && tokens.get(first).type() == SqlToken.Type.NUMBER,
-                NextValueFunction.calledAt(sql, tokens, first, i)));
-        first = i + 1;
-      }
-    }
-    return row;
-  }
-
-  /** Returns the index of the next token at the same depth of parentheses. */
-  private int after(int token, int[] closing) {
-    return (is(token, "(") ? closing[token] : token) + 1;
   }
 
   /** Returns the WITH clause that precedes the INSERT, or an empty string. */
@@ -278,11 +258,6 @@ final class InsertText {
 
   private int offset(int token) {
     return token < tokens.size() ? tokens.get(token).start() : tokens.get(token - 1).end();
-  }
-
-  /** Returns the 1-based parameter number of each token, or 0 for a token that is no parameter. */
-  int[] parameterNumbers() {
-    return SqlTokens.parameterNumbers(sql, tokens);
   }
 
   private boolean is(int token, String word) {

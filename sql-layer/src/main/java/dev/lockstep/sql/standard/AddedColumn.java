@@ -1,9 +1,13 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,26 +21,22 @@ final class AddedColumn {
   /**
    * Returns the statements that add the column, or null if SQLite can run the statement itself.
    *
-   * @param words an ALTER TABLE that SQLite has compiled
+   * @param sql an ALTER TABLE that SQLite has compiled
    */
-  static List<String> translate(Words words, SchemaReader schema)
+  static List<String> translate(
+      String sql, String table, Definition.Column column, SchemaReader schema)
       throws InvalidStatementException, SQLException {
-    int add = words.afterName(2);
-    int name = words.are(add + 1, "COLUMN") ? add + 2 : add + 1;
-    if (!words.are(add, "ADD")) {
-      return null;
-    }
-    if (IntStream.range(name, words.size())
-        .noneMatch(i -> words.are(i, "DEFAULT") && isComputed(words, i + 1))) {
-      String table = words.unquoted(add - 1);
-      return mayBeIndexedAsText(words.unquoted(name), table, schema)
-          ? List.of(words.sql(), "REINDEX main." + Words.name(table))
+    if (column.constraints().stream()
+        .noneMatch(
+            each -> each.rule() instanceof Constraint.Default given && isComputed(given.value()))) {
+      return mayBeIndexedAsText(column.name(), table, schema)
+          ? List.of(sql, "REINDEX main." + Words.name(table))
           : null;
     }
-    TableDefinition present = schema.requireDefinition(words.unquoted(add - 1));
-    String changed = new TableElements(present.sql()).withColumn(words.text(name, words.size()));
+    TableDefinition present = schema.requireDefinition(table);
+    String changed = new TableElements(present.sql()).withColumn(column.span().in(sql));
     return new TableRebuild(present, changed, schema)
-        .checkForeignKeysOf(words.unquoted(name))
+        .checkForeignKeysOf(column.name())
         .statements();
   }
 
@@ -57,11 +57,14 @@ final class AddedColumn {
             .anyMatch(sql -> SqlNames.lower(sql).indexOf(quoted, sql.indexOf('(')) >= 0);
   }
 
-  private static boolean isComputed(Words words, int value) {
-    if (!words.isSymbol(value, '(')) {
-      return words.isOneOf(value, "CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+  private static boolean isComputed(Expression value) {
+    if (value.form() != Form.GROUP) {
+      return value.form() == Form.NOW;
     }
-    int operand = words.isSymbol(value + 1, '-') ? value + 2 : value + 1;
-    return !words.isSymbol(operand + 1, ')') || isComputed(words, operand);
+    Expression inner = value.operand(0);
+    Expression unsigned =
+        inner.form() == Form.SIGN && inner.name().equals("-") ? inner.operand(0) : inner;
+    return !Set.of(Form.NULL, Form.NUMBER, Form.STRING, Form.BLOB, Form.COLUMN)
+        .contains(unsigned.form());
   }
 }

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.stream.Collectors;
  */
 final class AddedConstraint {
   private final Words words;
+  private final Constraint added;
   private final SchemaReader schema;
 
   /** The token index of the unqualified table name. */
@@ -24,43 +28,30 @@ final class AddedConstraint {
   /** The token index of UNIQUE, FOREIGN or PRIMARY. */
   private final int kind;
 
-  private AddedConstraint(Words words, SchemaReader schema, int table, int kind) {
+  AddedConstraint(Words words, ObjectName table, Constraint added, SchemaReader schema) {
     this.words = words;
     this.schema = schema;
-    this.table = table;
-    this.kind = kind;
+    this.added = added;
+    this.table = words.range(table.span()).end() - 1;
+    this.kind = words.range(added.span()).begin() + (isNamed() ? 2 : 0);
   }
 
-  /** Returns the equivalent SQLite statements, or null if the statement does not add a key. */
-  static List<String> translate(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    int add = words.afterName(2);
-    if (!words.are(1, "TABLE") || add == 2 || !words.are(add, "ADD")) {
-      return null;
-    }
-    int kind = words.are(add + 1, "CONSTRAINT") ? add + 3 : add + 1;
-    AddedConstraint added = new AddedConstraint(words, schema, add - 1, kind);
-    if (words.are(kind, "UNIQUE") && words.isSymbol(kind + 1, '(')) {
-      return added.unique();
-    }
-    if (words.are(kind, "FOREIGN", "KEY")) {
-      return added.foreignKey();
-    }
-    if (words.are(kind, "PRIMARY", "KEY")) {
-      return words.isSymbol(kind + 2, '(') && words.close(kind + 2) == words.size() - 1
-          ? added.primaryKey()
-          : null;
+  /** Returns the equivalent SQLite statements, or null for other constraints and clauses. */
+  List<String> translate() throws UntranslatableException, SQLException {
+    if (added.rule() instanceof Constraint.Unique key && key.onConflict() == null) {
+      return unique();
+    } else if (added.rule() instanceof Constraint.PrimaryKey key && key.onConflict() == null) {
+      return primaryKey();
+    } else if (added.rule() instanceof Constraint.ForeignKey key
+        && key.match() == null
+        && key.reactions().stream().noneMatch(each -> each.event() == Definition.Event.INSERT)) {
+      return foreignKey(key);
     }
     return null;
   }
 
   private boolean isNamed() {
-    return words.are(kind - 2, "CONSTRAINT");
-  }
-
-  /** Returns the index of the constraint's first token. */
-  private int begin() {
-    return isNamed() ? kind - 2 : kind;
+    return added.name() != null;
   }
 
   private TableDefinition definition() throws InvalidStatementException, SQLException {
@@ -69,15 +60,13 @@ final class AddedConstraint {
 
   private List<String> primaryKey() throws InvalidStatementException, SQLException {
     TableDefinition present = definition();
-    String changed = present.beginning() + present.with(words.text(begin(), words.size()));
+    String changed = present.beginning() + present.with(added.span().in(words.sql()));
     return new TableRebuild(present, changed, schema).requireKeyValues().statements();
   }
 
   private List<String> unique() throws SQLException {
     int open = kind + 1;
-    if (words.close(open) != words.size() - 1) {
-      return null;
-    }
+
     String name =
         isNamed()
             ? words.text(kind - 1, kind)
@@ -101,40 +90,30 @@ final class AddedConstraint {
                 : null);
   }
 
-  private List<String> foreignKey() throws UntranslatableException, SQLException {
-    int columnsEnd = afterNames(kind + 2);
-    int parent = columnsEnd + 1;
-    if (columnsEnd == kind + 2 || !words.are(columnsEnd, "REFERENCES")) {
-      return null;
-    }
-    int afterParent = words.afterName(parent);
-    int actions = afterNames(afterParent);
-    int deferral = afterActions(actions);
-    if (afterParent == parent || !isDeferral(deferral)) {
-      return null;
-    }
+  private List<String> foreignKey(Constraint.ForeignKey rule)
+      throws UntranslatableException, SQLException {
+    Words.Range parent = words.range(rule.parent().span());
+    int deferral =
+        rule.deferral() == null ? words.size() : words.range(rule.deferral().span()).begin();
     TableDefinition present = definition();
     // SQLite allows no schema name after REFERENCES: both tables are in the same schema.
-    String references = " REFERENCES " + words.text(afterParent - 1, deferral);
-    String key = "FOREIGN KEY " + words.text(kind + 2, columnsEnd) + references;
+    String references = " REFERENCES " + words.text(parent.end() - 1, deferral);
+    String key = "FOREIGN KEY " + words.text(kind + 2, parent.begin() - 1) + references;
     String constraint =
         (isNamed() ? words.text(kind - 2, kind) + " " : "")
             + key
             + (deferral < words.size() ? " " + words.text(deferral, words.size()) : "");
-    return statements(present, key, constraint, kind + 3, columnsEnd - 1);
+    return statements(present, key, constraint, rule.columns());
   }
 
   private List<String> statements(
-      TableDefinition present, String key, String constraint, int columns, int columnsEnd)
+      TableDefinition present, String key, String constraint, List<String> columns)
       throws InvalidStatementException, SQLException {
     String scratch = schema.scratchName(present.name() + "_foreign_key");
     String check = Words.name(scratch);
     // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
     // as a string literal.
-    String list =
-        words.items(columns, columnsEnd).stream()
-            .map(item -> Words.name(words.unquoted(item.begin())))
-            .collect(Collectors.joining(", "));
+    String list = columns.stream().map(Words::name).collect(Collectors.joining(", "));
     String changed = present.with(constraint);
     present.checkSyntax(present.beginning() + changed, schema);
     List<String> statements = new ArrayList<>();
@@ -164,54 +143,5 @@ final class AddedConstraint {
             Words.string(table),
             TableDefinition.error(
                 SqlState.FOREIGN_KEY_VIOLATION.code(), "FOREIGN KEY constraint failed"));
-  }
-
-  /**
-   * Returns the index after a parenthesized list of names, or {@code open} if there is no such
-   * list.
-   */
-  private int afterNames(int open) {
-    if (!words.isSymbol(open, '(')) {
-      return open;
-    }
-    int close = words.close(open);
-    for (Words.Range item : words.items(open + 1, close)) {
-      if (item.size() != 1 || words.afterName(item.begin()) != item.end()) {
-        return open;
-      }
-    }
-    return close < words.size() ? close + 1 : open;
-  }
-
-  /**
-   * Returns the index after referential actions such as {@code ON DELETE CASCADE}. Other tokens are
-   * not skipped, because they could start another constraint.
-   */
-  private int afterActions(int index) {
-    int at = index;
-    while (words.are(at, "ON") && words.isOneOf(at + 1, "DELETE", "UPDATE")) {
-      if (words.isOneOf(at + 2, "CASCADE", "RESTRICT")) {
-        at += 3;
-      } else if (words.are(at + 2, "SET", "NULL")
-          || words.are(at + 2, "SET", "DEFAULT")
-          || words.are(at + 2, "NO", "ACTION")) {
-        at += 4;
-      } else {
-        return at;
-      }
-    }
-    return at;
-  }
-
-  private boolean isDeferral(int index) {
-    if (index == words.size()) {
-      return true;
-    }
-    int end = words.are(index, "NOT") ? index + 2 : index + 1;
-    return words.are(end - 1, "DEFERRABLE")
-        && (end == words.size()
-            || words.are(end, "INITIALLY")
-                && words.isOneOf(end + 1, "DEFERRED", "IMMEDIATE")
-                && end + 2 == words.size());
   }
 }

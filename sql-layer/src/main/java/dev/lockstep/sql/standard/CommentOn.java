@@ -1,7 +1,7 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.Definition;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -15,40 +15,26 @@ final class CommentOn {
 
   private CommentOn() {}
 
-  /**
-   * Returns the equivalent SQLite statements, or null if this form of COMMENT ON is not recognized.
-   */
-  static List<String> translate(Words words, SchemaReader schema)
+  /** Returns the equivalent SQLite statements. */
+  static List<String> translate(Definition.Comment tree, SchemaReader schema)
       throws InvalidStatementException, SQLException {
-    int is = words.size() - 2;
-    if (is < 4
-        || !words.are(is, "IS")
-        || !(words.is(is + 1, SqlToken.Type.STRING) || words.are(is + 1, "NULL"))) {
-      return null;
-    }
-    boolean ofColumn = words.are(2, "COLUMN") && words.isSymbol(is - 2, '.');
-    if (!ofColumn
-        && !words.isOneOf(2, "TABLE", "VIEW", "INDEX", "SEQUENCE", "CONSTRAINT", "TRIGGER")) {
-      return null;
-    }
-    int target = ofColumn ? is - 3 : is - 1;
-    SchemaNames.check(words, target);
-    String name = words.unquoted(target);
+    boolean ofColumn = tree.kind() == Definition.ObjectKind.COLUMN;
+    String name = tree.object().name();
+    SchemaNames.check(tree.object());
     if (!schema.isUsed(name)) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_TABLE.code(), "no such table, view or index: " + name);
     }
-    if (!(ofColumn || words.are(2, "TABLE")) || !schema.isTable(name)) {
+    if (!(ofColumn || tree.kind() == Definition.ObjectKind.TABLE) || !schema.isTable(name)) {
       return List.of(AlterConditions.nothing(schema.unusedName(name + "_comment")));
     }
     TableDefinition present = schema.requireDefinition(name);
     TableElements table = new TableElements(present.sql());
     int anchor =
         ofColumn
-            ? table.column(words.unquoted(is - 1)).tokens().begin()
+            ? table.column(tree.member()).tokens().begin()
             : TableDefinition.open(table.words());
-    String comment =
-        words.are(is + 1, "NULL") ? "" : OPEN + words.unquoted(is + 1).replace("*/", "* /") + CLOSE;
+    String comment = tree.text() == null ? "" : OPEN + tree.text().replace("*/", "* /") + CLOSE;
     String sql = present.sql();
     int begin = table.words().tokens().get(anchor).end();
     int end = endOfComment(sql, begin);

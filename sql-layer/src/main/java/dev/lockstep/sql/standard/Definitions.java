@@ -1,6 +1,12 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,37 +31,53 @@ final class Definitions {
       List<String> further = translate(Words.of(plain), schema);
       return further != null ? further : List.of(plain);
     }
-    if (words.are(0, "DROP")) {
-      return words.are(1, "SEQUENCE") ? Sequences.drop(words, schema) : drop(words, schema);
-    }
     if (words.are(0, "ALTER")) {
       SchemaNames.check(words, words.afterName(2) - 1);
-      if (words.are(1, "SEQUENCE")) {
-        return Sequences.alter(words, schema);
-      }
-      return alterTable(words, schema);
     }
-    if (words.are(0, "COMMENT", "ON")) {
-      return CommentOn.translate(words, schema);
+    StatementTree tree = parse(words);
+    if (tree instanceof StatementTree.Truncate truncate) {
+      return List.of(Truncation.translate(words.sql(), truncate));
+    } else if (tree instanceof Definition.Drop drop) {
+      return drop.kind() == Definition.ObjectKind.SEQUENCE
+          ? Sequences.drop(words.sql(), drop, schema)
+          : drop(words, drop, schema);
+    } else if (tree instanceof Definition.Comment comment) {
+      return CommentOn.translate(comment, schema);
+    } else if (tree instanceof Definition.CreateSequence create && !create.head().temporary()) {
+      return Sequences.create(words.sql(), create, schema);
+    } else if (tree instanceof Definition.AlterSequence alter) {
+      return Sequences.alter(words.sql(), alter, schema);
+    } else if (words.are(0, "ALTER")) {
+      return alterTable(words, tree, schema);
+    } else if (words.are(0, "CREATE")) {
+      return words.are(1, "TABLE") ? IdentityColumn.translate(words, schema) : index(words, schema);
     }
-    if (!words.are(0, "CREATE")) {
-      return null;
-    }
-    if (words.are(1, "SEQUENCE")) {
-      return Sequences.create(words, schema);
-    }
-    return words.are(1, "TABLE") ? IdentityColumn.translate(words, schema) : index(words, schema);
+    return null;
   }
 
-  private static List<String> alterTable(Words words, SchemaReader schema)
+  /** Returns null for queries and the like, and after a syntax error, which SQLite has reported. */
+  private static StatementTree parse(Words words) {
+    try {
+      return words.isOneOf(0, "CREATE", "ALTER", "DROP", "COMMENT", "TRUNCATE")
+          ? new SqlParser(words.sql(), Dialect.EXTENDED).parseStatement()
+          : null;
+    } catch (StatementException e) {
+      return null;
+    }
+  }
+
+  private static List<String> alterTable(Words words, StatementTree tree, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    List<String> statements = AddedConstraint.translate(words, schema);
-    if (statements == null) {
-      statements = DroppedConstraint.translate(words, schema);
+    if (tree instanceof Definition.AlterTable alter && alter.actions().size() == 1) {
+      SchemaNames.check(alter.name());
+      Alteration action = alter.actions().get(0);
+      if (action instanceof Alteration.DropConstraint drop) {
+        return DroppedConstraint.translate(alter.name().name(), drop, schema);
+      } else if (action instanceof Alteration.AddConstraint add) {
+        return new AddedConstraint(words, alter.name(), add.constraint(), schema).translate();
+      }
     }
-    if (statements == null) {
-      statements = ChangedType.translate(words, schema);
-    }
+    List<String> statements = ChangedType.translate(words, schema);
     if (statements == null) {
       statements = RedefinedColumn.translate(words, schema);
     }
@@ -98,27 +120,23 @@ final class Definitions {
   }
 
   /** Translates a trailing {@code IF EXISTS} in DROP, and CASCADE or RESTRICT in DROP TABLE. */
-  private static List<String> drop(Words words, SchemaReader schema)
+  private static List<String> drop(Words words, Definition.Drop tree, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
-    int end = words.afterName(name);
-    int afterExists = words.are(end, "IF", "EXISTS") ? end + 2 : end;
-    boolean behaves = words.are(1, "TABLE") && words.isOneOf(afterExists, "CASCADE", "RESTRICT");
-    int last = behaves ? afterExists + 1 : afterExists;
-    boolean known = words.isOneOf(1, "TABLE", "VIEW", "INDEX", "TRIGGER");
-    if (!known || end == name || last == end || last < words.size()) {
+    boolean behaves = tree.behavior() != null;
+    boolean endsWithName = words.range(tree.name().span()).end() == words.size();
+    if (endsWithName || (behaves && tree.kind() != Definition.ObjectKind.TABLE)) {
       return null;
     }
     // Refuse DROP TABLE … CASCADE or RESTRICT if something refers to the table. In standard SQL,
     // CASCADE drops the referencing foreign keys, whereas SQLite would delete the referencing rows.
-    String table = words.unquoted(end - 1);
+    String table = tree.name().name();
     String dependent = behaves ? schema.dependent(table) : null;
     if (dependent != null && schema.isUsed(table)) {
       throw new UntranslatableException(
           "dropping a table that " + dependent + " refers to; drop " + dependent + " first");
     }
-    String condition = name > 2 || afterExists > end ? " IF EXISTS " : " ";
-    String drop = "DROP " + words.text(1, 2) + condition + words.text(name, end);
+    String condition = tree.ifExists() ? " IF EXISTS " : " ";
+    String drop = "DROP " + words.text(1, 2) + condition + tree.name().span().in(words.sql());
     return behaves && dependent == null ? List.of(drop, requireUnreferenced(table)) : List.of(drop);
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.TableElements.Clause;
 import dev.lockstep.sql.standard.TableElements.Kind;
+import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,24 +25,11 @@ final class DroppedConstraint {
     this.schema = schema;
   }
 
-  /**
-   * Returns the equivalent SQLite statements, or null if the statement does not drop a constraint.
-   */
-  static List<String> translate(Words words, SchemaReader schema)
+  /** Returns the equivalent SQLite statements. */
+  static List<String> translate(String table, Alteration.DropConstraint drop, SchemaReader schema)
       throws InvalidStatementException, SQLException {
-    int drop = words.afterName(2);
-    int condition = words.are(drop + 1, "FOREIGN", "KEY") ? drop + 3 : drop + 2;
-    int name = words.are(condition, "IF", "EXISTS") ? condition + 2 : condition;
-    int end = words.isOneOf(name + 1, "RESTRICT", "CASCADE") ? name + 2 : name + 1;
-    boolean primary = words.are(drop, "DROP", "PRIMARY", "KEY");
-    boolean named =
-        words.are(drop, "DROP", "CONSTRAINT") || words.are(drop, "DROP", "FOREIGN", "KEY");
-    if (!words.are(1, "TABLE") || !(primary || named) || end != words.size()) {
-      return null;
-    }
-    DroppedConstraint dropped =
-        new DroppedConstraint(schema.requireDefinition(words.unquoted(drop - 1)), schema);
-    return primary ? dropped.primaryKey() : dropped.named(words.unquoted(name), name > condition);
+    DroppedConstraint dropped = new DroppedConstraint(schema.requireDefinition(table), schema);
+    return drop.name() == null ? dropped.primaryKey() : dropped.named(drop.name(), drop.ifExists());
   }
 
   private List<String> primaryKey() throws InvalidStatementException, SQLException {

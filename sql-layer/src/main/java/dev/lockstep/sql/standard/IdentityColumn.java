@@ -89,7 +89,7 @@ final class IdentityColumn {
 
   private List<String> translate(List<Words.Range> items, String table, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    SequenceOptions options = SequenceOptions.parse(words, optionsBegin(), identity.end() - 1);
+    SequenceOptions options = SequenceOptions.parse(words.text(optionsBegin(), identity.end() - 1));
     if (options == null) {
       return null;
     }

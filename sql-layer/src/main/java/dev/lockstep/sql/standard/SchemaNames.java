@@ -1,6 +1,7 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.text.SqlNames;
 
 /**
@@ -15,6 +16,12 @@ public final class SchemaNames {
     if (!SqlNames.same(schema, "main") && !SqlNames.same(schema, "public")) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_TABLE.code(), "no such table: " + schema + "." + table);
+    }
+  }
+
+  static void check(ObjectName table) throws InvalidStatementException {
+    if (table.schema() != null) {
+      check(table.schema(), table.name());
     }
   }
 

@@ -2,6 +2,8 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
@@ -23,16 +25,15 @@ final class Sequences {
   private Sequences() {}
 
   /** Translates {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
-  static List<String> create(Words words, SchemaReader schema)
+  static List<String> create(String sql, Definition.CreateSequence create, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int name = words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2;
-    int end = words.afterName(name);
-    SequenceOptions options = SequenceOptions.parse(words, end, words.size());
-    if (end == name || options == null) {
+    SequenceOptions options = SequenceOptions.of(create.options());
+    if (options == null) {
       return null;
     }
-    List<String> statements = statements(words.text(name, end), name > 2, options);
-    return name > 2 && schema.isUsed(words.unquoted(end - 1))
+    Definition.Head head = create.head();
+    List<String> statements = statements(head.name().span().in(sql), head.ifNotExists(), options);
+    return head.ifNotExists() && schema.isUsed(head.name().name())
         ? statements.subList(0, 1)
         : statements;
   }
@@ -50,48 +51,40 @@ final class Sequences {
   }
 
   /** Translates {@code DROP SEQUENCE [IF EXISTS] name [IF EXISTS] [RESTRICT]}. */
-  static List<String> drop(Words words, SchemaReader schema)
+  static List<String> drop(String sql, Definition.Drop drop, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
-    int end = words.afterName(name);
-    int afterExists = words.are(end, "IF", "EXISTS") ? end + 2 : end;
-    int last = words.are(afterExists, "RESTRICT") ? afterExists + 1 : afterExists;
-    if (end == name || last < words.size()) {
+    if (drop.behavior() == Definition.DropBehavior.CASCADE) {
       return null;
     }
-    boolean ifExists = name > 2 || afterExists > end;
-    if (!ifExists || schema.isUsed(words.unquoted(end - 1))) {
-      check(words.unquoted(end - 1), schema);
+    if (!drop.ifExists() || schema.isUsed(drop.name().name())) {
+      check(drop.name().name(), schema);
     }
-    return List.of("DROP TABLE " + (ifExists ? "IF EXISTS " : "") + words.text(name, end));
+    return List.of(
+        "DROP TABLE " + (drop.ifExists() ? "IF EXISTS " : "") + drop.name().span().in(sql));
   }
 
   /** Translates {@code ALTER SEQUENCE name {RESTART WITH n | INCREMENT BY n} …}. */
-  static List<String> alter(Words words, SchemaReader schema)
+  static List<String> alter(String sql, Definition.AlterSequence alter, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int end = words.afterName(2);
     List<String> changes = new ArrayList<>();
-    int at = end;
-    while (words.isOneOf(at, "RESTART", "INCREMENT")) {
-      boolean restarts = words.are(at, "RESTART");
-      int begin = at + (words.isOneOf(at + 1, "WITH", "BY") ? 2 : 1);
-      boolean negative = words.isSymbol(begin, '-');
-      int digits = negative ? begin + 1 : begin;
-      if (!words.is(digits, SqlToken.Type.NUMBER)) {
-        throw new UntranslatableException(words.text(at, at + 1) + " without a number");
+    for (SequenceOption option : alter.options()) {
+      boolean restarts = option.kind() == SequenceOption.Kind.RESTART;
+      if (!restarts && option.kind() != SequenceOption.Kind.INCREMENT) {
+        return null;
+      } else if (option.value() == null) {
+        throw new UntranslatableException(option.kind() + " without a number");
       }
-      long number = whole((negative ? "-" : "") + words.text(digits, digits + 1));
+      long number = whole(option.value());
       if (!restarts && number == 0) {
         throw SequenceOptions.cannotCount();
       }
       changes.add((restarts ? NEXT : INCREMENT) + " = " + number);
-      at = digits + 1;
     }
-    if (changes.isEmpty() || at < words.size()) {
+    if (changes.isEmpty()) {
       return null;
     }
-    check(words.unquoted(end - 1), schema);
-    return List.of("UPDATE " + words.text(2, end) + " SET " + String.join(", ", changes));
+    check(alter.name().name(), schema);
+    return List.of("UPDATE " + alter.name().span().in(sql) + " SET " + String.join(", ", changes));
   }
 
   private static long whole(String number) throws InvalidStatementException {

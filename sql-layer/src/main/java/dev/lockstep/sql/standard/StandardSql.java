@@ -2,6 +2,10 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -100,10 +104,6 @@ public final class StandardSql {
 
   private static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    String truncated = Truncation.translate(words.sql(), words.tokens());
-    if (truncated != null) {
-      return List.of(truncated);
-    }
     List<String> definition = Definitions.translate(words, schema);
     if (definition != null) {
       return definition;
@@ -199,11 +199,18 @@ public final class StandardSql {
    */
   public static List<String> alteration(String sql, Connection connection, ColumnTyping typing)
       throws StatementException, SQLException {
-    Words words = Words.of(sql);
+    Definition.AlterTable alter =
+        (Definition.AlterTable) new SqlParser(sql, Dialect.SQLITE).parseStatement();
+    String table = alter.name().name();
+    Alteration action = alter.actions().get(0);
     SchemaReader schema = new SchemaReader(connection, typing);
     try {
-      List<String> dropped = DroppedConstraint.translate(words, schema);
-      return dropped != null ? dropped : AddedColumn.translate(words, schema);
+      if (action instanceof Alteration.DropConstraint drop) {
+        return DroppedConstraint.translate(table, drop, schema);
+      }
+      return action instanceof Alteration.AddColumn add
+          ? AddedColumn.translate(sql, table, add.column(), schema)
+          : null;
     } catch (InvalidStatementException e) {
       throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
     }

@@ -1,6 +1,13 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,95 +40,76 @@ public final class TableElements {
    * @param name null if the clause has no name
    * @param columns the column that the clause belongs to, or the columns of a table's key
    */
-  public record Clause(Kind kind, String name, Words.Range tokens, List<String> columns) {
+  public record Clause(
+      Constraint.Rule rule, String name, Words.Range tokens, List<String> columns) {
+    public Kind kind() {
+      if (rule instanceof Constraint.PrimaryKey) {
+        return Kind.PRIMARY_KEY;
+      } else if (rule instanceof Constraint.Unique) {
+        return Kind.UNIQUE;
+      } else if (rule instanceof Constraint.ForeignKey) {
+        return Kind.FOREIGN_KEY;
+      } else if (rule instanceof Constraint.Default) {
+        return Kind.DEFAULT;
+      }
+      return rule instanceof Constraint.Generated ? Kind.GENERATED : Kind.OTHER;
+    }
+
+    public boolean isNotNull() {
+      return rule instanceof Constraint.Nullable nullable && !nullable.allowed();
+    }
+
     public boolean covers(String column) {
       return columns.stream().anyMatch(each -> SqlNames.same(each, column));
     }
   }
 
   private final Words words;
-  private final int close;
+  private final Definition.CreateTable tree;
   private final List<Column> columns = new ArrayList<>();
   private final List<Clause> clauses = new ArrayList<>();
 
+  /** Reads a definition that SQLite has accepted. */
   public TableElements(String createTable) {
+    this(createTable, SqlParser.tryParse(createTable));
+  }
+
+  /** Reads a definition that SQLite has not checked. */
+  public static TableElements parse(String createTable) throws StatementException {
+    return new TableElements(
+        createTable, new SqlParser(createTable, Dialect.SQLITE).parseStatement());
+  }
+
+  private TableElements(String createTable, StatementTree statement) {
+    if (!(statement instanceof Definition.CreateTable parsed)) {
+      throw new IllegalArgumentException("not the definition of a table: " + createTable);
+    }
+    tree = parsed;
     words = Words.of(createTable);
-    int open = TableDefinition.open(words);
-    close = words.close(open);
-    for (Words.Range item : words.items(open + 1, close)) {
-      int first = item.begin();
-      if (words.isOneOf(first, "CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN")) {
-        readClauses(first, item.end(), null);
-      } else {
-        int typeEnd = nextClause(first + 1, item.end(), true);
-        columns.add(new Column(words.unquoted(first), item, new Words.Range(first + 1, typeEnd)));
-        readClauses(typeEnd, item.end(), words.unquoted(first));
-      }
+    for (Definition.Column column : tree.columns()) {
+      columns.add(
+          new Column(column.name(), words.range(column.span()), words.range(column.type().span())));
+      column.constraints().forEach(constraint -> add(constraint, List.of(column.name())));
     }
+    tree.constraints().forEach(constraint -> add(constraint, keyColumns(constraint.rule())));
   }
 
-  private void readClauses(int first, int limit, String column) {
-    for (int begin = first; begin < limit; ) {
-      boolean named = words.are(begin, "CONSTRAINT");
-      int keyword = named ? begin + 2 : begin;
-      // SQLite accepts "CONSTRAINT name" on its own. If another CONSTRAINT follows the name
-      // directly, this clause therefore ends there.
-      int end =
-          words.are(keyword, "CONSTRAINT")
-              ? keyword
-              : nextClause(keyword + 1, limit, column != null);
-      Kind kind = kindAt(keyword);
-      List<String> covered =
-          column != null ? List.of(column) : kind == Kind.OTHER ? List.of() : keyColumns(keyword);
-      clauses.add(
-          new Clause(
-              kind,
-              named ? words.unquoted(begin + 1) : null,
-              new Words.Range(begin, end),
-              covered));
-      begin = end;
+  private void add(Constraint constraint, List<String> covered) {
+    clauses.add(
+        new Clause(constraint.rule(), constraint.name(), words.range(constraint.span()), covered));
+  }
+
+  private static List<String> keyColumns(Constraint.Rule rule) {
+    if (rule instanceof Constraint.PrimaryKey key) {
+      return namesOf(key.sortKeys());
+    } else if (rule instanceof Constraint.Unique key) {
+      return namesOf(key.sortKeys());
     }
+    return rule instanceof Constraint.ForeignKey key ? key.columns() : List.of();
   }
 
-  private int nextClause(int from, int limit, boolean inColumn) {
-    int at = from;
-    while (at < limit && !beginsClause(at, inColumn)) {
-      at = words.isSymbol(at, '(') ? words.close(at) + 1 : at + 1;
-    }
-    return Math.min(at, limit);
-  }
-
-  private boolean beginsClause(int at, boolean inColumn) {
-    return words.isOneOf(at, "CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN", "COLLATE")
-        || (inColumn && words.are(at, "REFERENCES"))
-        || words.are(at, "NOT", "NULL")
-        || words.are(at, "GENERATED", "ALWAYS")
-        || (words.isOneOf(at, "NULL", "DEFAULT") && !words.isOneOf(at - 1, "NOT", "SET", "DEFAULT"))
-        || (words.are(at, "AS") && !words.are(at - 1, "ALWAYS"));
-  }
-
-  private Kind kindAt(int keyword) {
-    return switch (SqlNames.upper(words.text(keyword, keyword + 1))) {
-      case "PRIMARY" -> Kind.PRIMARY_KEY;
-      case "UNIQUE" -> Kind.UNIQUE;
-      case "FOREIGN", "REFERENCES" -> Kind.FOREIGN_KEY;
-      case "DEFAULT" -> Kind.DEFAULT;
-      case "GENERATED", "AS" -> Kind.GENERATED;
-      default -> Kind.OTHER;
-    };
-  }
-
-  private List<String> keyColumns(int keyword) {
-    int open = words.are(keyword, "UNIQUE") ? keyword + 1 : keyword + 2;
-    List<String> names = new ArrayList<>();
-    for (Words.Range item : words.items(open + 1, words.close(open))) {
-      int name = item.begin();
-      while (words.isSymbol(name, '(')) {
-        name++;
-      }
-      names.add(words.unquoted(name));
-    }
-    return names;
+  private static List<String> namesOf(List<Expression> sortKeys) {
+    return sortKeys.stream().map(key -> key.operand(0).bare().name()).toList();
   }
 
   public Words words() {
@@ -161,9 +149,8 @@ public final class TableElements {
   public Map<String, String> collations() {
     Map<String, String> collations = new HashMap<>();
     for (Clause clause : clauses) {
-      int last = clause.tokens().end() - 1;
-      if (words.are(last - 1, "COLLATE")) {
-        collations.put(SqlNames.lower(clause.columns().get(0)), words.unquoted(last));
+      if (clause.rule() instanceof Constraint.Collation collation) {
+        collations.put(SqlNames.lower(clause.columns().get(0)), collation.name());
       }
     }
     return collations;
@@ -171,7 +158,7 @@ public final class TableElements {
 
   /** Returns the name of the table. */
   public String name() {
-    return words.unquoted(TableDefinition.open(words) - 1);
+    return tree.head().name().name();
   }
 
   public List<Column> columns() {
@@ -179,15 +166,17 @@ public final class TableElements {
   }
 
   public boolean isStrict() {
-    return words.contains(new Words.Range(close, words.size()), "STRICT");
+    return tree.strict();
   }
 
-  boolean hasRowid() {
-    return !words.contains(new Words.Range(close, words.size()), "WITHOUT");
+  public boolean hasRowid() {
+    return !tree.withoutRowid();
   }
 
   boolean hasAutoincrement() {
-    return words.contains(new Words.Range(0, close), "AUTOINCREMENT");
+    return clauses.stream()
+        .anyMatch(
+            clause -> clause.rule() instanceof Constraint.PrimaryKey key && key.autoincrement());
   }
 
   /**
@@ -214,7 +203,9 @@ public final class TableElements {
             .orElseThrow();
     boolean isInteger =
         key.type().size() == 1 && SqlNames.same("INTEGER", words.unquoted(key.type().begin()));
-    return isInteger && !words.contains(key.tokens(), "PRIMARY", "KEY", "DESC") ? key.name() : null;
+    return isInteger && !((Constraint.PrimaryKey) keys.get(0).rule()).descending()
+        ? key.name()
+        : null;
   }
 
   /**
@@ -251,8 +242,16 @@ public final class TableElements {
   String without(Clause clause) {
     int begin = clause.tokens().begin();
     int end = clause.tokens().end();
+    for (Clause next : clauses) {
+      // The DEFERRABLE of "UNIQUE DEFERRABLE" goes with its key.
+      if (next.tokens().begin() == end
+          && next.name() == null
+          && next.rule() instanceof Constraint.Deferral) {
+        end = next.tokens().end();
+      }
+    }
     boolean wholeItem =
-        words.isSymbol(begin - 1, ',') && (end == close || words.isSymbol(end, ','));
+        words.isSymbol(begin - 1, ',') && (words.isSymbol(end, ')') || words.isSymbol(end, ','));
     return words.replace(new Words.Range(wholeItem ? begin - 1 : begin, end), "");
   }
 }

@@ -1,10 +1,9 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,27 +48,15 @@ final class Truncation {
     return guard < 0 ? sql : sql.substring(0, guard);
   }
 
-  /** Returns the equivalent DELETE, or null if the statement is not a supported TRUNCATE. */
-  static String translate(String sql, List<SqlToken> tokens) throws UntranslatableException {
-    if (tokens.size() < 2 || !tokens.get(0).isWord(sql, "TRUNCATE")) {
-      return null;
+  /** Returns the equivalent DELETE. */
+  static String translate(String sql, StatementTree.Truncate truncate)
+      throws InvalidStatementException {
+    if (truncate.restartsIdentity()) {
+      throw new InvalidStatementException(
+          SqlState.NOT_SUPPORTED.code(),
+          "TRUNCATE … RESTART IDENTITY is two statements here: DELETE FROM the table, and DELETE"
+              + " FROM sqlite_sequence WHERE name = the table");
     }
-    int name = tokens.get(1).isWord(sql, "TABLE") ? 2 : 1;
-    int end = tokens.size();
-    if (end >= 2 && tokens.get(end - 1).isWord(sql, "IDENTITY")) {
-      if (tokens.get(end - 2).isWord(sql, "RESTART")) {
-        throw new InvalidStatementException(
-            SqlState.NOT_SUPPORTED.code(),
-            "TRUNCATE … RESTART IDENTITY is two statements here: DELETE FROM the table, and DELETE"
-                + " FROM sqlite_sequence WHERE name = the table");
-      }
-      end -= 2;
-    }
-    boolean oneName =
-        end == name + 1 || (end == name + 3 && tokens.get(name + 1).isSymbol(sql, '.'));
-    if (!oneName || !tokens.get(name).isName()) {
-      return null;
-    }
-    return "DELETE FROM " + sql.substring(tokens.get(name).start(), tokens.get(end - 1).end());
+    return "DELETE FROM " + truncate.table().span().in(sql);
   }
 }

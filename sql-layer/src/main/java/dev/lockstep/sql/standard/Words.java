@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.syntax.Span;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
@@ -108,6 +109,11 @@ public record Words(String sql, List<SqlToken> tokens) {
     boolean contains(int index) {
       return begin <= index && index < end;
     }
+  }
+
+  /** Returns the tokens of a node of this statement's tree. */
+  public Range range(Span span) {
+    return new Range(span.firstToken(tokens), span.endToken(tokens));
   }
 
   public String text(Range range) {

@@ -67,5 +67,6 @@ public record Constraint(Span span, String name, Rule rule) {
   }
 
   /** {@code [NOT] DEFERRABLE}. On its own, SQLite applies it to the latest foreign key. */
-  public record Deferral(boolean deferrable, boolean initiallyDeferred) implements Rule {}
+  public record Deferral(Span span, boolean deferrable, boolean initiallyDeferred)
+      implements Rule {}
 }

@@ -78,13 +78,25 @@ final class ConstraintParser {
     } else if (tokens.at("REFERENCES")) {
       return references(List.of());
     } else if (tokens.accept("GENERATED", "ALWAYS", "AS", "(") || tokens.accept("AS", "(")) {
-      Expression value = expressions.expression();
-      tokens.expect(")");
-      return new Constraint.Generated(value, !tokens.accept("VIRTUAL") && tokens.accept("STORED"));
+      return generated();
     } else if (tokens.isExtended() && tokens.atAny("GENERATED", "AUTO_INCREMENT", "IDENTITY")) {
       return identity();
     }
     return deferral();
+  }
+
+  private Rule generated() throws StatementException {
+    Expression value = expressions.expression();
+    tokens.expect(")");
+    boolean stored = tokens.at("STORED");
+    // SQLite's grammar takes any name here, and does not check it if the table already exists.
+    if (!tokens.acceptAny("STORED", "VIRTUAL")
+        && !tokens.isExtended()
+        && tokens.isName(0)
+        && !tokens.at("GENERATED")) {
+      tokens.skip(1);
+    }
+    return new Constraint.Generated(value, stored);
   }
 
   private Rule check() throws StatementException {
@@ -138,13 +150,14 @@ final class ConstraintParser {
   }
 
   private Constraint.Deferral deferral() {
+    int start = tokens.start();
     boolean deferrable = tokens.accept("DEFERRABLE");
     if (!deferrable && !tokens.accept("NOT", "DEFERRABLE")) {
       return null;
     }
-    return new Constraint.Deferral(
-        deferrable,
-        !tokens.accept("INITIALLY", "IMMEDIATE") && tokens.accept("INITIALLY", "DEFERRED"));
+    boolean deferred =
+        !tokens.accept("INITIALLY", "IMMEDIATE") && tokens.accept("INITIALLY", "DEFERRED");
+    return new Constraint.Deferral(tokens.since(start), deferrable, deferred);
   }
 
   Resolution onConflict() throws StatementException {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.text.AggregateNames;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -151,6 +152,12 @@ public record Expression(
 
   public boolean isCallOf(String function) {
     return form == Form.CALL && name.equals(function);
+  }
+
+  /** Whether this calls an aggregate function, with or without OVER. */
+  public boolean isAggregateCall() {
+    boolean isScalar = (isCallOf("min") || isCallOf("max")) && operands.size() > 1;
+    return form == Form.CALL && !isScalar && AggregateNames.ALL.contains(name);
   }
 
   /** Whether this calls a function that has side effects, or another result each time. */

@@ -42,11 +42,8 @@ final class SequenceParser {
     return switch (kind) {
       case AS -> types.standard().text();
       case START, RESTART, INCREMENT -> {
-        boolean hasValue =
-            tokens.acceptAny("WITH", "BY")
-                || kind != Kind.RESTART
-                || tokens.atAny("-", "+")
-                || tokens.type() == SqlToken.Type.NUMBER;
+        tokens.acceptAny("WITH", "BY");
+        boolean hasValue = tokens.atAny("-", "+") || tokens.type() == SqlToken.Type.NUMBER;
         yield hasValue ? types.signedNumber() : null;
       }
       case MINVALUE, MAXVALUE, CACHE -> types.signedNumber();

@@ -85,7 +85,7 @@ public final class SqlParser {
   private <T> T whole(TokenCursor.Rule<T> rule) throws StatementException {
     try {
       T tree = rule.parse();
-      tokens.require(tokens.atEnd());
+      tokens.expectEnd();
       return tree;
     } catch (StackOverflowError e) {
       // An application's thread may have too little stack for the permitted depth.

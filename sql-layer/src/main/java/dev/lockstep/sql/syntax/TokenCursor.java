@@ -206,6 +206,10 @@ final class TokenCursor {
     }
   }
 
+  void expectEnd() throws StatementException {
+    require(at(";") || (atEnd() && !endsInsideQuotes()));
+  }
+
   /** Reports a syntax error at the next token unless the condition holds. */
   void require(boolean condition) throws StatementException {
     if (!condition) {
@@ -308,6 +312,9 @@ final class TokenCursor {
 
   /** Whether the last token lacks its closing quote, and so would swallow any further text. */
   boolean endsInsideQuotes() {
+    if (tokens.isEmpty()) {
+      return false;
+    }
     SqlToken last = tokens.get(tokens.size() - 1);
     return SqlTokens.of(sql.substring(last.start(), last.end()) + " x").size() == 1;
   }

@@ -1,11 +1,28 @@
 package dev.lockstep.sql.types;
 
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.Span;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.StatementTree.Assignment;
+import dev.lockstep.sql.syntax.StatementTree.Target;
+import dev.lockstep.sql.syntax.StatementTree.Upsert;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Turns a statement into SELECTs from which its types can be inferred. A query is used as it is. An
@@ -27,7 +44,7 @@ public final class TypedQueries {
    */
   record Source(String query, List<CatalogTable.Column> targets) {}
 
-  private final NumberedText sql;
+  private final String sql;
   private final SqlCatalog catalog;
   private final List<Source> sources = new ArrayList<>();
   private final Map<Integer, CatalogTable.Column> stored = new HashMap<>();
@@ -41,15 +58,20 @@ public final class TypedQueries {
   private String tableName = "";
   private final List<String> assignments = new ArrayList<>();
 
-  private TypedQueries(NumberedText sql, SqlCatalog catalog) {
+  private TypedQueries(String sql, SqlCatalog catalog) {
     this.sql = sql;
     this.catalog = catalog;
   }
 
   public static TypedQueries of(String statement, SqlCatalog catalog) throws SQLException {
-    NumberedText text = NumberedText.of(statement);
+    String text = NumberedText.of(statement).text();
     TypedQueries queries = new TypedQueries(text, catalog);
-    queries.read();
+    // A query is not taken apart, so it needs no tree.
+    if (StatementShape.of(text).kind() == StatementKind.QUERY) {
+      queries.columns = text;
+    } else {
+      queries.read(SqlParser.tryParse(text));
+    }
     return queries;
   }
 
@@ -72,234 +94,127 @@ public final class TypedQueries {
     return stored;
   }
 
-  private void read() throws SQLException {
-    int verb = sql.isWord(0, "WITH") ? verbBehindWith() : 0;
-    with = verb == 0 ? "" : sql.source(0, verb) + " ";
-    switch (sql.word(verb)) {
-      case "SELECT", "VALUES" -> {
-        columns = sql.text();
-      }
-      case "INSERT", "REPLACE" -> insert(verb);
-      case "UPDATE" -> update(verb);
-      case "DELETE" -> delete(verb);
-      default -> {}
+  private void read(StatementTree tree) throws SQLException {
+    if (tree instanceof StatementTree.Insert insert && findTable(insert.target())) {
+      insert(insert);
+    } else if (tree instanceof StatementTree.SearchedChange change && findTable(change.target())) {
+      change(change);
     }
   }
 
-  private int verbBehindWith() {
-    int verb = sql.find(1, sql.size(), "SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE");
-    while (sql.isWord(verb, "REPLACE") && !sql.isWord(verb + 1, "INTO")) {
-      verb =
-          sql.find(
-              verb + 1, sql.size(), "SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE");
-    }
-    return verb;
+  /** Stores the table that the statement writes to, and returns whether the catalog has it. */
+  private boolean findTable(Target target) throws SQLException {
+    with = sql.substring(0, target.span().start());
+    table = catalog.table(target.table());
+    tableName = SqlNames.quoted(target.alias());
+    tableSource =
+        SqlNames.quoted(target.table())
+            + (target.alias().equals(target.table()) ? "" : " AS " + tableName);
+    return table != null;
   }
 
-  /**
-   * Parses the table that the statement writes to, {@code [main.]table [AS alias]}, beginning at
-   * token {@code start}. Stores the table in this object, and returns the index of the following
-   * token.
-   */
-  private int table(int start) throws SQLException {
-    int name = sql.is(start + 1, '.') ? start + 2 : start;
-    if (!sql.isName(name)) {
-      return name;
+  private void insert(StatementTree.Insert insert) {
+    List<CatalogTable.Column> targets =
+        insert.columns().isEmpty()
+            ? table.insertable()
+            : insert.columns().stream().map(table::column).toList();
+    QueryTree rows = insert.rows();
+    if (rows != null && rows.with().isEmpty() && rows.selects().get(0).isValues()) {
+      rows.selects().stream()
+          .filter(Select::isValues)
+          .forEach(row -> assignRow(targets, row.outputs()));
+    } else if (rows != null) {
+      sources.add(new Source(with + rows.span().in(sql), targets));
     }
-    table = catalog.table(sql.name(name));
-    int behind = name + 1;
-    if (sql.isWord(behind, "AS")) {
-      behind += 2;
-    } else if (sql.isName(behind)
-        && !List.of("SET", "WHERE", "RETURNING", "INDEXED", "NOT", "VALUES", "SELECT", "DEFAULT")
-            .contains(sql.word(behind))) {
-      behind++;
+    for (Upsert upsert : insert.upserts()) {
+      upsert.assignments().forEach(this::assign);
+      addAssigned(upsert.where() == null ? "" : "WHERE " + withoutExcluded(upsert.where().span()));
     }
-    tableName = sql.source(behind - 1);
-    tableSource = sql.source(name) + (behind > name + 1 ? " AS " + tableName : "");
-    if (sql.isWord(behind, "INDEXED")) {
-      behind += 3;
-    } else if (sql.isWord(behind, "NOT")) {
-      behind += 2;
-    }
-    return behind;
+    returning(insert.returning());
+    addAssigned("");
   }
 
-  private void insert(int verb) throws SQLException {
-    int start = sql.isWord(verb + 1, "OR") ? verb + 3 : verb + 1;
-    int at = table(start + 1);
-    if (table == null) {
-      return;
+  private void change(StatementTree.SearchedChange change) {
+    change.assignments().forEach(this::assign);
+    if (!change.from().isEmpty()) {
+      tableSource += ", " + text(change.from(), Join::span);
     }
-    List<CatalogTable.Column> targets = table.insertable();
-    if (sql.is(at, '(')) {
-      int behind = sql.behind(at);
-      targets = new ArrayList<>();
-      for (int i = at + 1; i < behind - 1; i++) {
-        if (!sql.is(i, ',')) {
-          targets.add(table.column(sql.name(i)));
-        }
-      }
-      at = behind;
-    }
-    int returning = sql.find(at, sql.size(), "RETURNING");
-    int conflict = conflict(at, returning);
-    if (sql.isWord(at, "VALUES")) {
-      values(at + 1, conflict, targets);
-    } else if (sql.isWord(at, "SELECT") || sql.isWord(at, "WITH")) {
-      sources.add(new Source(with + sql.source(at, conflict), targets));
-    }
-    for (int i = conflict; i < returning; ) {
-      int next = conflict(i + 1, returning);
-      upsert(i, next);
-      i = next;
-    }
-    returning(returning, tableSource);
-    assigned("");
+    returning(change.returning());
+    addAssigned(
+        clause(" WHERE ", change.where())
+            + (change.orderBy().isEmpty()
+                ? ""
+                : " ORDER BY " + text(change.orderBy(), Expression::span))
+            + clause(" LIMIT ", change.limit().count())
+            + clause(" OFFSET ", change.limit().offset()));
   }
 
-  private int conflict(int from, int to) {
-    int on = sql.find(from, to, "ON");
-    while (on < to && !sql.isWord(on + 1, "CONFLICT")) {
-      on = sql.find(on + 1, to, "ON");
-    }
-    return on;
-  }
-
-  private void upsert(int from, int to) {
-    int set = sql.find(from, to, "SET");
-    if (set < to) {
-      int where = sql.find(set, to, "WHERE");
-      assignments(set + 1, where);
-      // In an upsert, "excluded.x" has the same type as the table's column x, so drop the qualifier
-      // for type inference.
-      String condition = where < to ? withoutExcluded(where, to) : "";
-      assigned(condition);
+  private void assignRow(List<CatalogTable.Column> targets, List<Output> values) {
+    for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
+      assign(targets.get(i), values.get(i).expression());
     }
   }
 
-  private void values(int from, int to, List<CatalogTable.Column> targets) {
-    for (int i = from; i < to; i++) {
-      if (sql.is(i, '(')) {
-        int behind = sql.behind(i);
-        int column = 0;
-        int start = i + 1;
-        while (start < behind - 1) {
-          int end = comma(start, behind - 1);
-          if (column < targets.size()) {
-            assign(targets.get(column), start, end);
-          }
-          column++;
-          start = end + 1;
-        }
-        i = behind - 1;
-      }
+  private void assign(Assignment assignment) {
+    if (assignment.columns().size() == 1) {
+      assign(table.column(assignment.columns().get(0)), assignment.value());
+    } else {
+      assignments.add(withoutExcluded(assignment.span()));
     }
   }
 
-  /** Returns the index of the next comma outside parentheses, or {@code to} if there is none. */
-  private int comma(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (sql.is(i, '(')) {
-        i = sql.behind(i) - 1;
-      } else if (sql.is(i, ',')) {
-        return i;
-      }
-    }
-    return to;
-  }
-
-  /** Parses a SET list such as {@code a = 1, b = b + 1, (c, d) = (…)}. */
-  private void assignments(int from, int to) {
-    int start = from;
-    while (start < to) {
-      int end = comma(start, to);
-      if (sql.isName(start) && sql.is(start + 1, '=')) {
-        assign(table.column(sql.name(start)), start + 2, end);
-      } else {
-        assignments.add(withoutExcluded(start, end));
-      }
-      start = end + 1;
-    }
-  }
-
-  private void assign(CatalogTable.Column target, int from, int to) {
-    boolean alone = to == from + 1;
-    if (alone && sql.type(from) == SqlToken.Type.VARIABLE) {
+  private void assign(CatalogTable.Column target, Expression value) {
+    if (value.form() == Form.PARAMETER) {
       if (target != null) {
-        stored.putIfAbsent(sql.parameter(from), target);
+        stored.putIfAbsent(Integer.valueOf(value.name()), target);
       }
-    } else if (!alone && hasParameter(from, to)) {
-      String value = "(" + withoutExcluded(from, to) + ")";
+    } else if (SqlTokens.parameterCount(value.span().in(sql)) > 0) {
+      String text = "(" + withoutExcluded(value.span()) + ")";
       assignments.add(
           target == null
-              ? value
-              : ASSIGN + "(" + tableName + "." + quoted(target.name()) + ", " + value + ")");
+              ? text
+              : ASSIGN
+                  + "("
+                  + tableName
+                  + "."
+                  + SqlNames.quoted(target.name())
+                  + ", "
+                  + text
+                  + ")");
     }
   }
 
-  private boolean hasParameter(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (sql.type(i) == SqlToken.Type.VARIABLE) {
-        return true;
+  /** Drops the qualifier of an upsert's {@code excluded.x}, which has the type of the table's x. */
+  private String withoutExcluded(Span span) {
+    StatementShape part = StatementShape.of(span.in(sql));
+    EditedText text = new EditedText(part.sql());
+    for (int i = 0; i < part.tokens().size(); i++) {
+      if (part.word(i).equals("EXCLUDED") && part.isSymbol(i + 1, '.')) {
+        text.replace(new Span(part.tokens().get(i).start(), part.tokens().get(i + 1).end()), "");
       }
     }
-    return false;
+    return text.current();
   }
 
-  private static String quoted(String name) {
-    return "\"" + name.replace("\"", "\"\"") + "\"";
+  private void returning(List<Output> outputs) {
+    if (!outputs.isEmpty()) {
+      columns = "SELECT " + text(outputs, Output::span) + " FROM " + tableSource;
+    }
   }
 
-  private String withoutExcluded(int from, int to) {
-    StringBuilder out = new StringBuilder();
-    for (int i = from; i < to; i++) {
-      if (sql.isWord(i, "EXCLUDED") && sql.is(i + 1, '.')) {
-        i += 2;
-      }
-      boolean close = i > from && sql.tokens().get(i).start() == sql.tokens().get(i - 1).end();
-      out.append(close ? "" : " ").append(sql.source(i));
-    }
-    return out.toString();
+  private String clause(String keyword, Expression value) {
+    return value == null ? "" : keyword + value.span().in(sql);
   }
 
-  private void update(int verb) throws SQLException {
-    int at = table(sql.isWord(verb + 1, "OR") ? verb + 3 : verb + 1);
-    if (table == null || !sql.isWord(at, "SET")) {
-      return;
-    }
-    int returning = sql.find(at, sql.size(), "RETURNING");
-    int where = sql.find(at, returning, "WHERE");
-    int from = sql.find(at, where, "FROM");
-    assignments(at + 1, from);
-    if (from < where) {
-      tableSource = tableSource + ", " + sql.source(from + 1, where);
-    }
-    returning(returning, tableSource);
-    assigned(sql.source(where, returning));
-  }
-
-  private void delete(int verb) throws SQLException {
-    int at = table(verb + 2);
-    if (table == null) {
-      return;
-    }
-    int returning = sql.find(at, sql.size(), "RETURNING");
-    returning(returning, tableSource);
-    assigned(sql.source(at, returning));
-  }
-
-  private void returning(int at, String from) {
-    if (at < sql.size()) {
-      columns = "SELECT " + sql.source(at + 1, sql.size()) + " FROM " + from;
-    }
+  private <T> String text(List<T> nodes, Function<T, Span> span) {
+    return span.apply(nodes.get(0)).through(span.apply(nodes.get(nodes.size() - 1))).in(sql);
   }
 
   /**
    * Adds a SELECT that is used to infer the parameter types of a SET list and its WHERE clause. The
-   * select list consists of the assignments parsed so far.
+   * select list consists of the assignments collected so far.
    */
-  private void assigned(String condition) {
+  private void addAssigned(String condition) {
     boolean conditionMatters = condition.indexOf('?') >= 0;
     if (assignments.isEmpty() && !conditionMatters) {
       return;
