@@ -133,8 +133,10 @@ final class ChangeParser {
   private StatementTree truncate() throws StatementException {
     tokens.accept("TABLE");
     ObjectName table = tokens.objectName(tokens::anyName);
-    return new StatementTree.Truncate(
-        table, !tokens.accept("CONTINUE", "IDENTITY") && tokens.accept("RESTART", "IDENTITY"));
+    // As in 0.2.0, any word but RESTART passes for the CONTINUE of CONTINUE IDENTITY.
+    boolean restarts = tokens.at("RESTART", "IDENTITY");
+    tokens.skip(tokens.peek(1).equals("IDENTITY") ? 2 : 0);
+    return new StatementTree.Truncate(table, restarts);
   }
 
   private List<Assignment> assignments() throws StatementException {

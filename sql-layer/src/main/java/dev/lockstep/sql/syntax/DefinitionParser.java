@@ -129,7 +129,11 @@ final class DefinitionParser {
     ObjectKind kind = tokens.expectOneOf(ObjectKind.values());
     String member = null;
     if (tokens.peek(1).equals("ON") && kind != ObjectKind.COLUMN) {
-      member = tokens.anyName();
+      member = tokens.next();
+      tokens.skip(1);
+    }
+    // As in 0.2.0, other words before the object's name are ignored.
+    while (!tokens.atEnd() && !tokens.peek(1).equals(".") && !tokens.peek(1).equals("IS")) {
       tokens.skip(1);
     }
     ObjectName object = commentedObject(kind == ObjectKind.COLUMN);

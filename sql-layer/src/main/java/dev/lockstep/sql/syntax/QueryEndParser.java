@@ -64,6 +64,8 @@ final class QueryEndParser {
   LockingClause locking() throws StatementException {
     int start = tokens.start();
     tokens.expect("FOR");
+    // As in 0.2.0, KEY and NO KEY may precede either word.
+    tokens.skip(tokens.at("KEY", "UPDATE") || tokens.at("NO", "KEY", "SHARE") ? 1 : 0);
     LockingClause.Strength strength = tokens.expectOneOf(LockingClause.Strength.values());
     List<ObjectName> targets =
         tokens.accept("OF") ? tokens.list(() -> tokens.objectName(tokens::anyName)) : List.of();
