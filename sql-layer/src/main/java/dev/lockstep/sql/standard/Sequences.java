@@ -56,9 +56,11 @@ final class Sequences {
     if (drop.behavior() == Definition.DropBehavior.CASCADE) {
       return null;
     }
-    if (!drop.ifExists() || schema.isUsed(drop.name().name())) {
-      check(drop.name().name(), schema);
+    if (drop.ifExists() && !schema.isUsed(drop.name().name())) {
+      // DROP TABLE would hit a table that another client creates under this name meanwhile.
+      return List.of(AlterConditions.nothing(drop.name().name()));
     }
+    check(drop.name().name(), schema);
     return List.of(
         "DROP TABLE " + (drop.ifExists() ? "IF EXISTS " : "") + drop.name().span().in(sql));
   }

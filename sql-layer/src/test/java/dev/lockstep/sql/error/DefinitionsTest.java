@@ -358,6 +358,16 @@ final class DefinitionsTest {
   }
 
   @Test
+  void dropOfAMissingSequenceSparesATableThatCameAfterItsTranslation() throws Exception {
+    List<AnalyzedStatement> drop = analyzer.analyze("DROP SEQUENCE IF EXISTS late").statements();
+    execute("CREATE TABLE late (id INTEGER PRIMARY KEY); INSERT INTO late VALUES (1)");
+
+    execute(drop);
+
+    assertThat(query("SELECT id FROM late")).containsExactly("1");
+  }
+
+  @Test
   void cascadeNoticesATableAndItsChildThatCameAfterItsTranslation() throws Exception {
     List<AnalyzedStatement> drop =
         analyzer.analyze("DROP TABLE IF EXISTS owner CASCADE").statements();
