@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -34,6 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 final class StateWriter {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  /** How long a stopping node applies its backlog. The next start applies the rest. */
+  private static final Duration STOP_GRACE = Duration.ofSeconds(5);
 
   private final StateOptions options;
   private final WriterAccess access;
@@ -182,7 +186,7 @@ final class StateWriter {
               sessions,
               counters,
               this::fixContent,
-              applying::set,
+              this::beginEntry,
               doubt::extendTo,
               history,
               feedProgress);
@@ -267,6 +271,13 @@ final class StateWriter {
       applying.set(0);
       access.lock().unlock();
     }
+  }
+
+  private void beginEntry(long index) {
+    if (applying.isStoppingFor(STOP_GRACE)) {
+      throw new ApplyAbandoned();
+    }
+    applying.set(index);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,9 @@ public final class ApplyingMark implements AutoCloseable {
 
   /** The memory-mapped file. Mapping avoids a system call for every applied entry. */
   private final MappedLongs values;
+
+  /** When a stop was requested, or null. */
+  private volatile Long stopNanos;
 
   private ApplyingMark(Path path) throws IOException {
     this.path = path;
@@ -162,6 +166,17 @@ public final class ApplyingMark implements AutoCloseable {
   /** Records whether a stop was requested, so that a subsequent kill does not count as a crash. */
   public void stopping(boolean wanted) {
     values.putLong(STOPPING, wanted ? 1 : 0);
+    if (!wanted) {
+      stopNanos = null;
+    } else if (stopNanos == null) {
+      stopNanos = System.nanoTime();
+    }
+  }
+
+  /** Whether a stop was requested at least this long ago. */
+  public boolean isStoppingFor(Duration duration) {
+    Long since = stopNanos;
+    return since != null && System.nanoTime() - since >= duration.toNanos();
   }
 
   private static Path fileOf(Path state) {
