@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.confirm.VoteLog;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -132,9 +133,13 @@ final class ConfirmedWriteIT {
     assertThat(outcome(url, AGREES)).isEqualTo("ok");
     cluster.addNode();
     cluster.addNode();
-    cluster.awaitMembers(PATIENCE, "n1", "n2", "n3", "n4", "n5");
-    cluster.removeNode("n1");
-    cluster.removeNode("n2");
+    for (String id : List.of("n1", "n2")) {
+      // A removal is refused until the new members have their votes.
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .untilAsserted(() -> cluster.removeNode(id));
+    }
     cluster.start("n3");
 
     assertRowsEverywhere(1);
