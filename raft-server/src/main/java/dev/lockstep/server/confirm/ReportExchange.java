@@ -85,7 +85,7 @@ public final class ReportExchange {
 
   /** Waits for a report that has arrived after the last call of {@link #reports}. */
   public void awaitNews(long nanos) {
-    Uninterruptibles.tryAcquireUninterruptibly(news, nanos, TimeUnit.NANOSECONDS);
+    var unused = Uninterruptibles.tryAcquireUninterruptibly(news, nanos, TimeUnit.NANOSECONDS);
   }
 
   public List<ResultReport> reports() {
