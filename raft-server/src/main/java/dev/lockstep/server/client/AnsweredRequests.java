@@ -35,7 +35,13 @@ final class AnsweredRequests {
     }
   }
 
-  void answered(Request request, long connection, ClientMessage.Hello hello) {
+  /**
+   * Counts a request, and logs it if it was slow.
+   *
+   * @param internal whether the node itself has sent it. Such a request waits for the first
+   *     election, so its duration is no reason for a warning.
+   */
+  void answered(Request request, long connection, ClientMessage.Hello hello, boolean internal) {
     long nanos = System.nanoTime() - request.arrivedNanos();
     ServerMessage answer = request.given();
     Failure failure = failure(answer);
@@ -51,7 +57,7 @@ final class AnsweredRequests {
     if (failure == null || isAboutData(failure)) {
       request.run().completed();
     }
-    if (nanos >= slow.nanosMin()) {
+    if (!internal && nanos >= slow.nanosMin()) {
       slow.log(request, nanos, connection, hello);
     }
     if (request.message() instanceof Execute execute) {

@@ -272,7 +272,7 @@ final class DatabaseConversation implements Conversation {
       stateSinceNanos = System.nanoTime();
     }
     shared.conversations().requestEnded();
-    shared.answered().answered(request, id, hello);
+    shared.answered().answered(request, id, hello, connection instanceof InternalClient);
     if (request == running) {
       running = null;
     } else {

@@ -40,6 +40,10 @@ final class SlowStatementsIT {
   }
 
   private String logged(boolean parameters) throws Exception {
+    return logged(TestNodes.single(data), parameters);
+  }
+
+  private String logged(NodeConfig single, boolean parameters) throws Exception {
     WorkLimits defaults = WorkLimits.DEFAULT;
     WorkLimits work =
         new WorkLimits(
@@ -49,7 +53,7 @@ final class SlowStatementsIT {
             0,
             parameters ? 2 : 1,
             parameters);
-    NodeConfig config = TestNodes.single(data).withLimits(NodeLimits.DEFAULT.withWork(work));
+    NodeConfig config = single.withLimits(NodeLimits.DEFAULT.withWork(work));
     try (LockstepNode node = LockstepNode.start(config);
         ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
       // The plan of a text is forgotten when the log's format is raised, a moment after the start.
@@ -57,6 +61,9 @@ final class SlowStatementsIT {
       await()
           .atMost(PATIENCE)
           .until(() -> newest.equals(node.status().values().get("format.agreed")));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> node.status().values().get("setting.sqlModePending").isEmpty());
       client.openSession();
       client.execute(
           "CREATE TABLE t AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"
@@ -91,6 +98,15 @@ final class SlowStatementsIT {
     assertThat(event.getKeyValuePairs())
         .extracting(pair -> pair.key)
         .contains("connection", "request", "session", "application", "millis", "plan");
+  }
+
+  @Test
+  void statementsOfTheNodeItselfAreNotLogged() throws Exception {
+    logged(TestNodes.single(data).withStandardMode(true), false);
+
+    assertThat(List.copyOf(lines.list))
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .noneMatch(line -> line.contains("sqlite_schema") || line.contains("sql_mode"));
   }
 
   @Test

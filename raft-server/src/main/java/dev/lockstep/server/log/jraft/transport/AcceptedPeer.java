@@ -7,10 +7,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,11 +165,7 @@ final class AcceptedPeer extends PeerFrames {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
     Throwable cause = PeerWarnings.causeOf(thrown);
-    boolean isLost =
-        cause instanceof IOException
-            && !(cause instanceof PeerProtocolException)
-            && !(cause instanceof SSLException);
-    if (isLost) {
+    if (PeerWarnings.isDisconnect(cause)) {
       LOG.debug("{}: {}", host(), cause.toString());
     } else {
       PeerWarnings.warn(host(), cause);

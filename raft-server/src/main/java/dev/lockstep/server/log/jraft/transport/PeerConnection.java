@@ -10,13 +10,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLException;
 
 /**
  * An outgoing connection to another member. Requests may be submitted while it is still connecting,
@@ -354,11 +352,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
     Throwable cause = PeerWarnings.causeOf(thrown);
-    boolean isLost =
-        cause instanceof IOException
-            && !(cause instanceof PeerProtocolException)
-            && !(cause instanceof SSLException);
-    if (!isLost) {
+    if (!PeerWarnings.isDisconnect(cause)) {
       PeerWarnings.warn("the member at " + address, cause);
     }
     close(String.valueOf(cause.getMessage()));

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft.transport;
 
 import io.netty.handler.codec.DecoderException;
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,22 @@ final class PeerWarnings {
   private static final int KEPT_MAX = 1_000;
   private static final Map<String, Long> LAST_LOGGED = new ConcurrentHashMap<>();
 
+  /**
+   * What the JDK reports, with no exception class of its own, if the peer closes during a TLS
+   * handshake, as it does after a timeout. A peer that has no keys yet sends its two-byte closing
+   * alert unencrypted, and the JDK tries to decrypt it.
+   */
+  private static final String ABANDONED_HANDSHAKE = "AEAD cipher fragment (2)";
+
   private PeerWarnings() {}
+
+  /** Whether the connection has merely ended, which needs no warning. */
+  static boolean isDisconnect(Throwable cause) {
+    if (cause instanceof SSLException) {
+      return String.valueOf(cause.getMessage()).contains(ABANDONED_HANDSHAKE);
+    }
+    return cause instanceof IOException && !(cause instanceof PeerProtocolException);
+  }
 
   /** Unwraps a {@link DecoderException}. */
   static Throwable causeOf(Throwable thrown) {
