@@ -114,6 +114,14 @@ final class Hosts {
     return List.of(node.clientPort(), node.raftPort(), metricsPort(node), webPort(node));
   }
 
+  /**
+   * Returns the address at which the node listens. A name will not do, because it may mean another
+   * address on the machine itself: Debian and Ubuntu map it to 127.0.1.1.
+   */
+  static String bindAddress(Member node) {
+    return isLocal(node) || InetAddresses.isInetAddress(node.host()) ? node.host() : "0.0.0.0";
+  }
+
   static int metricsPort(Member node) {
     return node.clientPort() + METRICS_PORT_OFFSET;
   }

@@ -28,6 +28,10 @@ record NodeDirectory(Path path, Member node) {
       %s
       data = %s
 
+      # Where the node listens for clients and for other nodes. 0.0.0.0 means all its addresses.
+      bind = %s
+      node-bind = %s
+
       tls-cert = %s
       tls-key = %s
       tls-ca = %s
@@ -79,6 +83,7 @@ record NodeDirectory(Path path, Member node) {
   private String settings(SharedSettings shared, String membership) {
     boolean local = Hosts.isLocal(node);
     String home = local ? path.toAbsolutePath() + "/" : "/etc/lockstep/";
+    String bind = Hosts.bindAddress(node);
     return SETTINGS_TEMPLATE.formatted(
         shared.cluster(),
         shared.database(),
@@ -86,14 +91,16 @@ record NodeDirectory(Path path, Member node) {
         node.id(),
         membership,
         local ? home + "data" : "/var/lib/lockstep",
+        bind,
+        bind,
         home + CERTIFICATE,
         home + KEY,
         home + Credentials.AUTHORITY,
         home + Credentials.ADMIN_PASSWORD,
         Hosts.webPort(node),
-        node.host(),
+        bind,
         Hosts.metricsPort(node),
-        node.host(),
+        bind,
         shared.archive().isEmpty()
             ? "#archive = s3://BUCKET/PATH"
             : "archive = " + shared.archive());

@@ -88,6 +88,22 @@ final class InitCommandIT {
         .containsExactly(List.of(nameType, name));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "db1, db1, 0.0.0.0",
+    "192.0.2.1, 192.0.2.1, 192.0.2.1",
+    "[2001:db8::1], n1, 2001:db8::1",
+    "localhost, n1, localhost"
+  })
+  void nodeIsReachableWhateverItsNameMeansOnItsMachine(String host, String node, String bind)
+      throws IOException {
+    init(0, host);
+
+    assertThat(settings(node))
+        .contains("bind = " + bind, "node-bind = " + bind, "web-bind = " + bind)
+        .noneMatch(line -> line.startsWith("http-bind"));
+  }
+
   @Test
   void nodesOnOneMachineGetTheirOwnPortsAndDataAndNoService() throws IOException {
     init(0, "localhost 127.0.0.1");

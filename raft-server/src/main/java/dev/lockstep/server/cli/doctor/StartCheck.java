@@ -64,8 +64,8 @@ final class StartCheck {
    * Returns the host part of the bind address {@code given}, or {@code host} if {@code given} is
    * empty.
    */
-  private static String bound(String given, String host) {
-    return given.isEmpty() ? host : given.replaceFirst("(?<=[^:]):\\d+$", "");
+  static String bound(String given, String host) {
+    return given.isEmpty() ? host : given.replaceFirst("^([^:]+|\\[.+]):\\d+$", "$1");
   }
 
   private static boolean isElsewhere(Member other) {
