@@ -76,7 +76,6 @@ record SequenceOptions(long start, long increment) {
         SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
   }
 
-  /** A single-use parser of sequence options. */
   private static boolean isLong(BigInteger number) {
     return number.bitLength() < Long.SIZE;
   }

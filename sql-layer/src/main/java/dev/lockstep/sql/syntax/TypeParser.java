@@ -16,6 +16,12 @@ final class TypeParser {
   TypeName declared() throws StatementException {
     int start = tokens.start();
     while (tokens.isName(0) && !atConstraint()) {
+      // SQLite drops these words from the end of a type even if no AS follows.
+      if (tokens.at("GENERATED", "ALWAYS") && !tokens.isName(2) && !tokens.peek(2).equals("(")) {
+        TypeName type = rest(start);
+        tokens.skip(2);
+        return type;
+      }
       tokens.skip(1);
     }
     return rest(start);
