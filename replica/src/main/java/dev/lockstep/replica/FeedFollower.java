@@ -47,6 +47,9 @@ final class FeedFollower {
 
   private static final long STOP_MILLIS = 60_000;
 
+  /** As much stack as a node has, to parse any table definition that a node has accepted. */
+  private static final long STACK_BYTES = 16L << 20;
+
   // This constant and the next two are SQLSTATE classes: the first two characters of an SQLSTATE.
   private static final String DATA_EXCEPTION = "22";
   private static final String LOGIN_REFUSED = "28";
@@ -58,7 +61,7 @@ final class FeedFollower {
   private final ServedCopy copy;
   private final Confirmations confirmations;
   private final LongSupplier auditClock;
-  private final Thread thread = new Thread(this::run, "lockstep-replica");
+  private final Thread thread = new Thread(null, this::run, "lockstep-replica", STACK_BYTES);
 
   private volatile FeedSubscription subscription;
   private volatile boolean stopped;

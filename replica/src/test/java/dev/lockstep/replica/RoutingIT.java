@@ -71,6 +71,15 @@ final class RoutingIT extends ShopFixture {
   }
 
   @Test
+  void tableWithADeeplyNestedCheckIsCopied() throws SQLException {
+    String check = "(".repeat(2_400) + "stock >= 0" + ")".repeat(2_400);
+    execute(node, "ALTER TABLE product ADD stock INTEGER CHECK " + check);
+    try (Connection replica = readyReplica()) {
+      assertThat(localRows(replica, NAMES)).containsExactly("tea", "toast");
+    }
+  }
+
+  @Test
   void expressionsSideBySideDoNotCountAsDeep() throws SQLException {
     try (Connection replica = readyReplica()) {
       String byKeys = "SELECT id FROM product WHERE id = 1" + " OR (id = 0 AND id > 9)".repeat(110);
