@@ -84,6 +84,12 @@ final class CommandApplier {
   /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
   private long savepointsUntil;
 
+  /**
+   * What the last failed certification has found. Two members that each differ from the leader in
+   * their own way give the same error, but must not outvote it.
+   */
+  private Digest difference;
+
   CommandApplier(
       StateConnection connection,
       ScriptRunner runner,
@@ -142,13 +148,14 @@ final class CommandApplier {
       throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     try (EntryEffects effects =
         new EntryEffects(connection.writer().connection(), pending.containsDefinition())) {
+      difference = Digest.ZERO;
       AppliedState after = apply(pending, before);
       if (!pending.hasFailed() && !pending.hasPlainWrites()) {
         effects.addUnhookedTables(pending.changingTexts());
       }
       long hash =
           Digest.of(encoded.buffer(), 0, encoded.size()).high()
-              ^ (pending.hasFailed() ? 0 : effects.hash());
+              ^ (pending.hasFailed() ? difference.high() : effects.hash());
       hashes.put(pending.index(), hash == Votes.VOID ? ~hash : hash);
       return after;
     }
@@ -467,6 +474,7 @@ final class CommandApplier {
     }
     counters.certified(index, false);
     runner.schemaMayHaveChanged();
+    difference = script.difference();
     Failed changed = ScriptRunner.changed(different);
     if (!connection.rollbackToSavepoint()) {
       throw new TransactionAbortedException(changed);

@@ -139,6 +139,9 @@ public final class Archive implements AutoCloseable {
      */
     private final Deque<CommittedEntry> applying = new ArrayDeque<>();
 
+    /** Whether an entry of unknown fate was left out. No restore could use the later ones. */
+    private boolean hasGap;
+
     Watched() {
       super(replica);
     }
@@ -179,7 +182,8 @@ public final class Archive implements AutoCloseable {
     private void archiveUpTo(long index) {
       while (!applying.isEmpty() && applying.element().index() <= index) {
         CommittedEntry entry = applying.remove();
-        if (replica.stuckEntries().mayBeVoided(entry)) {
+        hasGap |= replica.stuckEntries().mayBeVoided(entry);
+        if (hasGap) {
           // The state was given up before the verdict. A new base backup bridges the gap.
           entries.skipTo(entry.index());
         } else {

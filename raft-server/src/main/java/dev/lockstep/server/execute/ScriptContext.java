@@ -1,5 +1,6 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.SessionValues;
@@ -26,6 +27,8 @@ public final class ScriptContext {
 
   /** Null on replicas, and while the statements run under the schema of their analysis. */
   private SchemaRecheck recheck;
+
+  private Digest difference = Digest.ZERO;
 
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
     this.clockMillis = clockMillis;
@@ -75,6 +78,15 @@ public final class ScriptContext {
   /** Makes each statement pass a {@link SchemaRecheck}. Call before the first one runs. */
   public void recheckStatements() {
     recheck = new SchemaRecheck();
+  }
+
+  /** Returns the digest of the replayed result that was not the one the client saw, or zero. */
+  public Digest difference() {
+    return difference;
+  }
+
+  void setDifference(Digest found) {
+    difference = found;
   }
 
   SchemaRecheck recheck() {

@@ -207,7 +207,9 @@ public final class ScriptRunner {
       }
       Step step = steps.get(i);
       try {
-        if (!digestOf(runStep(step.statements(), script)).equals(step.seen())) {
+        Digest found = digestOf(runStep(step.statements(), script));
+        if (!found.equals(step.seen())) {
+          script.setDifference(found);
           return i;
         }
       } catch (TransactionAbortedException e) {

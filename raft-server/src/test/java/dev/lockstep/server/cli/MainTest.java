@@ -55,6 +55,7 @@ final class MainTest {
         wrong("--transaction-turn-millis", start(MEMBER, "--transaction-turn-millis", "1s")),
         wrong("--data", "rebuild"),
         wrong("'127.0.0.1' is not of the form HOST:PORT", "verify", "127.0.0.1"),
+        wrong("give one HOST:PORT", "verify", "127.0.0.1:1,127.0.0.1:2"),
         wrong("HOST:PORT", "verify"),
         wrong("'127.0.0.1' is not of the form HOST:PORT", "status", "127.0.0.1"),
         wrong("'127.0.0.1:70000' is not of the form HOST:PORT", "status", "127.0.0.1:70000"),

@@ -58,6 +58,9 @@ public final class PlainRules {
   }
 
   private static boolean isListed(String function) {
-    return FUNCTIONS.contains(function) || function.startsWith(OWN_PREFIX);
+    // The triggers of feeds call internal functions.
+    return FUNCTIONS.contains(function)
+        || function.startsWith(OWN_PREFIX)
+        || function.startsWith(TextRules.INTERNAL_PREFIX);
   }
 }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Mark;
+import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.confirm.VoteLog;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -84,11 +87,14 @@ final class ConfirmedWriteIT {
     try (Connection connection = DriverManager.getConnection(url + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
+      // A late leader lets the followers compare their failures first.
+      cluster.tamper(cluster.awaitLeader(PATIENCE), this::afterTheFollowers);
       statement.execute("INSERT INTO t VALUES ('lost')");
       statement.execute("PRAGMA table_info(wide)");
       assertThatThrownBy(connection::commit)
           .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isIn("58000", "40001"));
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("58000"));
+      cluster.running().forEach(id -> cluster.tamper(id, command -> command));
 
       statement.execute("INSERT INTO t VALUES ('kept')");
       connection.getMetaData().getColumns(null, null, "%", "%").close();
@@ -139,6 +145,13 @@ final class ConfirmedWriteIT {
           .atMost(PATIENCE)
           .ignoreExceptionsInstanceOf(IOException.class)
           .untilAsserted(() -> cluster.removeNode(id));
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  !Files.readString(cluster.databaseDirectory("n4").resolve("members"))
+                      .contains(id));
+      cluster.stop(id);
     }
     cluster.start("n3");
 
@@ -160,6 +173,30 @@ final class ConfirmedWriteIT {
     assertThat(outcome(url, AGREES)).startsWith("58000");
     assertThat(outcome(url, "INSERT INTO t VALUES (1)")).isEqualTo("ok");
     assertRowsEverywhere(1);
+  }
+
+  @Test
+  void schemaChangeEndsOnlyATransactionThatIsNoLongerPlain() throws Exception {
+    assertThat(
+            outcome(
+                url,
+                "CREATE TABLE fed (id INTEGER PRIMARY KEY, v); CREATE FEED f ON fed KEEP 3 DAYS"))
+        .isEqualTo("ok");
+    try (Connection connection = DriverManager.getConnection(url + SteadyWriters.PATIENT);
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.execute("INSERT INTO fed VALUES (1, 1.5)");
+      assertThat(outcome(url, "ANALYZE")).isEqualTo("ok");
+      connection.commit();
+
+      statement.execute("INSERT INTO fed VALUES (2, 1.5)");
+      assertThat(outcome(url, "CREATE TRIGGER copy AFTER INSERT ON fed BEGIN " + DIFFERS + "; END"))
+          .isEqualTo("ok");
+      assertThatThrownBy(connection::commit)
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
+    }
+    assertRowsEverywhere(0);
   }
 
   @Test
@@ -205,6 +242,19 @@ final class ConfirmedWriteIT {
       threads.shutdownNow();
     }
     assertRowsEverywhere(acknowledged.get());
+  }
+
+  private Command afterTheFollowers(Command command) {
+    if (command instanceof TransactionCommand) {
+      await()
+          .dontCatchUncaughtExceptions()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  cluster.running().stream()
+                      .anyMatch(id -> cluster.status(id).values().containsKey("void.indexes")));
+    }
+    return command;
   }
 
   private void write(AtomicBoolean running, AtomicInteger acknowledged) {

@@ -22,6 +22,10 @@ public final class Addresses {
       throw new ParameterException(
           commandLine, "an address is HOST:PORT alone, not a URL, and without a user or password");
     }
+    if (address.contains(",")) {
+      throw new ParameterException(
+          commandLine, "give one HOST:PORT, not the list '" + address + "'");
+    }
     int colon = address.lastIndexOf(':');
     try {
       if (colon > 0) {
