@@ -125,6 +125,7 @@ function dbeaverCard(report, { tls }, database, user) {
         h("b", "New Database Connection → Lockstep"),
         ", and enter:",
         fields(settings),
+        report.nodes.length > 1 && "DBeaver appends the port to the last host.",
       ),
       tls &&
         h(

@@ -45,7 +45,12 @@ final class SchemaRecheck {
     compiler =
         compiler == null ? new StatementCompiler(connection.writer().connection()) : compiler;
     try {
-      compiler.recheck(sql, statement.plain() && connection.hasAgreedOn(Mark.FORMAT));
+      // DDL counts as plain, also where a translated ALTER TABLE checks its rows with a PRAGMA.
+      compiler.recheck(
+          sql,
+          statement.plain()
+              && statement.kind() != Kind.DEFINITION
+              && connection.hasAgreedOn(Mark.FORMAT));
     } catch (StatementException e) {
       hasRefused = true;
       throw e;

@@ -132,6 +132,23 @@ class OrdinaryMigrationsIT {
     assertThat(sql.query("SELECT fee FROM artist ORDER BY id")).isEqualTo("9555, 100000");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"INSERT INTO other VALUES (1)", "CREATE INDEX by_x ON other (x)"})
+  void changesOfTypesSurviveAnUnrelatedWrite(String write) throws Exception {
+    sql.run("DROP TRIGGER added", "CREATE TABLE other (x INT)", "BEGIN");
+    sql.assertRefused("ALTER TABLE artist ALTER name TYPE INT", "22P02", "artist.name");
+    sql.assertRefused("ALTER TABLE artist ALTER code TYPE INT", "23505", "code");
+    sql.assertRefused("ALTER TABLE artist ALTER id TYPE INT USING id + 1", "23503", "album");
+    sql.assertRefused("ALTER TABLE album ALTER artist TYPE INT USING 7", "23503", "album");
+    sql.assertRefused("ALTER TABLE artist ALTER fee TYPE INT USING max(id)", "42803", "max");
+    try (SqlSession other = SqlSession.open(cluster.jdbcUrl())) {
+      other.run(write);
+    }
+    sql.assertRefused("ALTER TABLE artist ALTER fee TYPE TEXT USING \"fea\"", "42703", "fea");
+    sql.run("ALTER TABLE album ALTER artist TYPE INT USING 1", "COMMIT");
+    assertThat(sql.query("SELECT artist FROM album")).isEqualTo("1, 1");
+  }
+
   @Test
   void failedChangeOfTypeLeavesNoTrace() throws Exception {
     sql.run("DROP TRIGGER added");
