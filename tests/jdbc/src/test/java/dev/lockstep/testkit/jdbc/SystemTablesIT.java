@@ -419,6 +419,13 @@ final class SystemTablesIT {
     String rows =
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20000)"
             + " SELECT i, node_id FROM n, lockstep.nodes";
+    // Each node opens its file once more for its first comparison, and SQLite keeps that
+    // descriptor.
+    await(
+        "the first comparison",
+        () ->
+            nodes.running().stream()
+                .noneMatch(id -> nodes.status(id).values().get("checkpoint.settled").equals("0")));
     long before = openStateFiles();
     try (Connection connection = connect(how.equals("read only") ? "&readOnly=true" : "");
         Statement statement = connection.createStatement()) {
