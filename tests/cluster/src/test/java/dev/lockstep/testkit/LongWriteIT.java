@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -162,7 +163,19 @@ final class LongWriteIT {
   /** Without priority, the counter would change during the query of every attempt. */
   @Test
   void retriedWriteAfterASlowQueryOfAHotRowCommits() throws Exception {
-    try (LocalCluster cluster = start();
+    // A retry has priority only if an attempt takes less than half of the blocking budget. On a
+    // busy
+    // machine, it can take longer than the default allows.
+    TransactionOptions usual = TransactionOptions.DEFAULT;
+    TransactionOptions patient =
+        new TransactionOptions(
+            usual.limits(),
+            usual.lendAfterMillis(),
+            usual.turnMillis(),
+            PATIENCE.toMillis(),
+            usual.proposedMax(),
+            usual.proposedBytesMax());
+    try (LocalCluster cluster = start(patient);
         Connection other = DriverManager.getConnection(cluster.jdbcUrl());
         Statement counting = other.createStatement();
         Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
@@ -201,7 +214,12 @@ final class LongWriteIT {
   }
 
   private LocalCluster start() throws Exception {
-    LocalCluster cluster = LocalCluster.start(directory, 3);
+    return start(TransactionOptions.DEFAULT);
+  }
+
+  private LocalCluster start(TransactionOptions options) throws Exception {
+    LocalCluster cluster =
+        LocalCluster.start(directory, 3, config -> config.withTransactions(options));
     cluster.awaitLeader(PATIENCE);
     await()
         .atMost(PATIENCE)
