@@ -126,7 +126,9 @@ final class SqlCommandIT {
   @Tag("slow")
   void lostLeaderIsASlowStatement() throws Exception {
     int rows = 2_000;
-    StringBuilder script = new StringBuilder("CREATE TABLE orders (id INTEGER PRIMARY KEY);\n");
+    // A node's first table gets a warning about the SQL mode.
+    assertThat(sql("-c", "CREATE TABLE orders (id INTEGER PRIMARY KEY)").exitCode()).isZero();
+    StringBuilder script = new StringBuilder();
     for (int i = 1; i <= rows; i++) {
       script.append("INSERT INTO orders VALUES (").append(i).append(");\n");
     }
@@ -149,7 +151,6 @@ final class SqlCommandIT {
     }
   }
 
-  /** 0 before the table is there. */
   private static int countOrders() {
     Run run = sql("--format", "csv", "-c", "SELECT count(*) AS n FROM orders");
     return run.exitCode() == 0 ? Integer.parseInt(run.out().lines().toList().get(1)) : 0;
