@@ -1,7 +1,7 @@
 package dev.lockstep.benchmarks;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.DescribedStatement;
 import java.nio.file.Files;

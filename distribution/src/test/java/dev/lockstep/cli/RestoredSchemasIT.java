@@ -3,8 +3,8 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.state.snapshot.StateCopy;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -132,7 +132,7 @@ final class LongTextPropertyTest {
   @Property(tries = TRIES)
   void datesAndTimes(@ForAll("moments") RepeatedText text) throws Exception {
     check(text, moment -> CLASSES.call("jdbc.Moment", "of", moment));
-    check(text, moment -> CLASSES.make("sql.function.ZoneModifiers", moment, false, null));
+    check(text, moment -> CLASSES.make("sql.runtime.function.ZoneModifiers", moment, false, null));
   }
 
   @Property(tries = TRIES)

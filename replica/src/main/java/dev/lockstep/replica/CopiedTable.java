@@ -2,8 +2,8 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangedRow;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

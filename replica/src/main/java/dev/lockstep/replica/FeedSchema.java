@@ -1,10 +1,10 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.sql.catalog.TableElements;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.mode.SqlMode;
-import dev.lockstep.sql.mode.StoredDefinition;
-import dev.lockstep.sql.standard.TableElements;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;

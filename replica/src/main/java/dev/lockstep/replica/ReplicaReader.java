@@ -2,8 +2,8 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

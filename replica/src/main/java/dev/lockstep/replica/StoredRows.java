@@ -1,6 +1,6 @@
 package dev.lockstep.replica;
 
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;

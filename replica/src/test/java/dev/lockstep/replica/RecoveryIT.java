@@ -16,7 +16,7 @@ import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.node.membership.KnownCluster;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

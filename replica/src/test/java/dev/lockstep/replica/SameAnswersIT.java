@@ -7,7 +7,7 @@ import static dev.lockstep.replica.Replicas.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;

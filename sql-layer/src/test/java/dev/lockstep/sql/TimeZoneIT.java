@@ -2,9 +2,9 @@ package dev.lockstep.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.Connections;
-import dev.lockstep.sql.function.ReplacedFunctions;
-import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.function.ReplacedFunctions;
+import dev.lockstep.sql.runtime.function.StatementContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.ResultSet;

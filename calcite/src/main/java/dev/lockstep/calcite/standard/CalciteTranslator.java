@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.standard.QueryTranslator;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.translate.query.QueryTranslator;
 import java.sql.SQLException;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlMerge;

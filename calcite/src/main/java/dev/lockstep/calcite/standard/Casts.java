@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.standard.InvalidStatementException;
-import dev.lockstep.sql.standard.UntranslatableException;
-import dev.lockstep.sql.value.Coercion;
-import dev.lockstep.sql.value.ColumnType;
-import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlKind;

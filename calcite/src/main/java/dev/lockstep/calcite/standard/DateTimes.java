@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.standard.InvalidStatementException;
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Timestamps;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.value.InvalidValueException;
-import dev.lockstep.sql.value.Timestamps;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.standard.InvalidStatementException;
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.UntranslatableException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.avatica.util.TimeUnit;

@@ -1,12 +1,12 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.standard.InvalidStatementException;
-import dev.lockstep.sql.standard.SchemaNames;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.translate.ddl.SchemaNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.util.List;
 import java.util.function.Predicate;

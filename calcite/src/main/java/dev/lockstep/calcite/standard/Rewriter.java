@@ -1,9 +1,9 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.standard.InvalidStatementException;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.error.InvalidStatementException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;

@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.function.LockFunction;
-import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Collections;

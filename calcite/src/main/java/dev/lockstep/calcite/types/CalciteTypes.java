@@ -2,14 +2,14 @@ package dev.lockstep.calcite.types;
 
 import dev.lockstep.calcite.standard.ParserText;
 import dev.lockstep.calcite.standard.StandardParser;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.AffinityTypes;
-import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.ExpressionTypes;
 import dev.lockstep.sql.types.Nullability;
 import dev.lockstep.sql.types.NumberedText;
 import dev.lockstep.sql.types.ParameterTypes;
-import dev.lockstep.sql.types.SqlCatalog;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.UntypedException;
 import dev.lockstep.sql.types.ValueType;

@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.types;
 
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.UntypedException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Even the spelling of emitted SQL matters: an expression index serves only queries that are
  * translated alike, and a new leader translates an open transaction again.
  *
- * <p>For an intended difference, copy the new answer to {@code differences.txt}, below a comment
- * that gives the reason.
+ * <p>For an intended difference, copy the new answer to a file in {@code differences}, below a
+ * comment that gives the reason.
  */
 final class ReleasedAnswersTest {
   @Test
@@ -26,7 +29,7 @@ final class ReleasedAnswersTest {
     for (String answer : paragraphs(Answers.OF_RELEASE)) {
       expected.put(statementOf(answer), answer);
     }
-    for (String difference : paragraphs(Answers.FILES.resolve("differences.txt"))) {
+    for (String difference : differences()) {
       assertThat(difference).as("a difference with its reason").startsWith("-- ");
       String answer = difference.replaceAll("(?m)^-- .*\n", "");
       assertThat(expected.put(statementOf(answer), answer)).isNotNull().isNotEqualTo(answer);
@@ -38,6 +41,17 @@ final class ReleasedAnswersTest {
     assertSoftly(
         all ->
             actual.forEach((sql, answer) -> all.assertThat(answer).isEqualTo(expected.get(sql))));
+  }
+
+  private static List<String> differences() throws IOException {
+    List<String> differences = new ArrayList<>();
+    try (DirectoryStream<Path> topics =
+        Files.newDirectoryStream(Answers.FILES.resolve("differences"))) {
+      for (Path topic : topics) {
+        differences.addAll(List.of(paragraphs(topic)));
+      }
+    }
+    return differences;
   }
 
   private static String[] paragraphs(Path file) throws IOException {

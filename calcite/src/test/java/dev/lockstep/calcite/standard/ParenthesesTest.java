@@ -3,7 +3,7 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.Explanation;

@@ -3,8 +3,8 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.ResultSet;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.SchemaDescriber;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.types.Nullability;

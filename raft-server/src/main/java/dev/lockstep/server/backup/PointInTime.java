@@ -6,7 +6,7 @@ import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.snapshot.StateCopy;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.apply.Replica;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

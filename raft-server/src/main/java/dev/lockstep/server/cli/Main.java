@@ -21,7 +21,7 @@ import dev.lockstep.server.cli.start.SettingsCommand;
 import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.cli.start.WebCommand;
 import dev.lockstep.server.disk.NativeLibraries;
-import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.sql.text.NearestNames;
 import java.nio.file.Path;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.ResultSet;

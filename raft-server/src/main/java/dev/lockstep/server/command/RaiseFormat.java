@@ -3,7 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 
 /**
  * Switches the cluster to a newer log format, which later entries may then use. The leader proposes

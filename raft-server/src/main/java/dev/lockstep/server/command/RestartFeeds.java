@@ -2,7 +2,7 @@ package dev.lockstep.server.command;
 
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feed;
 
 /**
  * A log command that empties all change feeds and restarts them at a higher position, derived from

@@ -6,9 +6,9 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
-import dev.lockstep.sql.function.NextValueFunction;
-import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rows.KeyDigests;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.util.ArrayList;
 import java.util.List;
 

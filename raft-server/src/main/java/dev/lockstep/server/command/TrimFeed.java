@@ -3,7 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feed;
 
 /**
  * A log command that deletes a feed's changes up to a position, which becomes the new start of the

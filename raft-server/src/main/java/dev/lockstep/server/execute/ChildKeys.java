@@ -1,9 +1,9 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -3,7 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.SQLException;
 import java.util.List;
 

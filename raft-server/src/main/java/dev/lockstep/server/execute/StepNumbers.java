@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.sql.function.ReservedNumbers;
+import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

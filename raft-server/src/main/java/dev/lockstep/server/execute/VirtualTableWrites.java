@@ -1,6 +1,6 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;

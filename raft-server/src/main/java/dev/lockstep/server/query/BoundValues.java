@@ -5,10 +5,10 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
-import dev.lockstep.sql.value.InvalidValueException;
-import dev.lockstep.sql.value.TypedValues;
 
 /**
  * Converts bound parameter values to the types that a statement expects in the standard SQL mode.

@@ -8,7 +8,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.util.function.BooleanSupplier;
 

@@ -7,8 +7,8 @@ import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.Explanation;
+import dev.lockstep.sql.statement.NodeValues;
 import dev.lockstep.sql.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.sql.SQLException;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.function.Supplier;

@@ -6,7 +6,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.system.SystemRead;

@@ -8,7 +8,7 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.state.WalLimit;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

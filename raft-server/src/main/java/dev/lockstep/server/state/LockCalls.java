@@ -5,7 +5,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.state.NamedLockTable.Lock;
-import dev.lockstep.sql.function.NamedLocks;
+import dev.lockstep.sql.runtime.function.NamedLocks;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.lockstep.server.state;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.sql.analysis.AccessStatements;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,8 +1,8 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.sql.connection.ReusableStatement;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.ReusableStatement;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -7,7 +7,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.statement.NodeValues;
 import java.util.List;
 
 /**

@@ -9,7 +9,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.SequenceReservations;
 import dev.lockstep.server.write.SequenceAllocator;
 import dev.lockstep.server.write.SequenceUses;
-import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,8 +8,8 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.transaction.TransactionView;
-import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.util.concurrent.TimeUnit;
 
 /**

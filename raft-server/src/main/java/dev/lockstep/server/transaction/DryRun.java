@@ -9,11 +9,11 @@ import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.function.NamedLocks;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.function.NamedLocks;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 

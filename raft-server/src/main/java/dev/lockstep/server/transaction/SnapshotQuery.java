@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.sql.SQLException;
 
 /** A query that its caller runs directly on the connection with a transaction's snapshot. */

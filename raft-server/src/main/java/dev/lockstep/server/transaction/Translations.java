@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.rewrite.TypeAssumptions;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.AssumedType;
+import dev.lockstep.sql.translate.rewrite.TypeAssumptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -28,7 +28,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.StatementCost;
-import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.statement.Analysis;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 
 /** Counts a transaction's memory without limiting it. */
 public final class CountedRoom implements QueryMemory {

@@ -2,9 +2,9 @@ package dev.lockstep.server.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.feed.Feed;
-import dev.lockstep.sql.feed.FeedStorage;
-import dev.lockstep.sql.feed.Feeds;
+import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.feed.FeedStorage;
+import dev.lockstep.sql.runtime.feed.Feeds;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -16,7 +16,7 @@ import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -11,7 +11,7 @@ import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.transaction.TransactionMode;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,7 @@ package dev.lockstep.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -21,7 +21,7 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;

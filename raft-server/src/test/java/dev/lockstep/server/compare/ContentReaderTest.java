@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -3,9 +3,9 @@ package dev.lockstep.server.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

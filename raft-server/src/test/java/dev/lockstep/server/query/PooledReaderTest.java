@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.file.SqliteCheckpoint;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;

@@ -7,7 +7,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

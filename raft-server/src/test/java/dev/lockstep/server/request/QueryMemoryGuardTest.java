@@ -11,7 +11,7 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;

@@ -2,7 +2,7 @@ package dev.lockstep.server.state;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

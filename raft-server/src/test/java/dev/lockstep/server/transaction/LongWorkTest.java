@@ -13,7 +13,7 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -12,7 +12,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.statement.RequiredRights;

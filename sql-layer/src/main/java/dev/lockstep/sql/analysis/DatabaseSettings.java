@@ -1,11 +1,11 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.AccessCommand;

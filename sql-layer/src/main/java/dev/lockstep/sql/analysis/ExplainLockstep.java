@@ -2,10 +2,10 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.TableNames;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Explanation;
 import dev.lockstep.sql.system.SystemTable;

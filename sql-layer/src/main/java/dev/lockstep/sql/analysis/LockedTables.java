@@ -1,13 +1,13 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.Words;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

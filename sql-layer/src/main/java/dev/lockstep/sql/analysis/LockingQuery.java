@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;

@@ -1,17 +1,17 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.rewrite.ScalarSubquery;
-import dev.lockstep.sql.standard.SchemaReader;
-import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.rewrite.ScalarSubquery;
 import dev.lockstep.sql.types.NumberedText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

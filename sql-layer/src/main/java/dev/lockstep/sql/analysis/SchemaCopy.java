@@ -1,12 +1,12 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.connection.Cancellation;
-import dev.lockstep.sql.connection.CancellationHandler;
-import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.function.ReplacedFunctions;
-import dev.lockstep.sql.function.StatementContext;
-import dev.lockstep.sql.mode.ModeWarnings;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.connection.CancellationHandler;
+import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.function.ReplacedFunctions;
+import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,9 +1,5 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.connection.Cancellation;
-import dev.lockstep.sql.connection.ScriptConnection;
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.rows.FlooredInsert;
@@ -11,6 +7,10 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;

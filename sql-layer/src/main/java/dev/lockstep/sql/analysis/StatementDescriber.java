@@ -1,10 +1,10 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.types.SqlCatalog;
 import dev.lockstep.sql.types.StatementTypes;
 import dev.lockstep.sql.types.TypeInference;
 import java.sql.Connection;

@@ -4,7 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.DateFunction;
+import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;

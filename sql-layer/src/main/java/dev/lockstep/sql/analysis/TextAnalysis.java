@@ -1,13 +1,13 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.connection.Cancellation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.feed.FeedStatement;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.SqlTokens;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.error;
 
 import dev.lockstep.sql.analysis.AccessStatements;
-import dev.lockstep.sql.value.InvalidValueException;
-import dev.lockstep.sql.value.TypeCheck;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.TypeCheck;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;

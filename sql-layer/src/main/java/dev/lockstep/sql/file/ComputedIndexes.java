@@ -1,9 +1,9 @@
 package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.function.MathFunction;
-import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.runtime.function.MathFunction;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

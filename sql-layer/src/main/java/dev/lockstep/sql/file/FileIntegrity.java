@@ -1,11 +1,11 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.function.ReplacedFunctions;
-import dev.lockstep.sql.function.StatementContext;
-import dev.lockstep.sql.mode.StoredDefinition;
-import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.function.ReplacedFunctions;
+import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.text.Words;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -2,11 +2,11 @@ package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.analysis.TextAnalysis;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.ReplacedFunctions;
-import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.function.ReplacedFunctions;
+import dev.lockstep.sql.runtime.function.StatementContext;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

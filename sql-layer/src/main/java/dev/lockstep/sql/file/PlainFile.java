@@ -1,9 +1,9 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.feed.Feed;
-import dev.lockstep.sql.feed.Feeds;
-import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;

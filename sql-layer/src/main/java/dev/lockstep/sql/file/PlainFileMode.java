@@ -1,13 +1,13 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.mode.ModeSwitch;
-import dev.lockstep.sql.mode.SqlMode;
-import dev.lockstep.sql.mode.StoredDefinition;
-import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.mode.ModeSwitch;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.connection.Connections;
+import dev.lockstep.sql.runtime.connection.Connections;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.connection.Connections;
-import dev.lockstep.sql.connection.SqliteWriter;
-import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -2,8 +2,8 @@ package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.function.DateFunction;
 import dev.lockstep.sql.rules.DateRules;
+import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feed;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

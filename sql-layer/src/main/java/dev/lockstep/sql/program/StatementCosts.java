@@ -1,8 +1,8 @@
 package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.function.NextValueFunction;
-import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

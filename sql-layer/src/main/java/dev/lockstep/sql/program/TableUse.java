@@ -1,9 +1,9 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.feed.Feed;
-import dev.lockstep.sql.feed.Feeds;
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;

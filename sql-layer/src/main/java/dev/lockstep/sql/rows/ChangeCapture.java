@@ -1,6 +1,6 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;

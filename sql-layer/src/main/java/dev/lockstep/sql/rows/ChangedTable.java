@@ -1,7 +1,7 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.rows.RowWrite.Kind;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

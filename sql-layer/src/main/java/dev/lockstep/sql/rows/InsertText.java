@@ -1,6 +1,6 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.text.SqlNames;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rows.InsertText.Value;
 import dev.lockstep.sql.rows.Schema.Row;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.connection.ScriptConnection;
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.RowWrite.Kind;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.DateFunction;
+import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
@@ -63,7 +63,7 @@ public final class DateRules {
    * date function with the modifier {@code 'localtime'} or {@code 'utc'}, or with a modifier that
    * is not a literal, such as a column.
    */
-  static boolean mayStorePlace(StatementShape definition) {
+  public static boolean mayStorePlace(StatementShape definition) {
     return firstStored(definition, DateRules::mayTakePlace) != null;
   }
 

@@ -2,9 +2,10 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.RefusedFunction;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.runtime.function.RefusedFunction;
+import dev.lockstep.sql.statement.NodeValues;
 import java.sql.SQLException;
 
 /**

@@ -2,10 +2,10 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
-import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.LockFunction;
+import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementKind;

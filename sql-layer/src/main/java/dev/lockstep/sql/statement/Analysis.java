@@ -1,6 +1,6 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.util.List;
 import java.util.Map;
 

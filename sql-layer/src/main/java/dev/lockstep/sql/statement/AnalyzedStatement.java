@@ -3,7 +3,6 @@ package dev.lockstep.sql.statement;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.StatementCost;
-import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.statement;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.value.ParameterCheck;
-import dev.lockstep.sql.value.ParameterCoercion;
+import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
 
 /**

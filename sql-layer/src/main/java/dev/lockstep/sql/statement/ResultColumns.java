@@ -1,6 +1,6 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.feed.Feed;
+import dev.lockstep.sql.runtime.feed.Feed;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;

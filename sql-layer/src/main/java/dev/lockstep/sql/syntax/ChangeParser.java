@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.syntax.StatementTree.Target;
 import dev.lockstep.sql.syntax.StatementTree.Upsert;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;

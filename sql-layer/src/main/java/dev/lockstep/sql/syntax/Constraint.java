@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.text.Span;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.text.Span;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -34,7 +35,7 @@ public final class EditedText {
   }
 
   /** Returns how deeply replacements were nested. Each level copies the text of those inside. */
-  int depth() {
+  public int depth() {
     return depth;
   }
 

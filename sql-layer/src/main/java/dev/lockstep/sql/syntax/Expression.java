@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.text.Span;
 import java.util.List;
 import java.util.function.Predicate;
 

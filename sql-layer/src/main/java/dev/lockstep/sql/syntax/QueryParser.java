@@ -9,6 +9,7 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Limit;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
@@ -13,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The tokens of a statement, and the position up to which the parsers have read them. */
-final class TokenCursor {
+public final class TokenCursor {
   /** The size of the stack of SQLite's parser, so that SQLite refuses deeper nesting too. */
   static final int DEPTH_MAX = 2_500;
 
@@ -86,7 +87,7 @@ final class TokenCursor {
   }
 
   /** Returns a word or symbol token in upper case, or an empty string for any other token. */
-  static String keyword(String sql, SqlToken token) {
+  public static String keyword(String sql, SqlToken token) {
     return token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.SYMBOL
         ? SqlNames.upper(sql.substring(token.start(), token.end()))
         : "";

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementShape;

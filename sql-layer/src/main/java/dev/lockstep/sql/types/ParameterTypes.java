@@ -1,5 +1,6 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.types.StatementTypes.Parameter;
 import java.util.ArrayList;
 import java.util.HashMap;

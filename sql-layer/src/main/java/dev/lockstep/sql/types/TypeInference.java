@@ -1,5 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.Connection;
 import java.sql.SQLException;

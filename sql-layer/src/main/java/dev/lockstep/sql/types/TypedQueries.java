@@ -1,5 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -7,12 +9,12 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.syntax.Span;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.syntax.StatementTree.Target;
 import dev.lockstep.sql.syntax.StatementTree.Upsert;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementKind;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.text.NearestNames;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.lockstep.sql.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package dev.lockstep.sql.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.file.FileIntegrity.Origin;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -3,8 +3,8 @@ package dev.lockstep.sql.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.connection.SqliteReader;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.Connections;
+import dev.lockstep.sql.runtime.connection.Connections;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

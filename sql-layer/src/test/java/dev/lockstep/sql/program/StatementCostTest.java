@@ -3,8 +3,8 @@ package dev.lockstep.sql.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.program.StatementCost.Loops;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.lockstep.sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.rewrite.StatementRewriter;
+import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.rows.Database.Call;
 import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -2,8 +2,8 @@ package dev.lockstep.sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.rows.Database.Call;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.lockstep.sql.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.DeterminismTables;
-import dev.lockstep.sql.connection.Connections;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;

@@ -3,7 +3,7 @@ package dev.lockstep.sql.syntax;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.Connections;
+import dev.lockstep.sql.runtime.connection.Connections;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;

@@ -54,7 +54,7 @@ public final class FatalSqlAgent implements ClassFileTransformer {
   @Override
   public byte[] transform(
       ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-    if ("dev/lockstep/sql/function/ErrorFunction".equals(name)) {
+    if ("dev/lockstep/sql/runtime/function/ErrorFunction".equals(name)) {
       return plant(bytes, "call", "()");
     }
     return "org/sqlite/core/NativeDB".equals(name)

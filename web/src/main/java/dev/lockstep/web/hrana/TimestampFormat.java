@@ -2,7 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
-import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.importer.core;
 
-import dev.lockstep.sql.value.Timestamps;
+import dev.lockstep.sql.runtime.value.Timestamps;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

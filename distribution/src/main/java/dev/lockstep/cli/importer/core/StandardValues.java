@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.core;
 
-import dev.lockstep.sql.value.Coercion;
-import dev.lockstep.sql.value.ColumnType;
-import dev.lockstep.sql.value.Decimals;
-import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.value.ColumnType;
 
 /**
  * The Lockstep type to which a column of a dump is translated.

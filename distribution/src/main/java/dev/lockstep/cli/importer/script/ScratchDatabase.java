@@ -7,7 +7,7 @@ import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.standard.StandardSql;
+import dev.lockstep.sql.translate.StandardSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

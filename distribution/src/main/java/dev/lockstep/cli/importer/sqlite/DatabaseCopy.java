@@ -12,7 +12,7 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
-import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

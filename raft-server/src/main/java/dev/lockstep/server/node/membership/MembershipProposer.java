@@ -14,7 +14,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

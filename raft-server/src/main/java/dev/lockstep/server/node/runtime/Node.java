@@ -7,7 +7,7 @@ import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.StateDamagedException;
-import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import java.io.IOException;
 import java.net.BindException;
 import java.sql.SQLException;

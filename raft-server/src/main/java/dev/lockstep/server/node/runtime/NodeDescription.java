@@ -13,7 +13,7 @@ import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.admin.Diagnosis;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.sql.standard.StandardSql;
+import dev.lockstep.sql.translate.StandardSql;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

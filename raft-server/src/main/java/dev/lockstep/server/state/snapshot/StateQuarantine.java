@@ -4,7 +4,7 @@ import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.state.StateDirectory;
-import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

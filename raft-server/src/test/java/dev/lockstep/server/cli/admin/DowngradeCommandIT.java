@@ -8,7 +8,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.TestNodes;
-import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.lockstep.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

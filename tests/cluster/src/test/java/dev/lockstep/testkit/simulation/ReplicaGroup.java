@@ -15,7 +15,7 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.transaction.BlindAnalysis;
-import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.testkit.ReferenceReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
-import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.util.ArrayList;
 import java.util.List;
 

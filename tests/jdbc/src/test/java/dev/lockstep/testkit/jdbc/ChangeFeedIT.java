@@ -13,7 +13,7 @@ import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
-import dev.lockstep.sql.feed.Feeds;
+import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;

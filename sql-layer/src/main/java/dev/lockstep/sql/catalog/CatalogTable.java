@@ -1,0 +1,62 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.types.ValueType;
+import java.util.List;
+
+/**
+ * A table, virtual table, table-valued function or view.
+ *
+ * @param name the name as declared
+ * @param columns all columns, in order
+ * @param view the CREATE VIEW statement, or null if this is not a view
+ * @param createTable the CREATE TABLE statement of an ordinary table; null for other objects and
+ *     for SQLite's schema table
+ */
+public record CatalogTable(
+    String name,
+    List<Column> columns,
+    String view,
+    String createTable,
+    boolean strict,
+    boolean virtual) {
+  /**
+   * A column.
+   *
+   * @param declaration the declared type, empty if there is none
+   * @param notNull whether it never holds NULL
+   * @param rowid whether it is the table's rowid, an INTEGER PRIMARY KEY
+   * @param hidden whether {@code *} leaves it out
+   * @param generated whether no value can be given to it
+   */
+  public record Column(
+      String name,
+      String declaration,
+      boolean notNull,
+      boolean rowid,
+      boolean hidden,
+      boolean generated) {
+    public ValueType type() {
+      return rowid ? ValueType.BIGINT : ValueType.declared(declaration);
+    }
+  }
+
+  public CatalogTable {
+    columns = List.copyOf(columns);
+  }
+
+  /** Returns the column with this name, or null. */
+  public Column column(String wanted) {
+    for (Column column : columns) {
+      if (SqlNames.same(column.name(), wanted)) {
+        return column;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the columns that an INSERT without a column list fills. */
+  public List<Column> insertable() {
+    return columns.stream().filter(column -> !column.hidden() && !column.generated()).toList();
+  }
+}

@@ -1,2 +1,0 @@
-/** The writing and the reading connections to a node's SQLite file. */
-package dev.lockstep.sql.connection;

@@ -1,0 +1,10 @@
+package dev.lockstep.sql.error;
+
+/** Thrown when a statement is standard SQL but cannot be expressed in SQLite's dialect. */
+public class UntranslatableException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  public UntranslatableException(String reason) {
+    super(reason);
+  }
+}

@@ -1,2 +1,0 @@
-/** Change feeds: their definitions, their storage, and the triggers that capture changed rows. */
-package dev.lockstep.sql.feed;

@@ -1,2 +1,0 @@
-/** SQL functions written in Java, which give the same result on every replica. */
-package dev.lockstep.sql.function;

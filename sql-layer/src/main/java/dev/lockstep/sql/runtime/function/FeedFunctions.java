@@ -1,0 +1,111 @@
+package dev.lockstep.sql.runtime.function;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.sqlite.Function;
+
+/**
+ * The SQL functions that the triggers of feeds call. Users cannot call them, because their names
+ * are reserved. Their results are stored, so they may change only with the log format.
+ */
+public final class FeedFunctions {
+  /** The first log format in which transaction IDs have 53 bits instead of 64. */
+  public static final int SHORT_ID_FORMAT = 4;
+
+  /**
+   * The name of the SQL function that returns the current transaction's ID. A feed calls the
+   * function once per recorded change, so the function also counts those changes.
+   */
+  public static final String TRANSACTION = "sqlite_lockstep_tx";
+
+  /** The name of the SQL function that returns the replicated command's time as a UTC timestamp. */
+  public static final String TIME = "sqlite_lockstep_time";
+
+  /** The name of the SQL function that formats a REAL value as a JSON number. */
+  public static final String REAL = "sqlite_lockstep_real";
+
+  /** The name of the SQL function that fails a statement whose change cannot be recorded. */
+  public static final String REFUSE = "sqlite_lockstep_refuse";
+
+  /** Every decimal of this many digits survives the conversion to a double and back. */
+  private static final int EXACT_DIGITS = 15;
+
+  /** The number of significant decimal digits that is enough to tell any two doubles apart. */
+  private static final int DIGITS_MAX = 17;
+
+  private FeedFunctions() {}
+
+  public static void register(Connection connection, StatementContext context) throws SQLException {
+    JavaFunction transaction =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            context.countCapturedChange();
+            result(context.transactionId());
+          }
+        };
+    JavaFunction time =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            result(context.isoNow());
+          }
+        };
+    JavaFunction real =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            result(json(value_double(0)));
+          }
+        };
+    JavaFunction refuse =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            String message = String.valueOf(value_text(0));
+            if (!context.defer(message)) {
+              error(message);
+            }
+          }
+        };
+    Function.create(connection, REFUSE, refuse, 1, 0);
+    Function.create(connection, TRANSACTION, transaction, 0, 0);
+    Function.create(connection, TIME, time, 0, 0);
+    Function.create(connection, REAL, real, 1, 0);
+  }
+
+  /**
+   * Returns a short JSON number that reads back as the same double, and has a point or an exponent.
+   * {@link Double#toString} is not used, because its digits differ between JDKs.
+   */
+  static String json(double value) {
+    if (Double.isInfinite(value)) {
+      return value > 0 ? "9.0E999" : "-9.0E999";
+    }
+    if (value == 0) {
+      return Double.toString(value);
+    }
+    BigDecimal decimal = decimal(value).stripTrailingZeros();
+    boolean whole = decimal.scale() <= 0 && Math.abs(value) < 1e21;
+    return whole ? decimal.toPlainString() + ".0" : decimal.toString();
+  }
+
+  private static BigDecimal decimal(double value) {
+    // Fast path for values with at most four decimal places, such as amounts of money. It avoids
+    // BigDecimal arithmetic.
+    long scaled = Math.round(value * 1e4);
+    if (Math.abs(value) < 1e11 && (double) scaled / 1e4 == value) {
+      return BigDecimal.valueOf(scaled, 4);
+    }
+    BigDecimal exact = new BigDecimal(value);
+    for (int digits = EXACT_DIGITS; ; digits++) {
+      BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+      if (digits == DIGITS_MAX || Double.parseDouble(rounded.toString()) == value) {
+        return rounded;
+      }
+    }
+  }
+}

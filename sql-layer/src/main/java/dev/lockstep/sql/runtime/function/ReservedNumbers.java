@@ -1,0 +1,17 @@
+package dev.lockstep.sql.runtime.function;
+
+/**
+ * Sequence values reserved in advance. {@code nextval()} uses up these values before it updates the
+ * sequence's table.
+ */
+public interface ReservedNumbers {
+  ReservedNumbers NONE = sequence -> null;
+
+  /**
+   * Consumes the next reserved value.
+   *
+   * @param sequence the sequence name in lower case
+   * @return null if no value is left
+   */
+  Long next(String sequence);
+}

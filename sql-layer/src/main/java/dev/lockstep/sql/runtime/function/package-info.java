@@ -1,0 +1,2 @@
+/** SQL functions written in Java, which give the same result on every replica. */
+package dev.lockstep.sql.runtime.function;

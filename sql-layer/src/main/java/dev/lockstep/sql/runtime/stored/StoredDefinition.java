@@ -1,0 +1,63 @@
+package dev.lockstep.sql.runtime.stored;
+
+import dev.lockstep.sql.text.Words;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A user-created table, index, view or trigger, as stored in {@code sqlite_schema}.
+ *
+ * @param type "table", "index", "view" or "trigger"
+ * @param table the table or view that an index or trigger belongs to; for a table or view, its own
+ *     name
+ */
+public record StoredDefinition(String type, String name, String table, String sql) {
+  /** Returns the ordinary tables, excluding virtual tables and their shadow tables. */
+  public static List<StoredDefinition> tables(Connection connection) throws SQLException {
+    return read(
+        connection,
+        "type = 'table' AND name IN (SELECT name FROM temp.pragma_table_list WHERE type ="
+            + " 'table')");
+  }
+
+  /**
+   * Returns the schema objects of the given types, such as {@code "view"}, in the order of their
+   * creation.
+   */
+  public static List<StoredDefinition> ofTypes(Connection connection, String... types)
+      throws SQLException {
+    return read(connection, "type IN ('" + String.join("', '", types) + "')");
+  }
+
+  private static List<StoredDefinition> read(Connection connection, String condition)
+      throws SQLException {
+    List<StoredDefinition> definitions = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'"
+                    + " AND "
+                    + condition
+                    + " ORDER BY rowid")) {
+      while (row.next()) {
+        definitions.add(
+            new StoredDefinition(
+                row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
+      }
+    }
+    return definitions;
+  }
+
+  public String drop() {
+    return "DROP " + type + " " + Words.name(name);
+  }
+
+  /** Returns the type and name of this object, for error messages. */
+  public String label() {
+    return type + " " + name;
+  }
+}

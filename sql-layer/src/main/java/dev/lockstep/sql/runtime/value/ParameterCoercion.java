@@ -1,0 +1,46 @@
+package dev.lockstep.sql.runtime.value;
+
+/**
+ * Describes how a node converts a bind parameter's value to a column type before it runs the
+ * statement. The conversion could also be a function call in the SQL, but the lock manager could
+ * then no longer tell which rows a condition such as {@code id = ?} selects.
+ *
+ * @param number the parameter's number, from 1
+ * @param column the column that the value is assigned to or compared with, for messages; may be
+ *     null
+ */
+public record ParameterCoercion(int number, ColumnType type, Use use, String column) {
+  /** How a statement uses a value, which determines how the value is converted. */
+  public enum Use {
+    ASSIGN,
+    CAST,
+    COMPARE,
+    /** The value is added to a decimal column or subtracted from it. */
+    ADD,
+    /** The value is an operand of {@code lockstep_number()}. */
+    COMPUTE,
+    /** The value is an argument of {@code concat}, which writes booleans as t and f. */
+    CONCAT;
+
+    /** Converts a value to the form that this use requires for the given type. */
+    public Object convert(Object value, ColumnType type, String column)
+        throws InvalidValueException {
+      // Only a user's own call of lockstep_as() names no column. That call repairs old values, and
+      // applies their offsets.
+      if (this == COMPARE || (this == ASSIGN && column != null)) {
+        Coercion.refuseIgnoredOffset(value, type, column);
+      }
+      return switch (this) {
+        case ASSIGN -> Coercion.assign(value, type, column);
+        case ADD -> Coercion.addend(value, type, column);
+        case CAST -> Coercion.cast(value, type);
+        case COMPUTE -> value;
+        case COMPARE, CONCAT -> Coercion.comparand(value, type, column);
+      };
+    }
+  }
+
+  public Object convert(Object value) throws InvalidValueException {
+    return use.convert(TypedValues.prepare(value, this), type, column);
+  }
+}

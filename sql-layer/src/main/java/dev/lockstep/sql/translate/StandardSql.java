@@ -1,0 +1,284 @@
+package dev.lockstep.sql.translate;
+
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.AddedColumn;
+import dev.lockstep.sql.translate.ddl.ColumnTyping;
+import dev.lockstep.sql.translate.ddl.CompoundDefinition;
+import dev.lockstep.sql.translate.ddl.Definitions;
+import dev.lockstep.sql.translate.ddl.DroppedConstraint;
+import dev.lockstep.sql.translate.ddl.Sequences;
+import dev.lockstep.sql.translate.ddl.Truncation;
+import dev.lockstep.sql.translate.query.Prefix;
+import dev.lockstep.sql.translate.query.QueryTranslator;
+import dev.lockstep.sql.translate.query.Suffix;
+import dev.lockstep.sql.translate.query.UpdateFrom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Translates standard SQL into SQLite's dialect. */
+public final class StandardSql {
+  private static final Logger LOG = LoggerFactory.getLogger(StandardSql.class);
+
+  /** SQLite's generic error code. */
+  private static final int SQLITE_ERROR = 1;
+
+  /**
+   * The maximum number of tokens in a statement to be translated. The limit exists because
+   * Calcite's running time grows quadratically with the length of an expression.
+   */
+  private static final int TOKENS_MAX = 32_768;
+
+  /** The errors that suggest another dialect: at a word, a string, a call or a {@code ::} cast. */
+  private static final Pattern OTHER_DIALECT =
+      Pattern.compile("near \"[\\p{Alpha}'(]|no such function|unrecognized token: \":");
+
+  /** The query translator, or null if the class path has none. */
+  private static final QueryTranslator QUERIES =
+      ServiceLoader.load(QueryTranslator.class, StandardSql.class.getClassLoader())
+          .findFirst()
+          .orElse(null);
+
+  private StandardSql() {}
+
+  /**
+   * Returns whether a translator for queries is on the class path. Without one, only DDL is
+   * translated.
+   */
+  public static boolean hasQueries() {
+    return QUERIES != null;
+  }
+
+  /**
+   * Translates a statement that SQLite has rejected.
+   *
+   * @param error the error that SQLite reported
+   * @param connection used only to read the schema
+   * @return the SQLite statement, or null if the input is not standard SQL either. DDL may yield
+   *     follow-up statements, which must be executed unchanged
+   * @throws StatementException if the statement is invalid as standard SQL, or has no translation
+   */
+  public static List<String> translate(
+      String sql, SqlError error, Connection connection, ColumnTyping typing)
+      throws StatementException, SQLException {
+    try {
+      SchemaReader schema = new SchemaReader(connection, typing);
+      Words words = Words.of(withoutNationalPrefixes(Words.of(sql)));
+      // A long text could overflow SQLite's stack, so the caller checks and compiles it.
+      if (!words.sql().equals(sql) && (words.size() > TOKENS_MAX || schema.compiles(words.sql()))) {
+        return List.of(words.sql());
+      }
+      if (words.size() > TOKENS_MAX || isNoToken(error)) {
+        return null;
+      }
+      String next = Sequences.next(words, schema);
+      if (next != null) {
+        return List.of(next);
+      }
+      String called = Sequences.withCalls(words);
+      if (called != null && schema.compiles(called)) {
+        return List.of(called);
+      }
+      return translate(called == null ? words : Words.of(called), schema);
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    } catch (UntranslatableException e) {
+      throw new StatementException(
+          error.sqlState(),
+          error.vendorCode(),
+          error.message() + "; as standard SQL it is not supported: " + e.getMessage());
+    } catch (RuntimeException | StackOverflowError e) {
+      // Calcite's parser receives arbitrary input here and may fail in unexpected ways.
+      LOG.debug("Calcite failed", e);
+      return null;
+    }
+  }
+
+  /**
+   * Translates like {@link #translate(String, SqlError, Connection, ColumnTyping)}, for a database
+   * in SQLite's mode, which adds no type checks.
+   */
+  public static List<String> translate(String sql, SqlError error, Connection connection)
+      throws StatementException, SQLException {
+    return translate(sql, error, connection, ColumnTyping.NONE);
+  }
+
+  private static List<String> translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    List<String> definition = Definitions.translate(words, schema);
+    if (definition != null) {
+      return definition;
+    }
+    if (schema.convertsValues() && hasSubscript(words)) {
+      throw new UntranslatableException("a subscript; for JSON, use -> or ->>");
+    }
+    boolean hasParts = Suffix.begin(words) < words.size() || UpdateFrom.begin(words) >= 0;
+    String query = hasQueries() ? query(hasParts ? Suffix.numbered(words) : words, schema) : null;
+    return query == null ? null : List.of(query);
+  }
+
+  /** Whether brackets directly follow a value. The translation would take them for an alias. */
+  private static boolean hasSubscript(Words words) {
+    for (int i = 0; i < words.size(); i++) {
+      SqlToken token = words.tokens().get(i);
+      if ((token.isName() || words.isSymbol(i, ')'))
+          && !words.isOneOf(i, "AS", "ARRAY", "SELECT", "FROM", "JOIN", "INTO")
+          && words.sql().startsWith("[", token.end())
+          && !words.sql().startsWith("[]", token.end())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String query(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int begin = Prefix.end(words.sql(), words.tokens());
+    int suffix = Suffix.begin(words);
+    String body = words.sql().substring(begin, words.tokens().get(suffix - 1).end());
+    String translated =
+        UpdateFrom.begin(words) >= 0
+            ? UpdateFrom.translate(Words.of(body), schema)
+            : QUERIES.translate(body, schema);
+    String head = words.sql().substring(0, begin) + (translated == null ? body : translated);
+    if (suffix == words.size()) {
+      return translated == null ? null : head;
+    }
+    String clauses = words.text(suffix, words.size());
+    String newClauses =
+        schema.compiles(head + " " + clauses) ? clauses : Suffix.translate(words, suffix, schema);
+    return translated == null && newClauses.equals(clauses) ? null : head + " " + newClauses;
+  }
+
+  /**
+   * Translates a fragment of a statement, or returns it unchanged if it is not standard SQL.
+   *
+   * @param frame a prefix, such as {@code SELECT}, that turns the fragment into a complete
+   *     statement
+   */
+  public static String fragment(String frame, String part, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    String translated = hasQueries() ? QUERIES.translate(frame + " " + part, schema) : null;
+    if (translated == null) {
+      return part;
+    }
+    Words words = Words.of(translated);
+    return words.text(Words.of(frame).size(), words.size());
+  }
+
+  /** Removes the N from {@code N'text'} literals, since all strings are Unicode anyway. */
+  private static String withoutNationalPrefixes(Words words) {
+    return words.replaceEach(
+        i ->
+            words.are(i, "N") && words.sql().startsWith("'", words.tokens().get(i).end())
+                ? ""
+                : null);
+  }
+
+  /**
+   * Translates a statement that only fetches a sequence's next value into an UPDATE.
+   *
+   * @return null for any other statement
+   * @throws StatementException if there is no such sequence
+   */
+  public static String nextValue(String sql, Connection connection)
+      throws StatementException, SQLException {
+    try {
+      return Sequences.next(Words.of(sql), new SchemaReader(connection));
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    } catch (UntranslatableException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns replacement statements for an ALTER TABLE that SQLite compiles but may fail to execute,
+   * such as {@code ADD COLUMN … DEFAULT CURRENT_TIMESTAMP}.
+   *
+   * @return null if the statement is to be left as it is
+   */
+  public static List<String> alteration(String sql, Connection connection, ColumnTyping typing)
+      throws StatementException, SQLException {
+    Definition.AlterTable alter =
+        (Definition.AlterTable) new SqlParser(sql, Dialect.SQLITE).parseStatement();
+    String table = alter.name().name();
+    Alteration action = alter.actions().get(0);
+    SchemaReader schema = new SchemaReader(connection, typing);
+    try {
+      if (action instanceof Alteration.DropConstraint drop) {
+        return DroppedConstraint.translate(table, drop, schema);
+      }
+      return action instanceof Alteration.AddColumn add
+          ? AddedColumn.translate(sql, table, add.column(), schema)
+          : null;
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    }
+  }
+
+  /**
+   * Splits a DDL statement that makes several schema changes into separate statements, which must
+   * be analysed in order. Returns null if the statement needs no splitting.
+   */
+  public static List<String> parts(String sql, Connection connection)
+      throws StatementException, SQLException {
+    try {
+      return CompoundDefinition.split(Words.of(sql), new SchemaReader(connection));
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    }
+  }
+
+  /**
+   * Adds a check to the DELETE that implements TRUNCATE, so that it fails instead of cascading to
+   * other tables. Returns null if no foreign key could make the DELETE cascade.
+   */
+  public static String guardedTruncation(String delete, Connection connection) throws SQLException {
+    return Truncation.guarded(Words.of(delete), new SchemaReader(connection));
+  }
+
+  /**
+   * Returns the error with advice appended on what SQL to write instead, or unchanged if there is
+   * no advice.
+   */
+  public static SqlError withAdvice(String sql, SqlError error) {
+    Words words = Words.of(sql);
+    String advice = Alternatives.advice(words, error.message());
+    if (advice == null
+        && words.size() > TOKENS_MAX
+        && OTHER_DIALECT.matcher(error.message()).lookingAt()) {
+      advice = "standard SQL is translated only in statements of up to " + TOKENS_MAX + " tokens";
+    }
+    return advice == null
+        ? error
+        : new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice);
+  }
+
+  /**
+   * Whether SQLite's tokenizer failed. Such text is not standard SQL either, unless the cause is a
+   * PostgreSQL {@code ::} cast.
+   */
+  private static boolean isNoToken(SqlError error) {
+    return error.message().startsWith("unrecognized token") && !error.message().contains("\":\"");
+  }
+
+  /** Returns the plain DELETE of a translated TRUNCATE, and any other statement unchanged. */
+  public static String withoutTruncationGuard(String sql) {
+    return Truncation.withoutGuard(sql);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.lockstep.sql.translate.ddl;
+
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SequenceOption;
+import dev.lockstep.sql.syntax.SequenceOption.Kind;
+import dev.lockstep.sql.syntax.SqlParser;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The options of a sequence or identity column.
+ *
+ * @param start the first value
+ * @param increment the step between values
+ */
+record SequenceOptions(long start, long increment) {
+  private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+
+  /** Like {@link #of}, for the text in the parentheses of an identity column. */
+  static SequenceOptions parse(String text) throws UntranslatableException {
+    try {
+      return of(new SqlParser(text, Dialect.EXTENDED).parseSequenceOptions());
+    } catch (StatementException e) {
+      return null;
+    }
+  }
+
+  /** Evaluates the options. Returns null if they are not those of a new sequence. */
+  static SequenceOptions of(List<SequenceOption> options) throws UntranslatableException {
+    Map<Kind, BigInteger> numbers = new HashMap<>();
+    for (SequenceOption option : options) {
+      switch (option.kind()) {
+        case CYCLE -> throw new UntranslatableException("a sequence that begins again at its end");
+        case RESTART -> {
+          return null;
+        }
+        case START, INCREMENT, MINVALUE, MAXVALUE, CACHE -> {
+          if (option.value() == null || !option.value().matches("-?[0-9]+")) {
+            return null;
+          }
+          numbers.put(option.kind(), new BigInteger(option.value()));
+        }
+        case AS, ORDER, NO_MINVALUE, NO_MAXVALUE, NO_CACHE, NO_CYCLE, NO_ORDER -> {}
+      }
+    }
+    return ofNumbers(numbers);
+  }
+
+  private static SequenceOptions ofNumbers(Map<Kind, BigInteger> numbers)
+      throws UntranslatableException {
+    BigInteger increment = numbers.getOrDefault(Kind.INCREMENT, BigInteger.ONE);
+    boolean up = increment.signum() >= 0;
+    BigInteger minimum =
+        numbers.getOrDefault(Kind.MINVALUE, up ? BigInteger.ONE : GREATEST.negate());
+    BigInteger maximum =
+        numbers.getOrDefault(Kind.MAXVALUE, up ? GREATEST : BigInteger.ONE.negate());
+    BigInteger start = numbers.getOrDefault(Kind.START, up ? minimum : maximum);
+    if (increment.signum() == 0 || !isLong(start) || !isLong(increment)) {
+      throw cannotCount();
+    }
+    if (up && maximum.compareTo(GREATEST) < 0) {
+      throw new UntranslatableException("a sequence that ends before " + GREATEST);
+    }
+    if (!up && minimum.compareTo(GREATEST.negate()) > 0) {
+      throw new UntranslatableException("a sequence that ends before " + GREATEST.negate());
+    }
+    return new SequenceOptions(start.longValue(), increment.longValue());
+  }
+
+  static InvalidStatementException cannotCount() {
+    return new InvalidStatementException(
+        SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
+  }
+
+  private static boolean isLong(BigInteger number) {
+    return number.bitLength() < Long.SIZE;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.lockstep.sql.translate.ddl;
+
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A table's stored definition, used for changes that SQLite's ALTER TABLE cannot make.
+ *
+ * @param name the table name as declared
+ * @param sql the table's current CREATE TABLE statement
+ */
+public record TableDefinition(String name, String sql) {
+  /** Returns the text before the column list. */
+  String beginning() {
+    Words words = Words.of(sql);
+    return sql.substring(0, words.tokens().get(open(words)).start());
+  }
+
+  /**
+   * Returns the CREATE TABLE statement from its opening parenthesis on, with a constraint added.
+   */
+  String with(String constraint) {
+    Words words = Words.of(sql);
+    int open = open(words);
+    int close = words.tokens().get(words.close(open)).start();
+    return sql.substring(words.tokens().get(open).start(), close)
+        + ", "
+        + constraint
+        + sql.substring(close);
+  }
+
+  /** Returns the token index of the parenthesis that opens the column list of a CREATE TABLE. */
+  static int open(Words words) {
+    int open = 0;
+    while (!words.isSymbol(open, '(')) {
+      open++;
+    }
+    return open;
+  }
+
+  /**
+   * Returns statements that overwrite the stored definition. SQLite allows this if the new
+   * definition matches the rows as stored (sqlite.org/lang_altertable.html, "Making Other Kinds Of
+   * Table Schema Changes").
+   */
+  public List<String> replacedBy(String changed) throws InvalidStatementException, SQLException {
+    if (!TableLayout.of(name, changed).equals(TableLayout.of(name, sql))) {
+      throw new InvalidStatementException(
+          SqlState.NOT_SUPPORTED.code(),
+          "the changed definition of " + name + " does not fit its rows; rebuild the table");
+    }
+    return List.of(
+        "PRAGMA writable_schema = ON",
+        "UPDATE sqlite_schema SET sql = CASE sql WHEN "
+            + Words.string(sql)
+            + " THEN "
+            + Words.string(changed)
+            + " ELSE "
+            + alteredMeanwhile()
+            + " END WHERE type = 'table' AND name = "
+            + Words.string(name),
+        "PRAGMA writable_schema = RESET");
+  }
+
+  /**
+   * Returns SQL statements that guard against a concurrent schema change. When executed, they fail
+   * if the table, its indexes or its triggers have been altered since this call. They also create
+   * and drop a helper table, which increments the schema version and so makes other connections
+   * notice the change made by {@link #replacedBy}.
+   */
+  List<String> requireUnchanged(SchemaReader schema) throws SQLException {
+    String known =
+        Stream.concat(
+                Stream.of(sql),
+                schema.indexesAndTriggers(name).stream().map(SchemaReader.SchemaObject::sql))
+            .map(Words::string)
+            .collect(Collectors.joining(", "));
+    String check = Words.name(schema.scratchName(name + "_check"));
+    return List.of(
+        "CREATE TABLE " + check + " (found)",
+        "INSERT INTO %s SELECT %s FROM sqlite_schema WHERE tbl_name = %s COLLATE NOCASE AND sql NOT IN (%s)"
+            .formatted(check, alteredMeanwhile(), Words.string(name), known),
+        "DROP TABLE " + check);
+  }
+
+  /**
+   * Returns the statements that overwrite the table's stored CREATE TABLE with {@code changed}, and
+   * that fail if the table was altered concurrently. Checks first that SQLite can compile {@code
+   * changed}.
+   */
+  List<String> checkedAndReplacedBy(String changed, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    checkSyntax(changed, schema);
+    return Stream.concat(requireUnchanged(schema).stream(), replacedBy(changed).stream()).toList();
+  }
+
+  /**
+   * Checks that SQLite can compile and load the changed CREATE TABLE statement. Storing an invalid
+   * statement would make the database unreadable.
+   */
+  public void checkSyntax(String changed, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    schema.check(new TableDefinition(name, changed).renamed(schema.scratchName(name + "_new")));
+    TableLayout.of(name, changed);
+  }
+
+  /**
+   * Returns the CREATE TABLE statement with the table renamed, also in qualified column references.
+   */
+  String renamed(String newName) {
+    Words body = Words.of(sql.substring(beginning().length()));
+    return "CREATE TABLE "
+        + Words.name(newName)
+        + " "
+        + body.replaceEach(
+            i ->
+                body.isSymbol(i + 1, '.') && SqlNames.same(body.unquoted(i), name)
+                    ? Words.name(newName)
+                    : null);
+  }
+
+  /** Returns an SQL expression that raises the error for a concurrently altered table. */
+  String alteredMeanwhile() {
+    return error("table " + name + " was altered meanwhile; try again");
+  }
+
+  /** Returns an SQL expression that raises an error with the given SQLSTATE and message. */
+  static String error(String sqlState, String message) {
+    return error(new InvalidValueException(sqlState, message).encoded());
+  }
+
+  /** Returns an SQL expression that raises an error with the given message. */
+  static String error(String message) {
+    return "lockstep_error(" + Words.string(message) + ")";
+  }
+}

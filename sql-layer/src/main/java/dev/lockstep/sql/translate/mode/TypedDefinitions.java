@@ -1,0 +1,158 @@
+package dev.lockstep.sql.translate.mode;
+
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.ColumnTyping;
+import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
+import dev.lockstep.sql.translate.rewrite.StatementRewriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Rewrites and checks CREATE, ALTER and DROP TABLE for the standard mode. An instance is valid for
+ * one version of the schema.
+ */
+public final class TypedDefinitions implements ColumnTyping {
+  private final SchemaReader schema;
+  private final SqlCatalog catalog;
+  private final StatementRewriter rewriter;
+  private final Dependents dependents;
+
+  public TypedDefinitions(Connection connection, SqlCatalog catalog, StatementRewriter rewriter) {
+    this.schema = new SchemaReader(connection);
+    this.catalog = catalog;
+    this.rewriter = rewriter;
+    this.dependents = new Dependents(connection);
+  }
+
+  /**
+   * Rejects DDL that could change the column types on which an existing view or trigger relies. Two
+   * cases are checked: dropping a table, and giving a table or view a name that is not in use.
+   *
+   * @param newName the name that the statement gives to a table or view, or an empty string
+   */
+  public void checkDependents(String sql, String newName) throws StatementException, SQLException {
+    Words words = Words.of(sql);
+    if (words.are(0, "DROP", "TABLE") && schema.isTable(words.unquoted(words.size() - 1))) {
+      dependents.checkDrop(words.unquoted(words.size() - 1));
+    } else if (!newName.isEmpty() && !schema.isUsed(newName)) {
+      dependents.checkNewName(newName);
+    }
+  }
+
+  /**
+   * Rewrites a DDL statement that SQLite has already compiled.
+   *
+   * @return the statements to run instead, or null unless the statement is CREATE or ALTER TABLE
+   */
+  public List<String> rewrite(String sql) throws StatementException, SQLException {
+    StatementTree tree = new SqlParser(sql, Dialect.SQLITE).parseStatement();
+    if (tree instanceof Definition.AlterTable alter) {
+      return List.of(alteration(Words.of(sql), alter.name().name(), alter.actions().get(0)));
+    } else if (tree instanceof Definition.CreateTable table) {
+      return List.of(
+          schema.isUsed(table.head().name().name()) ? sql : new TypedTable(sql, rewriter).sql());
+    } else if (tree instanceof Definition.CreateTableAs table) {
+      return schema.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
+    }
+    return null;
+  }
+
+  private String alteration(Words words, String table, Alteration action)
+      throws StatementException, SQLException {
+    if (action instanceof Alteration.AddConstraint add
+        && add.constraint().rule() instanceof Constraint.Check check) {
+      Words.Range condition = words.range(check.condition().span());
+      return words.replace(
+          condition,
+          new TypedTable(schema.definition(table).sql(), rewriter)
+              .condition(words.text(condition)));
+    } else if (action instanceof Alteration.AddColumn add) {
+      Words.Range column = words.range(add.column().span());
+      String extended =
+          new TableElements(schema.definition(table).sql()).withColumn(words.text(column));
+      TableElements typed = new TableElements(new TypedTable(extended, rewriter).sql());
+      return words.replace(
+          column, typed.words().text(typed.columns().get(typed.columns().size() - 1).tokens()));
+    }
+    return words.sql();
+  }
+
+  /**
+   * Splits CREATE TABLE … AS SELECT into a CREATE TABLE with explicit column types and an INSERT.
+   * If SQLite chose the types, date and decimal columns would get its generic numeric type NUM.
+   */
+  private List<String> tableFromQuery(String sql, Definition.CreateTableAs table)
+      throws StatementException, SQLException {
+    RewrittenStatement query = rewriter.rewrite(table.query().span().in(sql));
+    ObjectName name = table.head().name();
+    List<String> labels;
+    try {
+      labels = schema.labels("SELECT * FROM (" + query.sql() + ")");
+    } catch (InvalidStatementException e) {
+      throw Refusal.of(e.sqlState(), e.getMessage());
+    }
+    List<String> columns = new ArrayList<>();
+    for (int i = 0; i < labels.size(); i++) {
+      ColumnType type =
+          i < query.resultTypes().size() ? query.resultTypes().get(i) : ColumnType.ANY;
+      columns.add(
+          SqlNames.quoted(labels.get(i)) + (type.equals(ColumnType.ANY) ? "" : " " + type.sql()));
+    }
+    return List.of(
+        new TypedTable(
+                sql.substring(0, name.span().end()) + " (" + String.join(", ", columns) + ")",
+                rewriter)
+            .sql(),
+        "INSERT INTO " + Words.name(name.name()) + " " + query.sql());
+  }
+
+  @Override
+  public String typed(String createTable) throws InvalidStatementException, SQLException {
+    try {
+      return new TypedTable(createTable, rewriter).sql();
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  @Override
+  public String expression(String table, String expression)
+      throws InvalidStatementException, SQLException {
+    try {
+      return rewriter.rewriteExpression(expression, catalog.table(table), null).sql();
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  @Override
+  public void checkTypeChange(TableElements table, String column)
+      throws InvalidStatementException, SQLException {
+    try {
+      dependents.checkTypeChange(table, column);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  private static InvalidStatementException invalid(StatementException e) {
+    return new InvalidStatementException(e.error().sqlState(), e.error().message());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lockstep.sql.translate.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
+import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
+import java.util.List;
+
+/** Refuses PostgreSQL's operators on JSONB and arrays that SQLite would read as something else. */
+final class CollectionRules {
+  private CollectionRules() {}
+
+  /** Marks a result as JSONB or as an array if one of the values that it comes from is one. */
+  static OperandType inherit(OperandType result, List<Operand> sources) {
+    OperandType type = result;
+    for (Operand source : sources) {
+      for (Trait trait : List.of(Trait.JSONB, Trait.ARRAY)) {
+        type = has(source, trait) ? type.with(trait, true) : type;
+      }
+    }
+    return type;
+  }
+
+  /** Refuses {@code ||} where PostgreSQL merges, because SQLite would join the two texts. */
+  static void checkConcatenation(List<Operand> sides) throws StatementException {
+    if (sides.stream().anyMatch(side -> has(side, Trait.ARRAY))) {
+      throw Refusal.unsupported(
+          "|| is not supported on arrays; keep the list as JSON, and use json_insert()");
+    } else if (sides.stream().anyMatch(side -> has(side, Trait.JSONB))
+        && sides.stream().noneMatch(CollectionRules::isTextColumn)) {
+      throw Refusal.unsupported(
+          "|| is not supported on JSONB; merge objects with json_patch(), or cast the value to"
+              + " TEXT");
+    }
+  }
+
+  private static boolean isTextColumn(Operand operand) {
+    return operand.is(Kind.TEXT) && operand.column() != null && !has(operand, Trait.JSONB);
+  }
+
+  /**
+   * Refuses a result such as {@code tags[1]}, in which SQLite would take {@code [1]} for an alias.
+   *
+   * @param output the result column that has the value
+   */
+  static void checkSubscript(Operand value, Output output, NameScope scope)
+      throws StatementException {
+    if (!output.hasBareBrackets()) {
+      return;
+    }
+    Expression last = output.expression();
+    int end = last.span().end();
+    while (!last.operands().isEmpty()
+        && last.operand(last.operands().size() - 1).span().end() == end) {
+      last = last.operand(last.operands().size() - 1);
+    }
+    Relation.Column column =
+        last.form() == Expression.Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
+    Operand subscripted = column == null ? value : column.operand(last.name());
+    if (has(subscripted, Trait.ARRAY) || has(subscripted, Trait.JSONB)) {
+      throw Refusal.unsupported("subscripts are not supported; for JSON, use -> or ->>");
+    }
+  }
+
+  private static boolean has(Operand operand, Trait trait) {
+    return operand.type().traits().contains(trait);
+  }
+}

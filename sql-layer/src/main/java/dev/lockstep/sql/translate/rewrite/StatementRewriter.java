@@ -1,0 +1,209 @@
+package dev.lockstep.sql.translate.rewrite;
+
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Rewrites statements for the standard SQL mode, so that SQLite either computes the same result as
+ * PostgreSQL or reports an error. The input must be valid SQLite SQL. It is safe to rewrite an
+ * already rewritten view, trigger or index. An instance is valid only until the schema changes, and
+ * is not thread-safe.
+ */
+public final class StatementRewriter {
+
+  private final SchemaTypes schema;
+  private final boolean isForStored;
+
+  public StatementRewriter(SqlCatalog catalog) {
+    this(catalog, false);
+  }
+
+  private StatementRewriter(SqlCatalog catalog, boolean isForStored) {
+    this.schema = new SchemaTypes(catalog);
+    this.isForStored = isForStored;
+  }
+
+  /**
+   * Returns a rewriter for existing definitions, which keep their operators on JSONB and arrays.
+   */
+  public static StatementRewriter forStored(SqlCatalog catalog) {
+    return new StatementRewriter(catalog, true);
+  }
+
+  public TypeAssumptions assumptions() {
+    return new TypeAssumptions(schema);
+  }
+
+  /**
+   * Rewrites a query, a DML statement, or CREATE VIEW, TRIGGER or INDEX. Other statements are
+   * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's
+   * semantics.
+   *
+   * @param sql one statement after {@code StandardSyntax.desugar}
+   */
+  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
+    try {
+      SqlParser parser = new SqlParser(sql, Dialect.UNAMBIGUOUS_SQLITE);
+      StatementTree tree = parser.parseStatement().explained();
+      if (tree instanceof StatementTree.Read
+          && readsOnlySchema(parser.sources())
+          && !callsNodeFunctions(sql)) {
+        return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
+      }
+      return rewrite(sql, tree, Set.of());
+    } catch (StackOverflowError e) {
+      throw tooDeep();
+    }
+  }
+
+  private RewrittenStatement rewrite(String sql, StatementTree tree, Set<Integer> unconverted)
+      throws StatementException, SQLException {
+    RewriteContext context = new RewriteContext(sql, Destination.STATEMENT, unconverted);
+    context.isStored = isForStored;
+    Relation result = statement(tree, context, new NameScope(null));
+    if (!context.conflictingParameters().isEmpty()) {
+      return rewrite(sql, tree, context.conflictingParameters());
+    }
+    List<ColumnType> types = new ArrayList<>();
+    for (Relation.Column column : result.columns()) {
+      TypeErrors.refuseInterval(column.type());
+      types.add(PaddingRules.resultType(column.type()));
+    }
+    String rewritten = context.text.current();
+    return new RewrittenStatement(
+        rewritten,
+        context.parameterCoercions(),
+        context.parameterChecks(),
+        result.complete() ? List.copyOf(types) : List.of(),
+        Set.copyOf(context.tables),
+        tree instanceof Definition.CreateView view && callsNodeFunctions(rewritten)
+            ? List.of(
+                "the view "
+                    + view.head().name().name()
+                    + " needs functions of Lockstep, so other programs that open the file, such as"
+                    + " sqlite3, cannot read it")
+            : List.of());
+  }
+
+  /** Rewrites the condition of a CHECK constraint. */
+  public RewrittenExpression rewriteCheck(String condition, CatalogTable table)
+      throws StatementException, SQLException {
+    RewriteContext context = new RewriteContext(condition, Destination.TABLE, Set.of());
+    context.isCheck = true;
+    context.clockHasFraction = false;
+    return rewriteExpression(condition, context, table, null);
+  }
+
+  /**
+   * Rewrites an expression over a table's columns, such as a default or a generated column.
+   *
+   * @param targetColumn the column that receives the expression's value, or null
+   */
+  public RewrittenExpression rewriteExpression(
+      String expression, CatalogTable table, String targetColumn)
+      throws StatementException, SQLException {
+    String sql = ClockRules.unconverted(expression);
+    return rewriteExpression(
+        sql, new RewriteContext(sql, Destination.TABLE, Set.of()), table, targetColumn);
+  }
+
+  private RewrittenExpression rewriteExpression(
+      String expression, RewriteContext context, CatalogTable table, String targetColumn)
+      throws StatementException, SQLException {
+    context.isStored = isForStored;
+    ExpressionRewriter expressions = new SelectRewriter(context, schema).expressions;
+    NameScope scope = new NameScope(null);
+    scope.add(table.name(), SchemaTypes.relationOf(table), List.of());
+    try {
+      Operand value =
+          expressions.rewrite(
+              new SqlParser(expression, Dialect.UNAMBIGUOUS_SQLITE).parseExpression(), scope);
+      if (targetColumn != null) {
+        ColumnType type = SchemaTypes.declaredType(table, table.column(targetColumn));
+        context.put(expressions.casts.assign(value, type, table.name() + "." + targetColumn, true));
+      }
+    } catch (StackOverflowError e) {
+      throw tooDeep();
+    }
+    String sql = context.text.current();
+    return new RewrittenExpression(sql, callsNodeFunctions(sql));
+  }
+
+  private Relation statement(StatementTree tree, RewriteContext context, NameScope scope)
+      throws StatementException, SQLException {
+    SelectRewriter queries = new SelectRewriter(context, schema);
+    if (tree instanceof StatementTree.Read read) {
+      context.clockHasFraction = true;
+      return queries.query(read.query(), scope);
+    } else if (tree instanceof StatementTree.Insert insert) {
+      context.clockHasFraction = !OldClockChecks.areIn(schema.table(insert.target().table()), this);
+      return new ChangeRewriter(context, schema, insert.target(), scope).insert(insert);
+    } else if (tree instanceof StatementTree.SearchedChange update) {
+      context.clockHasFraction = !OldClockChecks.areIn(schema.table(update.target().table()), this);
+      return new ChangeRewriter(context, schema, update.target(), scope).update(update);
+    } else if (tree instanceof Definition.CreateTableAs table) {
+      return queries.query(table.query(), scope);
+    } else if (tree instanceof Definition.CreateView view) {
+      context.destination = Destination.VIEW;
+      queries.query(view.query(), scope);
+    } else if (tree instanceof Definition.CreateIndex index) {
+      context.destination = Destination.TABLE;
+      scope.add(index.table().name(), queries.table(index.table().name()), List.of());
+      queries.expressions.rewriteAll(index.key().expressions(), scope);
+    } else if (tree instanceof Definition.CreateTrigger trigger) {
+      context.destination = Destination.TRIGGER;
+      scope.addQualified("new", queries.table(trigger.table().name()));
+      scope.addQualified("old", queries.table(trigger.table().name()));
+      if (trigger.when() != null) {
+        queries.expressions.rewrite(trigger.when(), scope);
+      }
+      for (StatementTree step : trigger.body()) {
+        statement(step, context, scope);
+      }
+    }
+    return Relation.UNKNOWN;
+  }
+
+  private boolean readsOnlySchema(Set<String> sources) throws SQLException {
+    boolean readsSchema = false;
+    for (String name : sources) {
+      if (schema.isUserTable(name)) {
+        return false;
+      }
+      readsSchema |= name.startsWith("sqlite_") || name.startsWith("pragma_");
+    }
+    return readsSchema;
+  }
+
+  private static boolean callsNodeFunctions(String sql) {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    for (int i = 0; i + 1 < tokens.size(); i++) {
+      // Look for a call of a lockstep_ function. Only lower case may match, because upper-case
+      // LOCKSTEP_ names are types in casts, not functions.
+      if (sql.startsWith("lockstep_", tokens.get(i).start())
+          && sql.startsWith("(", tokens.get(i).end())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static StatementException tooDeep() {
+    return Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
+  }
+}

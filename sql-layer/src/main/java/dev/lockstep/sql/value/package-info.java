@@ -1,2 +1,0 @@
-/** The declared types of the standard mode, and the conversion of values to them. */
-package dev.lockstep.sql.value;
