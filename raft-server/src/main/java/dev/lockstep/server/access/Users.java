@@ -1,7 +1,7 @@
 package dev.lockstep.server.access;
 
 import dev.lockstep.protocol.scram.ScramVerifier;
-import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.statement.Privilege;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -63,7 +63,7 @@ public final class Users {
   }
 
   private Rights find(String user) {
-    Set<String> roles = new HashSet<>(List.of(user, AccessStatements.EVERYBODY));
+    Set<String> roles = new HashSet<>(List.of(user, AccessTable.EVERYBODY));
     Deque<String> open = new ArrayDeque<>(roles);
     int database = 0;
     Map<String, Integer> tables = new HashMap<>();

@@ -8,10 +8,10 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class ContentReader implements AutoCloseable {
   /**
    * The tables that contain secrets. Their rows are compared, but only their keys are displayed.
    */
-  private static final Set<String> WITH_SECRETS = Set.of(AccessStatements.TABLE, RandomKey.TABLE);
+  private static final Set<String> WITH_SECRETS = Set.of(AccessTable.TABLE, RandomKey.TABLE);
 
   private static final int VALUE_CHARS_MAX = 64;
   private static final int ROW_CHARS_MAX = 4_000;

@@ -26,7 +26,7 @@ public final class ScriptContext {
   private DropGuard drops;
 
   /** Null on replicas, and while the statements run under the schema of their analysis. */
-  private SchemaRecheck recheck;
+  private StatementCheck recheck;
 
   private Digest difference = Digest.ZERO;
 
@@ -75,9 +75,9 @@ public final class ScriptContext {
     }
   }
 
-  /** Makes each statement pass a {@link SchemaRecheck}. Call before the first one runs. */
-  public void recheckStatements() {
-    recheck = new SchemaRecheck();
+  /** Makes each statement pass a check. Call before the first one runs. */
+  public void recheckStatements(StatementCheck check) {
+    recheck = check;
   }
 
   /** Returns the digest of the replayed result that was not the one the client saw, or zero. */
@@ -89,7 +89,7 @@ public final class ScriptContext {
     difference = found;
   }
 
-  SchemaRecheck recheck() {
+  StatementCheck recheck() {
     return recheck;
   }
 

@@ -13,7 +13,6 @@ import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
@@ -27,6 +26,7 @@ import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -508,7 +508,7 @@ public final class ScriptRunner {
   private StatementResult define(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     String sql = statement.call().sql();
-    if (AccessStatements.mustRemove(sql)) {
+    if (AccessTable.mustRemove(sql)) {
       return removeUser(statement, run);
     }
     if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
@@ -561,8 +561,7 @@ public final class ScriptRunner {
   private void checkAdministrator(List<StatementCommand> list)
       throws SQLException, StatementRefused {
     for (StatementCommand statement : list) {
-      if (statement.kind() == Kind.DEFINITION
-          && AccessStatements.isChange(statement.call().sql())) {
+      if (statement.kind() == Kind.DEFINITION && AccessTable.isChange(statement.call().sql())) {
         if (!connection.cluster().readUsers().hasAdministrator()) {
           throw StatementRefused.noAdministrator();
         }

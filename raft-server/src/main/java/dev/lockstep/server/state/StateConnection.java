@@ -1,7 +1,6 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyDigests;
@@ -13,6 +12,7 @@ import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
               + "place INTEGER PRIMARY KEY, id TEXT NOT NULL, host TEXT NOT NULL,"
               + " raft_port INTEGER NOT NULL, client_port INTEGER NOT NULL, role INTEGER NOT NULL,"
               + " incarnation TEXT NOT NULL)",
-          AccessStatements.CREATE_TABLE);
+          AccessTable.CREATE_TABLE);
 
   private static final String BEGIN = "BEGIN IMMEDIATE";
   private static final String ROLLBACK = "ROLLBACK";
@@ -161,7 +161,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
       check(writer, file, options);
       // Files created by early builds lack the tables for locks and users.
       writer.createInternalTable(LOCK_TABLE);
-      writer.createInternalTable(AccessStatements.CREATE_TABLE);
+      writer.createInternalTable(AccessTable.CREATE_TABLE);
       try (Statement statement = writer.connection().createStatement()) {
         // Disable automatic checkpoints, which cost two fsyncs each. WalCheckpoints runs
         // checkpoints in the background instead.

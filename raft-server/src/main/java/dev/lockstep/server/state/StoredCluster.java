@@ -2,8 +2,8 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.access.Users;
-import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -86,7 +86,7 @@ public final class StoredCluster {
     try (Statement statement = writer.connection().createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT grantee, kind, object, rights, verifier FROM " + AccessStatements.TABLE)) {
+                "SELECT grantee, kind, object, rights, verifier FROM " + AccessTable.TABLE)) {
       while (row.next()) {
         entries.add(
             new Users.Entry(

@@ -102,7 +102,7 @@ public record DryRun(Verdict verdict, CommandResult result) {
         new ScriptContext(
             write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
     if (schemaVersion != access.schema().version()) {
-      script.recheckStatements();
+      script.recheckStatements(new SchemaRecheck());
     }
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;

@@ -354,7 +354,7 @@ final class WriterSession {
     replayNanos = 0;
     script = context.newScript(start);
     if (analysedVersion != access.schema().version()) {
-      script.recheckStatements();
+      script.recheckStatements(new SchemaRecheck());
     }
   }
 

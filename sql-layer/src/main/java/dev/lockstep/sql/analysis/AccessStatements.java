@@ -1,5 +1,12 @@
 package dev.lockstep.sql.analysis;
 
+import static dev.lockstep.sql.runtime.stored.AccessTable.DELETE_FROM;
+import static dev.lockstep.sql.runtime.stored.AccessTable.DROP;
+import static dev.lockstep.sql.runtime.stored.AccessTable.EVERYBODY;
+import static dev.lockstep.sql.runtime.stored.AccessTable.INSERT_INTO;
+import static dev.lockstep.sql.runtime.stored.AccessTable.TABLE;
+import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
+
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -29,34 +36,12 @@ import java.util.stream.Stream;
  * transactional like any write.
  */
 public final class AccessStatements {
-  /**
-   * The internal table that stores users, their privileges and their roles; see {@code
-   * docs/SECURITY.md}.
-   */
-  public static final String TABLE = "sqlite_lockstep_access";
-
-  public static final String CREATE_TABLE =
-      "CREATE TABLE IF NOT EXISTS "
-          + TABLE
-          + "(grantee TEXT NOT NULL, kind TEXT NOT NULL, object TEXT NOT NULL,"
-          + " rights INTEGER NOT NULL DEFAULT 0, verifier TEXT,"
-          + " PRIMARY KEY (grantee, kind, object)) WITHOUT ROWID";
-
-  /** The role that everybody has. */
-  public static final String EVERYBODY = "public";
 
   /** The error message for a client whose password has been replaced since its login. */
   public static final String PASSWORD_CHANGED =
       "the password has changed since this login: log in again to change users, rights or settings";
 
   private static final String SET_VERIFIER = "verifier = excluded.verifier";
-
-  private static final String INSERT_INTO = "INSERT INTO " + TABLE;
-  private static final String UPDATE = "UPDATE " + TABLE;
-  private static final String DELETE_FROM = "DELETE FROM " + TABLE;
-
-  /** The prefix of the DELETE to which a plain DROP USER (one without IF EXISTS) is translated. */
-  private static final String DROP = DELETE_FROM + " WHERE grantee = ";
 
   private static final String INSERT =
       INSERT_INTO + "(grantee, kind, object, rights, verifier) VALUES ";
@@ -68,7 +53,8 @@ public final class AccessStatements {
   static boolean isMeantBy(StatementShape shape) {
     return switch (shape.word(0)) {
       case "GRANT", "REVOKE" -> true;
-      case "CREATE", "ALTER", "DROP" -> isUser(shape.word(1)) || DatabaseSettings.isMeantBy(shape);
+      case "CREATE", "DROP" -> isUser(shape.word(1));
+      case "ALTER" -> isUser(shape.word(1)) || shape.word(1).equals("DATABASE");
       default -> false;
     };
   }
@@ -81,22 +67,6 @@ public final class AccessStatements {
   public static boolean mayHoldPassword(String first, String second) {
     return (SqlNames.same(first, "CREATE") || SqlNames.same(first, "ALTER"))
         && isUser(SqlNames.upper(second));
-  }
-
-  /**
-   * Whether the SQL is an INSERT, UPDATE or DELETE that this class generated to change the internal
-   * table of users and privileges. False for all DDL.
-   */
-  public static boolean isChange(String sql) {
-    return sql.startsWith(INSERT_INTO) || sql.startsWith(UPDATE) || sql.startsWith(DELETE_FROM);
-  }
-
-  /**
-   * Whether the SQL is the DELETE generated for a DROP USER that has no IF EXISTS. It is an error
-   * if such a DELETE finds no row.
-   */
-  public static boolean mustRemove(String sql) {
-    return sql.startsWith(DROP);
   }
 
   /**
@@ -133,7 +103,16 @@ public final class AccessStatements {
     } else if (tree instanceof AccessCommand.TableRights rights) {
       return tableRights(rights, connection);
     }
-    return DatabaseSettings.analyze((AccessCommand.Setting) tree);
+    return setting((AccessCommand.Setting) tree);
+  }
+
+  private static AnalyzedStatement setting(AccessCommand.Setting setting)
+      throws StatementException {
+    String name = SqlNames.lower(setting.name());
+    String value = SqlNames.lower(setting.value());
+    return statement(
+        DatabaseSettings.change(name, value),
+        new AccessChange("ALTER DATABASE SET " + name + " = " + value, null, null, false));
   }
 
   private static AnalyzedStatement drop(String name, boolean ifExists) throws StatementException {

@@ -3,14 +3,8 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.rules.TextRules;
-import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.AccessChange;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.syntax.AccessCommand;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,7 +29,7 @@ public record DatabaseSettings(Map<String, String> values) {
   /** The first log format in which DROP TABLE is checked for changes to other tables. */
   public static final int CASCADING_DROP_FORMAT = 4;
 
-  private static final String TABLE = TextRules.INTERNAL_PREFIX + "setting";
+  private static final String TABLE = InternalTables.PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
   private static final String AUTO_ANALYZE = "auto_analyze";
   private static final String CASCADING_DROP = "cascading_drop";
@@ -109,7 +103,7 @@ public record DatabaseSettings(Map<String, String> values) {
    * Creates the settings table if it is missing. Call before running an ALTER DATABASE statement,
    * in the same transaction.
    */
-  public static void createTable(SqliteWriter writer) throws SQLException {
+  public static void createTable(InternalTables.Writer writer) throws SQLException {
     writer.createInternalTable(
         "CREATE TABLE IF NOT EXISTS "
             + TABLE
@@ -125,7 +119,7 @@ public record DatabaseSettings(Map<String, String> values) {
    * Forbids cascading drops if the database enters the standard mode without tables, and nobody has
    * chosen otherwise. Call before a {@linkplain #isSwitch switch} runs.
    */
-  public static void storeDefaultsIfNew(SqliteWriter writer) throws SQLException {
+  public static void storeDefaultsIfNew(InternalTables.Writer writer) throws SQLException {
     writer.execute(
         ("INSERT OR IGNORE INTO %1$s SELECT '%2$s', 'off' WHERE NOT EXISTS (SELECT 1 FROM %1$s"
                 + " WHERE name = '%3$s') AND NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE type ="
@@ -133,13 +127,8 @@ public record DatabaseSettings(Map<String, String> values) {
             .formatted(TABLE, CASCADING_DROP, SQL_MODE));
   }
 
-  static boolean isMeantBy(StatementShape shape) {
-    return shape.word(0).equals("ALTER") && shape.word(1).equals("DATABASE");
-  }
-
-  static AnalyzedStatement analyze(AccessCommand.Setting setting) throws StatementException {
-    String name = SqlNames.lower(setting.name());
-    String value = SqlNames.lower(setting.value());
+  /** Returns the SQL that stores a setting, whose name and value are in lower case. */
+  public static String change(String name, String value) throws StatementException {
     List<String> choices = CHOICES.get(name);
     if (choices == null) {
       throw Refusal.of(
@@ -156,8 +145,6 @@ public record DatabaseSettings(Map<String, String> values) {
           SqlState.INVALID_PARAMETER_VALUE,
           name + " can be " + String.join(" or ", choices) + ", not " + value);
     }
-    return AnalyzedStatement.changingAccess(
-        STORE + "('" + name + "', '" + value + "')",
-        new AccessChange("ALTER DATABASE SET " + name + " = " + value, null, null, false));
+    return STORE + "('" + name + "', '" + value + "')";
   }
 }

@@ -13,7 +13,7 @@ public final class Refusal {
   public static final String NO_SUCH_COLUMN = SqlState.UNDEFINED_COLUMN.code();
   public static final String INVALID_DEFINITION = SqlState.INVALID_OBJECT_DEFINITION.code();
 
-  static final String CANCELLED = SqlState.QUERY_CANCELED.code();
+  public static final String CANCELLED = SqlState.QUERY_CANCELED.code();
 
   /**
    * The SQLSTATE for a statement that was not executed for lack of resources, and may succeed if

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.error;
 
-import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import java.sql.SQLException;
@@ -160,7 +160,7 @@ public final class SqlErrors {
       return classify(new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT));
     }
 
-    if (message.contains(AccessStatements.TABLE)) {
+    if (message.contains(AccessTable.TABLE)) {
       return new SqlFailure(kind(code), ofAccess(code, message));
     }
     SqlError error = new SqlError(sqlState(code, message), code.code & PRIMARY_CODE_MASK, message);

@@ -2,7 +2,7 @@ package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.rules.DateRules;
+import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
@@ -234,7 +234,7 @@ public final class Program {
   }
 
   private void addText(String literal) {
-    if (DateRules.isEnvironment(literal)) {
+    if (DateCalls.isEnvironment(literal)) {
       environmentTexts.add(literal);
     } else if (literal.startsWith("CREATE TABLE ")) {
       definitions.add(literal);
@@ -331,7 +331,7 @@ public final class Program {
     return virtualColumns;
   }
 
-  /** Returns the literals that {@link DateRules#isEnvironment} accepts. */
+  /** Returns the literals that {@link DateCalls#isEnvironment} accepts. */
   public Set<String> environmentTexts() {
     return environmentTexts;
   }
@@ -388,7 +388,7 @@ public final class Program {
   public DateUse dates() {
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {
-        return environmentTexts.stream().anyMatch(DateRules::isPlace)
+        return environmentTexts.stream().anyMatch(DateCalls::isPlace)
             ? DateUse.NAMED
             : DateUse.POSSIBLE;
       }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -211,7 +211,10 @@ public final class RowidProgram {
   }
 
   private void finish() {
-    targets.values().removeIf(target -> target.name == null || Feed.isStorage(target.name));
+    targets
+        .values()
+        .removeIf(
+            target -> target.name == null || target.name.startsWith(InternalTables.FEED_PREFIX));
     for (Draw draw : draws) {
       Target target = draw.target;
       target.oncePicked = target.picks == 1 && target.puts == 1 && draw.inMain && !draw.repeated;

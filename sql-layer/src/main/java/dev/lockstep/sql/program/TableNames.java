@@ -1,6 +1,6 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -32,7 +32,7 @@ public final class TableNames {
                     + " UNION ALL SELECT 1, 'sqlite_schema'")) {
       while (rows.next()) {
         String name = rows.getString(2);
-        if (roots.contains(rows.getInt(1)) && !name.startsWith(TextRules.INTERNAL_PREFIX)) {
+        if (roots.contains(rows.getInt(1)) && !name.startsWith(InternalTables.PREFIX)) {
           names.add(name);
         }
       }

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
@@ -70,7 +70,7 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
     boolean hiddenWrites =
         program.writesVirtualTable()
             || program.calls(NextValueFunction.NAME)
-            || writes.stream().anyMatch(table -> table.startsWith(TextRules.INTERNAL_PREFIX));
+            || writes.stream().anyMatch(table -> table.startsWith(InternalTables.PREFIX));
     return new TableUse(
         hiddenReads ? null : reads, hiddenWrites ? null : withFeeds(writes, connection), false);
   }

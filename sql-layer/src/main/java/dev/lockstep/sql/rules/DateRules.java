@@ -2,12 +2,9 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.function.DateFunction;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,15 +13,6 @@ import java.util.Set;
  * is written, but Lockstep's replacements for those functions cannot.
  */
 public final class DateRules {
-  private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");
-  private static final Set<String> PLACE = Set.of("localtime", "utc");
-  private static final Map<String, DateFunction> FUNCTIONS = new HashMap<>();
-
-  static {
-    for (DateFunction function : DateFunction.values()) {
-      FUNCTIONS.put(function.sqlName(), function);
-    }
-  }
 
   private DateRules() {}
 
@@ -32,7 +20,7 @@ public final class DateRules {
     if (!definesExpressions(shape)) {
       return;
     }
-    DateFunction function = firstStored(shape, DateRules::dependsOnNow);
+    DateFunction function = DateCalls.firstUnstable(shape);
     if (function != null) {
       throw Refusal.of(
           Refusal.INVALID_DEFINITION,
@@ -45,7 +33,7 @@ public final class DateRules {
   /**
    * Checks a compiled CREATE INDEX again: SQLite takes {@code "now"} for a text if it is no column.
    *
-   * @param texts the literals of its program that {@link #isEnvironment} accepts
+   * @param texts the literals of its program that {@link DateCalls#isEnvironment} accepts
    */
   public static void checkQuotedTexts(StatementShape shape, Set<String> texts)
       throws StatementException {
@@ -56,57 +44,6 @@ public final class DateRules {
       }
       check(StatementShape.of(sql));
     }
-  }
-
-  /**
-   * Whether the definition of a table or index may depend on the time zone. It may if it calls a
-   * date function with the modifier {@code 'localtime'} or {@code 'utc'}, or with a modifier that
-   * is not a literal, such as a column.
-   */
-  public static boolean mayStorePlace(StatementShape definition) {
-    return firstStored(definition, DateRules::mayTakePlace) != null;
-  }
-
-  /** Whether a text makes a date function depend on the clock or time zone. */
-  public static boolean isEnvironment(String text) {
-    return isPlace(text) || PRESENT.contains(SqlNames.lower(text));
-  }
-
-  /** Whether a text is a modifier that depends on the time zone. */
-  public static boolean isPlace(String text) {
-    return text != null && PLACE.contains(SqlNames.lower(text));
-  }
-
-  private interface Test {
-    /**
-     * Returns whether a call of a date function in the statement meets this test's condition.
-     *
-     * @param start the token index at which the call's arguments begin
-     * @param ends for each opening parenthesis, the token index of the matching closing one
-     */
-    boolean test(StatementShape shape, DateFunction function, int start, int[] ends);
-  }
-
-  /**
-   * Searches a DDL statement for a date function call that satisfies {@code test}, skipping DEFAULT
-   * clauses. Returns the function of the first such call, or null.
-   */
-  private static DateFunction firstStored(StatementShape shape, Test test) {
-    int[] ends = shape.endsOfParentheses();
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      if (shape.word(i).equals("DEFAULT") && shape.isSymbol(i + 1, '(')) {
-        i = ends[i + 1];
-        continue;
-      }
-      DateFunction function =
-          shape.tokens().get(i).isName() ? FUNCTIONS.get(SqlNames.lower(shape.text(i))) : null;
-      if (function != null
-          && shape.isSymbol(i + 1, '(')
-          && test.test(shape, function, i + 2, ends)) {
-        return function;
-      }
-    }
-    return null;
   }
 
   private static boolean definesExpressions(StatementShape shape) {
@@ -130,52 +67,5 @@ public final class DateRules {
       }
     }
     return true;
-  }
-
-  /** Whether a call depends on the clock or time zone, judging only by its literal arguments. */
-  private static boolean dependsOnNow(
-      StatementShape shape, DateFunction function, int start, int[] ends) {
-    int argument = 0;
-    int end = ends[start - 1];
-    boolean empty = start >= end;
-    for (int i = start; i < end; i++) {
-      if (shape.isSymbol(i, '(')) {
-        i = ends[i];
-      } else if (shape.isSymbol(i, ',')) {
-        argument++;
-      } else if (isWholeArgument(shape, i, end)
-          && function.dependsOnEnvironment(
-              argument, SqlNames.lower(shape.text(i)), PRESENT, PLACE)) {
-        return true;
-      }
-    }
-    return function.isImplicitlyNow(empty ? 0 : argument + 1);
-  }
-
-  /**
-   * Whether a date function call may depend on the time zone. It may if a modifier argument is
-   * {@code 'localtime'} or {@code 'utc'}, or is not a literal.
-   */
-  private static boolean mayTakePlace(
-      StatementShape shape, DateFunction function, int start, int[] ends) {
-    int argument = 0;
-    int end = ends[start - 1];
-    for (int i = start; i < end; i++) {
-      if (shape.isSymbol(i, ',')) {
-        argument++;
-      } else if (function.takesModifier(argument)
-          && (!isWholeArgument(shape, i, end) || isPlace(shape.text(i)))) {
-        return true;
-      } else if (shape.isSymbol(i, '(')) {
-        i = ends[i];
-      }
-    }
-    return false;
-  }
-
-  private static boolean isWholeArgument(StatementShape shape, int index, int end) {
-    boolean first = shape.isSymbol(index - 1, '(') || shape.isSymbol(index - 1, ',');
-    boolean last = index + 1 == end || shape.isSymbol(index + 1, ',');
-    return first && last && shape.tokens().get(index).type() == SqlToken.Type.STRING;
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.rules;
 
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import java.sql.SQLException;
 import java.util.Set;
 
@@ -61,6 +62,6 @@ public final class PlainRules {
     // The triggers of feeds call internal functions.
     return FUNCTIONS.contains(function)
         || function.startsWith(OWN_PREFIX)
-        || function.startsWith(TextRules.INTERNAL_PREFIX);
+        || function.startsWith(InternalTables.PREFIX);
   }
 }

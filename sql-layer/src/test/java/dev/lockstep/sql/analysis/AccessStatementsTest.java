@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class AccessStatementsTest {
   void open() throws SQLException {
     Path file = directory.resolve("data.db");
     writer = SqliteWriter.open(file);
-    writer.createInternalTable(AccessStatements.CREATE_TABLE);
+    writer.createInternalTable(AccessTable.CREATE_TABLE);
     writer.execute("CREATE TABLE orders(id INTEGER PRIMARY KEY AUTOINCREMENT, item TEXT UNIQUE)");
     writer.execute("CREATE TABLE child(o REFERENCES orders ON DELETE CASCADE)");
     writer.execute("CREATE TABLE log(x)");

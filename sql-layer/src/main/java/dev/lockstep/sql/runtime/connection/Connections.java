@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.StatementContext;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -15,11 +16,6 @@ import org.sqlite.jdbc4.JDBC4Connection;
  * results.
  */
 public final class Connections {
-  /**
-   * The maximum size of a text, blob or row. Must be equal on all nodes, because exceeding it
-   * changes the result of a replicated statement.
-   */
-  public static final int VALUE_BYTES_MAX = 64 << 20;
 
   /** The greatest parameter number, SQLite's own default (SQLITE_MAX_VARIABLE_NUMBER). */
   static final int PARAMETERS_MAX = 32_766;
@@ -126,7 +122,7 @@ public final class Connections {
 
   private static SQLiteConnection limited(SQLiteConnection connection) throws SQLException {
     try {
-      connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, VALUE_BYTES_MAX);
+      connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, StatementContext.VALUE_BYTES_MAX);
       connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, SQL_BYTES_MAX);
       connection.setLimit(SQLiteLimits.SQLITE_LIMIT_VARIABLE_NUMBER, PARAMETERS_MAX);
       return connection;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.StatementContext;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -43,10 +44,10 @@ final class LongestLiteral {
     for (String query : queries) {
       if (IntegrityChecks.mayBeIn(query)) {
         // FTS4 hides an oversized value from the check, which then reports a damaged index.
-        return Connections.VALUE_BYTES_MAX;
+        return StatementContext.VALUE_BYTES_MAX;
       }
       bytes = Math.max(bytes, (long) BYTES_OF_A_CHAR * query.length());
     }
-    return (int) Math.min(bytes, Connections.VALUE_BYTES_MAX);
+    return (int) Math.min(bytes, StatementContext.VALUE_BYTES_MAX);
   }
 }

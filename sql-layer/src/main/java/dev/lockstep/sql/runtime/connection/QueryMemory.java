@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.StatementContext;
+
 /**
  * Limits the native memory that SQLite uses for one query's large values and sorts. {@link
  * SqliteReader#within} calls it on the thread that runs the query.
@@ -15,7 +17,7 @@ public interface QueryMemory {
   int MEDIUM_BYTES = 4 << 20;
 
   /** The greatest text, blob or row that SQLite handles at all. */
-  int VALUE_BYTES_MAX = Connections.VALUE_BYTES_MAX;
+  int VALUE_BYTES_MAX = StatementContext.VALUE_BYTES_MAX;
 
   /** An unlimited budget without accounting. */
   QueryMemory UNCOUNTED =

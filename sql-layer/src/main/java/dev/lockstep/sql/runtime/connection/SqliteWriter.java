@@ -11,6 +11,7 @@ import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -33,7 +34,7 @@ import org.sqlite.SQLiteLimits;
  * <p>For one thread at a time, except {@link #requestStop}. The caller manages transactions with
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
-public final class SqliteWriter implements ScriptConnection, AutoCloseable {
+public final class SqliteWriter implements InternalTables.Writer, ScriptConnection, AutoCloseable {
   /**
    * The first log format version in which replicas may keep the query plans of cached statements
    * instead of recompiling them ({@link #reusePlans}).
@@ -141,6 +142,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * Returns the underlying connection. The caller must close any statements that it creates
    * directly.
    */
+  @Override
   public Connection connection() {
     return connection;
   }
@@ -149,6 +151,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * Creates an internal table, whose name begins with {@code sqlite_lockstep_}. SQLite reserves
    * such names, so users can neither create nor drop these tables.
    */
+  @Override
   public void createInternalTable(String createTable) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA writable_schema = ON");
@@ -220,7 +223,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   /** Removes the limit set by {@link #limitValues}. */
   public void allowAllValues() throws SQLException {
-    setValueBytesMax(Connections.VALUE_BYTES_MAX);
+    setValueBytesMax(StatementContext.VALUE_BYTES_MAX);
   }
 
   private void setValueBytesMax(int bytes) throws SQLException {
@@ -234,6 +237,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /** Executes a statement without parameters and result. */
+  @Override
   public void execute(String sql) throws SQLException {
     statements.prepare(sql).execute();
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.rules.DateRules;
+import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -67,7 +67,7 @@ public final class StoredZoneRules {
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(CANDIDATES)) {
       while (rows.next()) {
-        if (DateRules.mayStorePlace(StatementShape.of(rows.getString(1)))) {
+        if (DateCalls.mayStorePlace(StatementShape.of(rows.getString(1)))) {
           return true;
         }
       }

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -21,7 +21,7 @@ final class CaptureTriggers {
    * The name prefix of all change capture triggers. It cannot clash with a user's trigger, because
    * users' DDL may not contain Lockstep's internal prefix.
    */
-  static final String PREFIX = "capture_" + TextRules.INTERNAL_PREFIX;
+  static final String PREFIX = "capture_" + InternalTables.PREFIX;
 
   static final String DELETE_PREFIX = PREFIX + "delete_";
 

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementShape;
@@ -23,7 +23,7 @@ public record Feed(String name, List<String> tables, Duration retention) {
   /** The first version of the Raft log format that supports change feeds. */
   public static final int FORMAT = 3;
 
-  static final String STORAGE_PREFIX = TextRules.INTERNAL_PREFIX + "feed_";
+  static final String STORAGE_PREFIX = InternalTables.FEED_PREFIX;
 
   public Feed {
     tables = List.copyOf(tables);

@@ -4,7 +4,6 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementKind;
@@ -25,6 +24,8 @@ import java.util.Map;
  * valid only until the schema or the foreign key setting changes.
  */
 final class ReplaceRule {
+  private static final int CACHED_CHARACTERS_MAX = 16 << 10;
+
   private static final int KNOWN_TEXTS_MAX = 512;
   private static final String REPLACE = "replace";
 
@@ -75,7 +76,7 @@ final class ReplaceRule {
       if (known.size() == KNOWN_TEXTS_MAX) {
         known.clear();
       }
-      if (sql.length() <= TableUse.CHARACTERS_MAX) {
+      if (sql.length() <= CACHED_CHARACTERS_MAX) {
         known.put(sql, verdict);
       }
     }

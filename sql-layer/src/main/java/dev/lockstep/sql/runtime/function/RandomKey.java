@@ -1,7 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.rules.TextRules;
-import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,7 +17,7 @@ public final class RandomKey {
   public static final int BYTES = 32;
 
   /** The internal table that stores the key. */
-  public static final String TABLE = TextRules.INTERNAL_PREFIX + "random";
+  public static final String TABLE = InternalTables.PREFIX + "random";
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -57,7 +56,7 @@ public final class RandomKey {
   }
 
   /** Stores this key in the database, unless a key is already stored. */
-  public void store(SqliteWriter writer) throws SQLException {
+  public void store(InternalTables.Writer writer) throws SQLException {
     writer.createInternalTable(
         "CREATE TABLE IF NOT EXISTS "
             + TABLE

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.runtime.connection.Connections;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -17,6 +16,12 @@ import java.util.function.LongToIntFunction;
  * so that every replica computes the same results.
  */
 public final class StatementContext {
+  /**
+   * The maximum size of a text, blob or row. Must be equal on all nodes, because exceeding it
+   * changes the result of a replicated statement.
+   */
+  public static final int VALUE_BYTES_MAX = 64 << 20;
+
   /** The clock is clamped to SQLite's date range, 0000-01-01 to 9999-12-31T23:59:59.999. */
   static final long CLOCK_MILLIS_MIN = -62_167_219_200_000L;
 
@@ -45,7 +50,7 @@ public final class StatementContext {
   private SQLException fault;
   private ReservedNumbers numbers = ReservedNumbers.NONE;
   private LongToIntFunction zone;
-  private int valueBytesMax = Connections.VALUE_BYTES_MAX;
+  private int valueBytesMax = VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
   /**

@@ -1,8 +1,9 @@
-package dev.lockstep.server.execute;
+package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.execute.StatementCheck;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.error.StatementException;
@@ -16,13 +17,14 @@ import java.util.Set;
  * an older schema. Through a new view or trigger, they could store values that differ between
  * nodes. Valid for one SQLite transaction.
  */
-final class SchemaRecheck {
+final class SchemaRecheck implements StatementCheck {
   private final Set<String> passed = new HashSet<>();
   private StatementCompiler compiler;
 
   private boolean hasRefused;
 
-  void check(StatementCommand statement, StateConnection connection)
+  @Override
+  public void check(StatementCommand statement, StateConnection connection)
       throws StatementException, SQLException {
     String sql = statement.call().sql();
     if (statement.kind() == Kind.QUERY || statement.kind() == Kind.CHANGE) {
@@ -58,13 +60,14 @@ final class SchemaRecheck {
     passed.add(sql);
   }
 
-  void schemaMayChange() {
+  @Override
+  public void schemaMayChange() {
     compiler = null;
     passed.clear();
   }
 
-  /** Whether a statement has been refused since the last call. */
-  boolean takeRefusal() {
+  @Override
+  public boolean takeRefusal() {
     boolean refused = hasRefused;
     hasRefused = false;
     return refused;
