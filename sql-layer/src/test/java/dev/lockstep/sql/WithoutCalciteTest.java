@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.translate.StandardSql;
+import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ final class WithoutCalciteTest {
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       writer.execute("CREATE TABLE t (n INTEGER)");
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
-        assertThat(StandardSql.hasQueries()).isFalse();
+        assertThat(QueryTranslation.hasQueries()).isFalse();
         assertThat(analyzer.analyze("CREATE SEQUENCE s").statements()).isNotEmpty();
         assertThat(analyzer.describe("SELECT n, n + ? FROM t", 0).types().columns()).hasSize(2);
         assertThatThrownBy(() -> analyzer.analyze("SELECT n FROM t FETCH FIRST 1 ROW ONLY"))

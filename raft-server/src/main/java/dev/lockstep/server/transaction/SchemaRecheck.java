@@ -5,7 +5,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StatementCheck;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.analysis.SqliteCompiler;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
@@ -19,7 +19,7 @@ import java.util.Set;
  */
 final class SchemaRecheck implements StatementCheck {
   private final Set<String> passed = new HashSet<>();
-  private StatementCompiler compiler;
+  private SqliteCompiler compiler;
 
   private boolean hasRefused;
 
@@ -32,7 +32,7 @@ final class SchemaRecheck implements StatementCheck {
       return;
     }
     // Of the DDL that clients write, only CREATE TABLE … AS stores what it reads.
-    if (StatementCompiler.createsTable(StatementShape.of(sql))) {
+    if (SqliteCompiler.createsTable(StatementShape.of(sql))) {
       recheck(statement, connection);
     }
     schemaMayChange();
@@ -44,8 +44,7 @@ final class SchemaRecheck implements StatementCheck {
     if (passed.contains(sql)) {
       return;
     }
-    compiler =
-        compiler == null ? new StatementCompiler(connection.writer().connection()) : compiler;
+    compiler = compiler == null ? new SqliteCompiler(connection.writer().connection()) : compiler;
     try {
       // DDL counts as plain, also where a translated ALTER TABLE checks its rows with a PRAGMA.
       compiler.recheck(

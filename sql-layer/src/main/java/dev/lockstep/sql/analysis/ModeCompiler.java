@@ -2,18 +2,13 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlErrors;
-import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
-import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.statement.OneTimeWarning;
 import dev.lockstep.sql.text.SqlNames;
@@ -30,10 +25,8 @@ import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
 import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -42,13 +35,9 @@ import java.util.stream.Stream;
  * until the schema changes.
  */
 final class ModeCompiler {
-  /** Compiles a statement with SQLite, without rewriting the SQL. */
-  interface Sqlite {
-    AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException;
-  }
 
   private final Connection connection;
-  private final Sqlite sqlite;
+  private final SqliteCompiler sqlite;
   private final boolean standard;
   private final ModeWarnings warnings;
   private final StatementRewriter rewriter;
@@ -60,7 +49,8 @@ final class ModeCompiler {
   /** The cached {@link TableDigests}, or null. */
   private Map<String, Integer> tableDigests;
 
-  ModeCompiler(Connection connection, Sqlite sqlite, ModeWarnings warnings) throws SQLException {
+  ModeCompiler(Connection connection, SqliteCompiler sqlite, ModeWarnings warnings)
+      throws SQLException {
     SqlCatalog catalog = new SqlCatalog(connection);
     this.connection = connection;
     this.sqlite = sqlite;
@@ -185,7 +175,7 @@ final class ModeCompiler {
         default -> List.of(compiled);
       };
     } catch (SQLException e) {
-      throw new StatementException(statementError(e));
+      throw new StatementException(SqliteCompiler.statementError(e));
     }
   }
 
@@ -210,56 +200,13 @@ final class ModeCompiler {
       throws StatementException, SQLException {
     RewrittenStatement rewritten = rewriter.rewrite(original.sql());
     AnalyzedStatement compiled = recompile(original, rewritten.sql());
-    List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
-    if (compiled.kind() != StatementKind.EXPLAIN
-        && rewritten.resultTypes().size() == columns.size()) {
-      for (int i = 0; i < columns.size(); i++) {
-        columns.set(i, typed(columns.get(i), rewritten.resultTypes().get(i)));
-      }
-    }
-    return compiled.withMode(
-        new ModeEffects(
-            original.sql(),
-            rewritten.parameters(),
-            rewritten.checks(),
-            rewritten.warnings(),
-            List.of(),
-            original.kind() == StatementKind.QUERY
-                ? rewriter.assumptions().of(StatementShape.of(original.sql()), rewritten.tables())
-                : List.of()),
-        columns);
+    return new BoundStatement(original.sql(), rewritten, rewriter.assumptions())
+        .appliedTo(compiled);
   }
 
   private AnalyzedStatement recompile(AnalyzedStatement original, String sql)
       throws StatementException, SQLException {
     return sql.equals(original.sql()) ? original : sqlite.compile(StatementShape.of(sql));
-  }
-
-  /**
-   * Sets the declared type of a computed column if clients could not infer that type from the
-   * values, as for BOOLEAN or DATE. Returns other columns unchanged.
-   */
-  private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
-    return switch (type.kind()) {
-      case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID ->
-          column.declaredType().isEmpty()
-              ? new ColumnInfo(column.label(), column.table(), type.sql())
-              : column;
-      case TEXT, ANY -> withPaddedLength(column, type);
-      case INTEGER, REAL -> column;
-    };
-  }
-
-  /**
-   * Declares a column as {@code CHAR(n)} exactly if the driver must pad it. SQLite declares no type
-   * for an expression, and for a UNION only the type of one SELECT.
-   */
-  private static ColumnInfo withPaddedLength(ColumnInfo column, ColumnType type) {
-    ColumnType declared = ColumnType.of(column.declaredType());
-    boolean pads =
-        type.variant() == ColumnType.Variant.FIXED_LENGTH
-            || declared.variant() == ColumnType.Variant.FIXED_LENGTH;
-    return pads && !declared.equals(type) ? new ColumnInfo(column.label(), "", type.sql()) : column;
   }
 
   private AnalyzedStatement withWarning(StatementShape shape, AnalyzedStatement compiled)
@@ -302,7 +249,7 @@ final class ModeCompiler {
       }
       return null;
     } catch (SQLException e) {
-      return statementError(e).message()
+      return SqliteCompiler.statementError(e).message()
           + "; SQLite takes the name in double quotes for a text. After "
           + SqlMode.SWITCH
           + " this is an error";
@@ -314,17 +261,5 @@ final class ModeCompiler {
         && shape.sql().charAt(shape.tokens().get(index).start()) == '"'
         && !shape.isSymbol(index - 1, '.')
         && !shape.isSymbol(index + 1, '.');
-  }
-
-  /**
-   * Returns the error if the statement itself is at fault. Rethrows the exception if this node is
-   * at fault.
-   */
-  private static SqlError statementError(SQLException e) throws SQLException {
-    SqlFailure failure = SqlErrors.classify(e);
-    if (!failure.isStatementError()) {
-      throw e;
-    }
-    return failure.error();
   }
 }

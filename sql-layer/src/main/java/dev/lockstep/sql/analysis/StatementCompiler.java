@@ -1,40 +1,20 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.ErrorLocation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.inlining.InliningLimit;
-import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.program.StatementCost;
-import dev.lockstep.sql.program.StatementCosts;
-import dev.lockstep.sql.program.VirtualTables;
-import dev.lockstep.sql.rules.CompoundRules;
-import dev.lockstep.sql.rules.DateRules;
-import dev.lockstep.sql.rules.FullTextRules;
-import dev.lockstep.sql.rules.FunctionRules;
-import dev.lockstep.sql.rules.PlainRules;
-import dev.lockstep.sql.rules.PragmaRules;
-import dev.lockstep.sql.rules.ReturningRules;
 import dev.lockstep.sql.rules.TextRules;
-import dev.lockstep.sql.rules.ValuesRules;
-import dev.lockstep.sql.rules.WindowRules;
-import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
-import dev.lockstep.sql.runtime.function.LockFunction;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.NodeValues;
-import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.WindowAggregates;
 import dev.lockstep.sql.system.SystemRead;
-import dev.lockstep.sql.text.RandomNames;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
@@ -42,12 +22,8 @@ import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.translate.StandardSql;
 import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -71,16 +47,9 @@ public final class StatementCompiler {
           SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code());
 
   private final Connection connection;
-  private final Set<Integer> internalRoots = new HashSet<>();
-  private final Set<Integer> feedRoots = new HashSet<>();
-  private final Set<Integer> statisticsRoots = new HashSet<>();
-  private final StatementCosts costs;
+  private final SqliteCompiler sqlite;
   private final ModeCompiler mode;
-  private final InliningLimit inlining;
-  private final VirtualTables virtualTables;
-  private final Set<Integer> shadowRoots = new HashSet<>();
-  private final Set<String> shadowNames = new HashSet<>();
-  private final Set<String> virtualNames = new HashSet<>();
+  private final DefinitionCompiler definitions;
   private boolean translating;
 
   /** Whether the connection has the system tables. */
@@ -92,83 +61,21 @@ public final class StatementCompiler {
 
   StatementCompiler(Connection connection, ModeWarnings warnings) throws SQLException {
     this.connection = connection;
-    this.costs = new StatementCosts(connection);
-    this.mode = new ModeCompiler(connection, this::compile, warnings);
-    this.inlining = new InliningLimit(connection);
-    this.virtualTables = new VirtualTables(connection);
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0"
-                    + " AND tbl_name >= 'sqlite_' AND tbl_name < 'sqlite`'")) {
-      while (rows.next()) {
-        String table = rows.getString(2);
-        if (Feed.isStorage(table)) {
-          feedRoots.add(rows.getInt(1));
-        } else if (table.startsWith(TextRules.INTERNAL_PREFIX)) {
-          internalRoots.add(rows.getInt(1));
-        } else if (table.startsWith("sqlite_stat")) {
-          statisticsRoots.add(rows.getInt(1));
-        }
-      }
-    }
-    readShadowTables();
+    this.sqlite = new SqliteCompiler(connection);
+    this.mode = new ModeCompiler(connection, sqlite, warnings);
+    this.definitions = new DefinitionCompiler(this);
   }
 
   ModeCompiler mode() {
     return mode;
   }
 
-  private void readShadowTables() throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
-      while (rows.next()) {
-        virtualNames.add(SqlNames.lower(rows.getString(1)));
-      }
-    }
-    if (virtualNames.isEmpty()) {
-      return;
-    }
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT s.rootpage, lower(s.name) FROM temp.pragma_table_list AS l"
-                    + " JOIN sqlite_schema AS s ON s.name = l.name AND s.tbl_name = l.name"
-                    + " WHERE l.schema = 'main' AND l.type = 'shadow'")) {
-      while (rows.next()) {
-        shadowRoots.add(rows.getInt(1));
-        shadowNames.add(rows.getString(2));
-      }
-    }
+  SqliteCompiler sqlite() {
+    return sqlite;
   }
 
-  /**
-   * Whether this compiler's cached schema information is still valid after the given DDL statement.
-   * It becomes invalid in two cases:
-   *
-   * <ul>
-   *   <li>After ALTER or DROP. Tables are identified by their root page numbers, which SQLite may
-   *       then reuse.
-   *   <li>If a new table's name suggests that it stores a virtual table's data, such as {@code
-   *       docs_idx} for the virtual table {@code docs}.
-   * </ul>
-   */
-  boolean knows(StatementShape definition) {
-    if (!TextRules.onlyAdds(definition)) {
-      return false;
-    }
-    String name = SqlNames.lower(TextRules.definedName(definition));
-    return !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
-  }
-
-  /** Takes note of DDL that has run since this compiler was created. */
-  void noteExecuted(StatementShape definition) {
-    if (definition.word(0).equals("CREATE") && definition.word(1).equals("VIEW")) {
-      inlining.addView(TextRules.definedName(definition), definition.sql());
-      virtualTables.viewAdded();
-    }
+  Connection connection() {
+    return connection;
   }
 
   /**
@@ -178,8 +85,7 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape typed = StatementShape.of(sql);
-    WindowRules.check(typed, connection);
-    CompoundRules.check(typed, connection);
+
     WaitingQuery waiting = WaitingQuery.of(typed);
     if (waiting != null) {
       return List.of(waiting.analyze(this));
@@ -197,20 +103,35 @@ public final class StatementCompiler {
   private List<AnalyzedStatement> analyzePrepared(StatementShape shape)
       throws StatementException, SQLException {
     if (ExplainLockstep.isMeantBy(shape)) {
-      return List.of(new ExplainLockstep(connection, this, virtualTables).analyze(shape));
+      return List.of(new ExplainLockstep(connection, this, sqlite.virtualTables()).analyze(shape));
     }
     if (AccessStatements.isMeantBy(shape)) {
       return mode.withSwitch(AccessStatements.analyze(connection, shape));
     }
-    TextRules.check(shape);
     if (FeedStatement.isMeantBy(shape.sql())) {
+      TextRules.check(shape);
       FeedStatement.parse(shape.sql());
       return List.of(AnalyzedStatement.ofDefinition(shape.sql()));
     }
-    TextRules.checkShadow(shape, shadowNames);
-    FullTextRules.check(shape, connection);
+    sqlite.checkText(shape);
+    if (mode.isStandard()
+        && (shape.kind() == StatementKind.DDL || shape.word(0).equals("TRUNCATE"))) {
+      ParsedStatement parsed;
+      try {
+        parsed = ParsedStatement.of(shape.sql(), Dialect.EXTENDED);
+      } catch (StatementException e) {
+        return compileOrTranslate(shape);
+      }
+      return definitions.analyze(parsed);
+    }
+    return compileOrTranslate(shape);
+  }
+
+  /** Compiles a statement, and translates it if SQLite refuses it. */
+  List<AnalyzedStatement> compileOrTranslate(StatementShape shape)
+      throws StatementException, SQLException {
     try {
-      List<AnalyzedStatement> compiled = mode.finish(shape, compile(shape));
+      List<AnalyzedStatement> compiled = mode.finish(shape, sqlite.compile(shape));
       return compiled.size() == 1 ? withAlteration(compiled.get(0)) : compiled;
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
@@ -228,12 +149,11 @@ public final class StatementCompiler {
         }
         List<AnalyzedStatement> translated = translate(shape, classified.error(), this::analyze);
         if (translated != null) {
-          return shape.word(0).equals("TRUNCATE") ? List.of(guard(translated.get(0))) : translated;
+          return shape.word(0).equals("TRUNCATE")
+              ? List.of(sqlite.guard(translated.get(0)))
+              : translated;
         }
-        throw new StatementException(
-            StandardSql.withAdvice(shape.sql(), classified.error()),
-            probe(shape, classified.error()),
-            place(shape, classified.error()));
+        throw sqlite.refusal(shape, classified.error());
       }
       throw failure;
     }
@@ -275,24 +195,6 @@ public final class StatementCompiler {
     return MissingParent.analyze(shape, error, connection);
   }
 
-  /**
-   * Adds a foreign key check, if needed, to a DELETE that was generated from TRUNCATE. The check
-   * reads {@code PRAGMA foreign_keys}. That is safe to replicate, because every replica takes this
-   * setting from the log entry.
-   */
-  private AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
-    String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
-    return guarded == null
-        ? delete
-        : facts(
-                StatementShape.of(guarded),
-                true,
-                NodeValues.NONE,
-                Program.explain(connection, guarded),
-                null)
-            .withPlain(delete.plain());
-  }
-
   private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {
     AnalyzedStatement query = analyze(locking.query()).get(0);
     if (!locking.shared() && query.nodeValues() == NodeValues.WITH_ROWS) {
@@ -313,17 +215,16 @@ public final class StatementCompiler {
     hasSystem = true;
     try {
       if (shape.kind() == StatementKind.EXPLAIN) {
-        return compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
+        return sqlite.compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
       }
-      ValuesRules.check(shape, connection);
-      inlining.check(shape);
+      sqlite.checkSize(shape);
       Program program = Program.explain(connection, shape.sql());
       SystemStatements.check(shape.kind(), program);
-      AnalyzedStatement analyzed = compile(shape);
+      AnalyzedStatement analyzed = sqlite.compile(shape);
       if (analyzed.writes()) {
         throw SystemStatements.stored();
       }
-      List<String> virtual = virtualTables.named(program.virtualTables());
+      List<String> virtual = sqlite.virtualTables().named(program.virtualTables());
       SystemRead read = SystemStatements.read(shape, program, connection, virtual);
       // If the query reads only system tables, do not rewrite it for the database's SQL mode. Tools
       // that inspect the database then get the same results in every mode.
@@ -340,7 +241,8 @@ public final class StatementCompiler {
         if (translated != null) {
           return translated.get(0);
         }
-        throw new StatementException(classified.error(), null, place(shape, classified.error()));
+        throw new StatementException(
+            classified.error(), null, sqlite.place(shape, classified.error()));
       }
       throw failure;
     }
@@ -385,7 +287,7 @@ public final class StatementCompiler {
         return List.of(SystemStatements.analyze(connection, shape));
       }
       throw e.error().message().startsWith(error.message())
-          ? new StatementException(e.error(), e.probe(), place(shape, error))
+          ? new StatementException(e.error(), e.probe(), sqlite.place(shape, error))
           : e;
     }
     if (translation == null || translation.get(0).equals(shape.sql())) {
@@ -413,256 +315,6 @@ public final class StatementCompiler {
       return null;
     } finally {
       translating = false;
-    }
-  }
-
-  private ErrorLocation place(StatementShape shape, SqlError error) throws SQLException {
-    return new ErrorFinder(connection).find(shape, error);
-  }
-
-  /**
-   * Returns an EXPLAIN statement that reproduces the given compile error without running the
-   * statement. Returns null for a syntax error, which does not depend on the schema. Also returns
-   * null unless the statement is a query, DML or DDL; merely compiling a PRAGMA can have side
-   * effects.
-   */
-  private static String probe(StatementShape shape, SqlError error) {
-    return switch (shape.kind()) {
-      case QUERY, DML, DDL ->
-          error.sqlState().equals(Refusal.SYNTAX) ? null : Program.EXPLAIN + shape.sql();
-      case PRAGMA_READ,
-          PRAGMA_WRITE,
-          MAINTENANCE,
-          SAVEPOINT_CONTROL,
-          TRANSACTION_CONTROL,
-          EXPLAIN,
-          ACCESS ->
-          null;
-    };
-  }
-
-  private AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
-    ValuesRules.check(shape, connection);
-    inlining.check(shape);
-    return switch (shape.kind()) {
-      case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
-      case QUERY, DML, DDL -> program(shape);
-      case MAINTENANCE -> maintenance(shape);
-      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL ->
-          facts(shape, false, NodeValues.NONE, null, null);
-      case EXPLAIN -> facts(shape, false, NodeValues.ALONE, null, null);
-      case ACCESS -> throw new IllegalStateException("not for SQLite");
-    };
-  }
-
-  private AnalyzedStatement maintenance(StatementShape shape)
-      throws StatementException, SQLException {
-    // ANALYZE would create temporary tables of statistics, which a restarted node lacks.
-    if (shape.word(0).equals("ANALYZE") && Program.explain(connection, shape.sql()).usesTemp()) {
-      throw TextRules.temporary();
-    }
-    return facts(shape, true, NodeValues.NONE, null, null);
-  }
-
-  private AnalyzedStatement pragma(StatementShape shape) throws StatementException, SQLException {
-    PragmaRules.Decision decision = PragmaRules.decide(shape);
-    if (decision.compilable()) {
-      StatementShape executed =
-          new StatementShape(decision.sql(), shape.tokens(), decision.kind(), 0);
-      boolean isAlike =
-          decision.ofTheContent()
-              && !(PragmaRules.isTableList(shape) && virtualTables.hasBrokenTable());
-      return facts(executed, false, isAlike ? NodeValues.NONE : NodeValues.ALONE, null, null)
-          .withPlain(false);
-    }
-    return new AnalyzedStatement(
-        decision.sql(),
-        decision.kind(),
-        true,
-        false,
-        0,
-        false,
-        false,
-        DateUse.NONE,
-        NodeValues.NONE,
-        List.of(),
-        false,
-        null);
-  }
-
-  private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
-    Program program = Program.explain(connection, shape.sql());
-    // Refuse use of the TEMP schema, except by ALTER and DROP. SQLite itself searches that schema
-    // during a RENAME, and DROP TABLE removes the TEMP triggers that fill change feeds.
-    if (program.usesTemp() && !shape.word(0).equals("ALTER") && !shape.word(0).equals("DROP")) {
-      throw TextRules.temporary();
-    }
-    if (program.touches(internalRoots) || (program.touches(feedRoots) && namesFeedStorage(shape))) {
-      throw TextRules.internal();
-    }
-    ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
-    if (shape.kind() == StatementKind.DML && program.writes(statisticsRoots)) {
-      throw TextRules.statistics();
-    }
-    if (program.writes(shadowRoots)) {
-      throw TextRules.shadow();
-    }
-    DateRules.checkQuotedTexts(shape, program.environmentTexts());
-    checkConflictResolution(program);
-    checkColumnNames(shape, program);
-    if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
-      String update = StandardSql.nextValue(shape.sql(), connection);
-      if (update == null) {
-        throw NextValueFunction.onlyInWrites();
-      }
-      return program(StatementShape.of(update));
-    }
-    boolean locks = LockFunction.isCalledBy(program);
-    if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
-      throw TextRules.lock();
-    }
-    // DDL always counts as a write. Even if CREATE ... IF NOT EXISTS would do nothing now, the
-    // object may be gone by the time that the log entry is applied.
-    boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
-    NodeValues read =
-        FunctionRules.check(
-            program, virtualTables, locks || stores(shape, program), !feedRoots.isEmpty());
-    // Only read-only statements are marked as reading values that differ between nodes. In a write,
-    // such reads may be SQLite's own: ALTER and DROP read root page numbers, for example.
-    NodeValues nodeValues = writes ? NodeValues.NONE : read;
-    boolean insert =
-        shape.kind() == StatementKind.DML
-            && (shape.word(shape.verb()).equals("INSERT")
-                || shape.word(shape.verb()).equals("REPLACE"));
-    if (insert) {
-      StoredNowRules.check(connection, shape);
-    }
-    InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
-    return facts(shape, writes, nodeValues, program, target).withPlain(isPlain(shape, program));
-  }
-
-  private boolean isPlain(StatementShape shape, Program program) throws SQLException {
-    // Other DDL stores nothing that it reads, and calls internal functions of SQLite.
-    return (shape.kind() == StatementKind.DDL && !createsTable(shape))
-        || PlainRules.isPlain(program, virtualTables, shadowRoots);
-  }
-
-  /**
-   * Checks that replicas can still run a statement that was analysed under another schema. A
-   * statement that no longer compiles passes, because it fails alike on all nodes.
-   *
-   * @param plain whether the statement must still be plain
-   */
-  public void recheck(String translated, boolean plain) throws StatementException, SQLException {
-    StatementShape shape = StatementShape.of(StandardSql.withoutTruncationGuard(translated));
-    if (shape.kind() != StatementKind.QUERY
-        && shape.kind() != StatementKind.DML
-        && !createsTable(shape)) {
-      return;
-    }
-    WindowRules.check(shape, connection);
-    CompoundRules.check(shape, connection);
-    ValuesRules.check(shape, connection);
-    inlining.check(shape);
-    Program program;
-    try {
-      program = Program.explain(connection, shape.sql());
-    } catch (SQLException e) {
-      if (!SqlErrors.classify(e).isStatementError()) {
-        throw e;
-      }
-      return;
-    }
-    ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
-    checkConflictResolution(program);
-    checkColumnNames(shape, program);
-    NodeValues read =
-        FunctionRules.check(program, virtualTables, stores(shape, program), !feedRoots.isEmpty());
-    if (read != NodeValues.NONE && read != NodeValues.RANK) {
-      throw Refusal.unsupported(
-          "the schema has changed, and the query now reads values that differ between nodes");
-    }
-    if (plain && !isPlain(shape, program)) {
-      throw Refusal.of(
-          SqlState.SERIALIZATION_FAILURE.code(),
-          "the schema has changed since the statement was prepared; run it again");
-    }
-  }
-
-  private void checkColumnNames(StatementShape shape, Program program)
-      throws StatementException, SQLException {
-    for (String definition : program.definitions()) {
-      if (createsTable(shape) && RandomNames.areIn(definition, shape.sql(), connection)) {
-        throw Refusal.of(
-            SqlState.DUPLICATE_COLUMN.code(),
-            "too many columns have the same name, so SQLite would name them at random; use"
-                + " aliases");
-      }
-    }
-  }
-
-  private void checkConflictResolution(Program program) throws StatementException, SQLException {
-    if (program.rollsBack()) {
-      throw TextRules.rollback();
-    }
-    String table = program.endangeredTable(connection);
-    if (table != null) {
-      throw Refusal.unsupported(
-          "an UPDATE of "
-              + table
-              + " cannot resolve conflicts with REPLACE: deleting a row can update that table, and"
-              + " SQLite then corrupts its indexes; delete the conflicting row first, and use"
-              + " UPDATE OR ABORT or ON CONFLICT DO UPDATE");
-    }
-  }
-
-  /**
-   * Whether the statement mentions an internal table that stores a change feed. String literals
-   * count too, because SQLite accepts a string as a table name.
-   */
-  private static boolean namesFeedStorage(StatementShape shape) {
-    return shape.tokens().stream()
-        .anyMatch(token -> Feed.isStorage(SqlNames.lower(token.unquoted(shape.sql()))));
-  }
-
-  /**
-   * Whether the statement may write values that it reads into a table, as {@code INSERT … SELECT}
-   * does. The only DDL that can do so is CREATE TABLE, with {@code AS SELECT}.
-   */
-  private static boolean stores(StatementShape shape, Program program) {
-    return shape.kind() == StatementKind.DDL ? createsTable(shape) : program.writes();
-  }
-
-  public static boolean createsTable(StatementShape shape) {
-    return shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE");
-  }
-
-  private AnalyzedStatement facts(
-      StatementShape shape,
-      boolean writes,
-      NodeValues nodeValues,
-      Program program,
-      InsertTarget target)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
-      // DDL returns no rows, so ignore its result columns. SQLite reports such columns for some
-      // ALTER TABLE statements, which run checks internally.
-      List<ColumnInfo> columns =
-          shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
-      return new AnalyzedStatement(
-              shape.sql(),
-              shape.kind(),
-              writes,
-              !columns.isEmpty(),
-              statement.getParameterMetaData().getParameterCount(),
-              program != null && program.calls("last_insert_rowid"),
-              program != null && (program.calls("changes") || program.calls("total_changes")),
-              program == null ? DateUse.NONE : program.dates(),
-              nodeValues,
-              columns,
-              false,
-              columns.isEmpty() ? target : null)
-          .withCost(program == null ? StatementCost.UNKNOWN : costs.of(program));
     }
   }
 }

@@ -146,9 +146,9 @@ public final class TextAnalysis implements AutoCloseable {
       StatementShape shape = StatementShape.of(statement.sql());
       if (statement.access() == null) {
         execute(shape);
-        compiler.noteExecuted(shape);
+        compiler.sqlite().noteExecuted(shape);
       }
-      known &= compiler.knows(shape);
+      known &= compiler.sqlite().knows(shape);
     }
     if (!known) {
       compiler = copy.compiler(compiler.mode().warnings());

@@ -20,7 +20,7 @@ public record ErrorLocation(int start, int end, List<String> meant) {
     meant = List.copyOf(meant);
   }
 
-  boolean isKnown() {
+  public boolean isKnown() {
     return start >= 0;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.error;
 
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.StatementSplitter;
 
 /** Thrown when a statement is invalid or refused before anything is executed. */
@@ -84,6 +85,16 @@ public final class StatementException extends Exception {
    */
   public StatementException withoutPlace() {
     return new StatementException(error, probe, new ErrorLocation(-1, -1, place.meant()));
+  }
+
+  /** Returns a copy that points at a part of the statement. */
+  public StatementException at(Span part) {
+    return new StatementException(
+        error, probe, new ErrorLocation(part.start(), part.end(), place.meant()));
+  }
+
+  public ErrorLocation place() {
+    return place;
   }
 
   public SqlError error() {

@@ -2,7 +2,7 @@ package dev.lockstep.sql.syntax;
 
 /**
  * The grammar by which a text is read. It matters where a text has two readings: to SQLite, {@code
- * SELECT date 'x'} is a column with an alias. Operators have SQLite's precedence in all dialects.
+ * SELECT date 'x'} is a column with an alias. It also decides the {@link Precedence} of operators.
  */
 public enum Dialect {
   /** Reads whatever SQLite accepts as SQLite does. Stored and translated SQL is in this dialect. */

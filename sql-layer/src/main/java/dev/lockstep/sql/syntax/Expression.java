@@ -104,6 +104,12 @@ public record Expression(
 
     /** {@code x::type}. The node's name is the type as written. */
     POSTFIX_CAST,
+    /** One of PostgreSQL's binary operators that SQLite lacks, such as {@code ~} or {@code ~~}. */
+    OPERATOR,
+    /** {@code ARRAY[a, b]}. */
+    ARRAY,
+    /** {@code array[index]}. */
+    SUBSCRIPT,
     /** A string after a type, as in {@code DATE '2026-01-31'}. The node's name is the type. */
     TYPED_LITERAL,
     /** {@code INTERVAL x DAY}. The node's name is what follows the operand, and may be empty. */

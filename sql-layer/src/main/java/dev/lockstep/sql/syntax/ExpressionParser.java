@@ -1,52 +1,29 @@
 package dev.lockstep.sql.syntax;
 
+import static dev.lockstep.sql.syntax.Precedence.AND;
+import static dev.lockstep.sql.syntax.Precedence.BITS;
+import static dev.lockstep.sql.syntax.Precedence.COLLATE;
+import static dev.lockstep.sql.syntax.Precedence.CONCATENATED;
+import static dev.lockstep.sql.syntax.Precedence.EQUALITY;
+import static dev.lockstep.sql.syntax.Precedence.IS;
+import static dev.lockstep.sql.syntax.Precedence.MEMBERSHIP;
+import static dev.lockstep.sql.syntax.Precedence.NOT;
+import static dev.lockstep.sql.syntax.Precedence.OR;
+import static dev.lockstep.sql.syntax.Precedence.ORDER;
+import static dev.lockstep.sql.syntax.Precedence.PREFIX;
+import static dev.lockstep.sql.syntax.Precedence.SUM;
+
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Precedence.Operator;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Parses expressions by precedence climbing, with the precedences of SQLite's {@code parse.y}. */
+/** Parses expressions by precedence climbing, with the levels of {@link Precedence}. */
 final class ExpressionParser {
-  private static final int OR = 1;
-  private static final int AND = 2;
-  private static final int NOT = 3;
-  private static final int EQUALITY = 4;
-  private static final int ORDER = 5;
-  private static final int BITS = 6;
-  private static final int SUM = 7;
-  private static final int PRODUCT = 8;
-  private static final int CONCATENATION = 9;
-  private static final int COLLATE = 10;
-  private static final int PREFIX = 11;
-
-  private record Operator(String symbol, int precedence, Form form) {}
-
-  /** The binary operators in matching order: {@code <=} must come before its prefix {@code <}. */
-  private static final List<Operator> OPERATORS =
-      List.of(
-          new Operator("||", CONCATENATION, Form.CONCATENATION),
-          new Operator("->>", CONCATENATION, Form.JSON_PATH),
-          new Operator("->", CONCATENATION, Form.JSON_PATH),
-          new Operator("*", PRODUCT, Form.ARITHMETIC),
-          new Operator("/", PRODUCT, Form.ARITHMETIC),
-          new Operator("%", PRODUCT, Form.ARITHMETIC),
-          new Operator("+", SUM, Form.ARITHMETIC),
-          new Operator("-", SUM, Form.ARITHMETIC),
-          new Operator("&", BITS, Form.BITWISE),
-          new Operator("|", BITS, Form.BITWISE),
-          new Operator("<<", BITS, Form.BITWISE),
-          new Operator(">>", BITS, Form.BITWISE),
-          new Operator("<>", EQUALITY, Form.COMPARISON),
-          new Operator("!=", EQUALITY, Form.COMPARISON),
-          new Operator("==", EQUALITY, Form.COMPARISON),
-          new Operator("=", EQUALITY, Form.COMPARISON),
-          new Operator("<=", ORDER, Form.COMPARISON),
-          new Operator(">=", ORDER, Form.COMPARISON),
-          new Operator("<", ORDER, Form.COMPARISON),
-          new Operator(">", ORDER, Form.COMPARISON));
 
   private static final Set<String> NEGATABLE = Keywords.setOf("BETWEEN IN LIKE GLOB MATCH REGEXP");
   private static final Set<String> OPERAND_STARTS = Keywords.setOf("( - + ~ NOT NULL CASE EXISTS");
@@ -178,11 +155,15 @@ final class ExpressionParser {
     int start = left.span().start();
     if (tokens.acceptExtended(":", ":")) {
       return node(Form.POSTFIX_CAST, start, types.standard().text(), left);
+    } else if (tokens.acceptExtended("[")) {
+      Expression index = expression();
+      tokens.expect("]");
+      return node(Form.SUBSCRIPT, start, "", left, index);
     } else if (tokens.type() == SqlToken.Type.SYMBOL) {
       return symbolic(left, precedenceMin);
     } else if (precedenceMin <= COLLATE && tokens.accept("COLLATE")) {
       return node(Form.COLLATE, start, tokens.name(), left);
-    } else if (precedenceMin <= EQUALITY && atPredicate()) {
+    } else if (precedenceMin <= predicateLevel() && atPredicate()) {
       return predicate(left);
     } else if (precedenceMin <= AND && tokens.accept("AND")) {
       return node(Form.PREDICATE, start, "AND", asCondition(left), asCondition(expression(NOT)));
@@ -193,9 +174,11 @@ final class ExpressionParser {
   }
 
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
-    for (Operator operator : OPERATORS) {
+    for (Operator operator : Precedence.OPERATORS) {
       if (tokens.atCharacters(operator.symbol())) {
-        if (operator.precedence() < precedenceMin) {
+        int level = level(operator.inSqlite(), operator.inExtended());
+        if (level < precedenceMin
+            || (operator.form() == Form.JSON_PATH && precedenceMin == CONCATENATED)) {
           return null;
         }
         tokens.skip(operator.symbol().length());
@@ -204,11 +187,32 @@ final class ExpressionParser {
                 && operator.form() == Form.COMPARISON
                 && tokens.atAny("ALL", "ANY", "SOME")
                 && tokens.peek(1).equals("(");
-        Expression right = isQuantified ? quantified() : expression(operator.precedence() + 1);
+        Expression right =
+            isQuantified ? quantified() : expression(rightLevel(operator.form(), level));
         return node(operator.form(), left.span().start(), operator.symbol(), left, right);
       }
     }
     return null;
+  }
+
+  private int rightLevel(Form operator, int level) {
+    // A key such as 'n' is no number, so doc -> 'n' + 1 can only mean (doc -> 'n') + 1.
+    if (operator == Form.JSON_PATH && tokens.type() != SqlToken.Type.STRING) {
+      return level(level + 1, CONCATENATED);
+    }
+    return operator == Form.BITWISE ? SUM : level + 1;
+  }
+
+  private int level(int inSqlite, int inExtended) {
+    return tokens.isExtended() ? inExtended : inSqlite;
+  }
+
+  private int predicateLevel() {
+    return switch (tokens.peek(tokens.at("NOT") ? 1 : 0)) {
+      case "IS", "ISNULL", "NOTNULL" -> level(EQUALITY, IS);
+      case "BETWEEN", "IN", "LIKE", "ILIKE" -> level(EQUALITY, MEMBERSHIP);
+      default -> EQUALITY;
+    };
   }
 
   private Expression quantified() throws StatementException {
@@ -235,8 +239,13 @@ final class ExpressionParser {
     switch (word) {
       case "ISNULL", "NOTNULL", "NULL" -> form = Form.PREDICATE;
       case "IS" -> {
-        detail = new Detail.Is(tokens.accept("NOT"), tokens.accept("DISTINCT", "FROM"));
-        operands.add(expression(ORDER));
+        Detail.Is is = new Detail.Is(tokens.accept("NOT"), tokens.accept("DISTINCT", "FROM"));
+        int right =
+            is.distinctFrom()
+                ? EQUALITY
+                : tokens.atAny("NULL", "TRUE", "FALSE", "UNKNOWN") ? COLLATE : ORDER;
+        operands.add(expression(level(ORDER, right)));
+        detail = is;
       }
       case "BETWEEN" -> {
         if (beginsOperand(1)
@@ -246,14 +255,14 @@ final class ExpressionParser {
         }
         operands.add(expression(NOT));
         tokens.expect("AND");
-        operands.add(expression(ORDER));
+        operands.add(expression(level(ORDER, BITS)));
       }
       case "IN" -> operands.addAll(members());
       default -> {
         form = word.endsWith("LIKE") ? Form.LIKE : Form.PREDICATE;
-        operands.add(expression(ORDER));
+        operands.add(expression(level(ORDER, BITS)));
         if (tokens.accept("ESCAPE")) {
-          operands.add(expression(ORDER));
+          operands.add(expression(level(ORDER, BITS)));
         }
       }
     }
@@ -276,7 +285,7 @@ final class ExpressionParser {
     if (tokens.accept("NOT")) {
       return node(Form.PREDICATE, start, word, asCondition(expression(NOT)));
     } else if (tokens.accept("~")) {
-      return node(Form.BITWISE, start, word, expression(PREFIX));
+      return node(Form.BITWISE, start, word, expression(level(PREFIX, CONCATENATED)));
     } else if (tokens.acceptAny("-", "+")) {
       return word.equals("-")
               && tokens.type() == SqlToken.Type.NUMBER

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.Limit;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,15 @@ final class QueryEndParser {
   }
 
   Limit limit() throws StatementException {
+    int start = tokens.start();
+    boolean isStandard = !tokens.at("LIMIT") || tokens.at("LIMIT", "ALL");
     Expression offset = tokens.isExtended() ? offset() : null;
     Expression count = null;
     boolean withTies = false;
     if (tokens.accept("LIMIT")) {
       count = tokens.acceptExtended("ALL") ? null : expressions.expression();
       if (offset == null && tokens.accept(",")) {
-        return new Limit(expressions.expression(), count, false);
+        return new Limit(expressions.expression(), count, false, null);
       }
     } else if (tokens.acceptExtended("FETCH")) {
       tokens.require(tokens.acceptAny("FIRST", "NEXT"));
@@ -39,7 +42,10 @@ final class QueryEndParser {
     } else if (offset == null) {
       return Limit.NONE;
     }
-    return new Limit(count, offset == null ? offset() : offset, withTies);
+    offset = offset == null ? offset() : offset;
+    Span span = tokens.since(start);
+    isStandard |= offset != null && offset.span().end() < span.end();
+    return new Limit(count, offset, withTies, isStandard ? span : null);
   }
 
   private Expression offset() throws StatementException {

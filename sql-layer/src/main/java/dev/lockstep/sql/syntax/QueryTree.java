@@ -36,9 +36,14 @@ public record QueryTree(
     EXCEPT
   }
 
-  /** LIMIT, OFFSET and FETCH. The count and the offset may be null. */
-  public record Limit(Expression count, Expression offset, boolean withTies) {
-    static final Limit NONE = new Limit(null, null, false);
+  /**
+   * LIMIT, OFFSET and FETCH. The count and the offset may be null.
+   *
+   * @param standardSpelling the span of the clauses if SQLite spells them otherwise; else null
+   */
+  public record Limit(
+      Expression count, Expression offset, boolean withTies, Span standardSpelling) {
+    static final Limit NONE = new Limit(null, null, false, null);
 
     /** Returns the count and the offset, as far as they are given, in the order of the text. */
     public List<Expression> expressions() {

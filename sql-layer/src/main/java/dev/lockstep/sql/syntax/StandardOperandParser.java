@@ -30,6 +30,7 @@ final class StandardOperandParser {
   Expression operand() throws StatementException {
     return switch (tokens.peek()) {
       case "DEFAULT" -> keyword();
+      case "ARRAY" -> array();
       case "N" -> nationalString();
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral();
@@ -41,6 +42,16 @@ final class StandardOperandParser {
 
   private Expression keyword() throws StatementException {
     return expressions.node(Form.KEYWORD, tokens.start(), SqlNames.upper(tokens.anyName()));
+  }
+
+  private Expression array() throws StatementException {
+    int start = tokens.start();
+    if (!tokens.accept("ARRAY", "[")) {
+      return null;
+    }
+    List<Expression> elements = tokens.at("]") ? List.of() : expressions.list();
+    tokens.expect("]");
+    return Expression.of(Form.ARRAY, tokens.since(start), "ARRAY", elements);
   }
 
   private Expression nationalString() throws StatementException {

@@ -323,9 +323,12 @@ public final class TokenCursor {
   /** Returns a syntax error at the next token, in SQLite's words. */
   StatementException unexpected() {
     return Refusal.of(
-        Refusal.SYNTAX,
-        type() == null
-            ? "incomplete input"
-            : "near \"" + sql.substring(start(), tokens.get(position).end()) + "\": syntax error");
+            Refusal.SYNTAX,
+            type() == null
+                ? "incomplete input"
+                : "near \""
+                    + sql.substring(start(), tokens.get(position).end())
+                    + "\": syntax error")
+        .at(new Span(start(), type() == null ? start() : tokens.get(position).end()));
   }
 }

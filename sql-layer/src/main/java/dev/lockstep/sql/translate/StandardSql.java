@@ -9,7 +9,6 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.AddedColumn;
 import dev.lockstep.sql.translate.ddl.ColumnTyping;
@@ -18,14 +17,10 @@ import dev.lockstep.sql.translate.ddl.Definitions;
 import dev.lockstep.sql.translate.ddl.DroppedConstraint;
 import dev.lockstep.sql.translate.ddl.Sequences;
 import dev.lockstep.sql.translate.ddl.Truncation;
-import dev.lockstep.sql.translate.query.Prefix;
-import dev.lockstep.sql.translate.query.QueryTranslator;
-import dev.lockstep.sql.translate.query.Suffix;
-import dev.lockstep.sql.translate.query.UpdateFrom;
+import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,21 +42,7 @@ public final class StandardSql {
   private static final Pattern OTHER_DIALECT =
       Pattern.compile("near \"[\\p{Alpha}'(]|no such function|unrecognized token: \":");
 
-  /** The query translator, or null if the class path has none. */
-  private static final QueryTranslator QUERIES =
-      ServiceLoader.load(QueryTranslator.class, StandardSql.class.getClassLoader())
-          .findFirst()
-          .orElse(null);
-
   private StandardSql() {}
-
-  /**
-   * Returns whether a translator for queries is on the class path. Without one, only DDL is
-   * translated.
-   */
-  public static boolean hasQueries() {
-    return QUERIES != null;
-  }
 
   /**
    * Translates a statement that SQLite has rejected.
@@ -123,61 +104,8 @@ public final class StandardSql {
     if (definition != null) {
       return definition;
     }
-    if (schema.convertsValues() && hasSubscript(words)) {
-      throw new UntranslatableException("a subscript; for JSON, use -> or ->>");
-    }
-    boolean hasParts = Suffix.begin(words) < words.size() || UpdateFrom.begin(words) >= 0;
-    String query = hasQueries() ? query(hasParts ? Suffix.numbered(words) : words, schema) : null;
+    String query = QueryTranslation.translate(words, schema);
     return query == null ? null : List.of(query);
-  }
-
-  /** Whether brackets directly follow a value. The translation would take them for an alias. */
-  private static boolean hasSubscript(Words words) {
-    for (int i = 0; i < words.size(); i++) {
-      SqlToken token = words.tokens().get(i);
-      if ((token.isName() || words.isSymbol(i, ')'))
-          && !words.isOneOf(i, "AS", "ARRAY", "SELECT", "FROM", "JOIN", "INTO")
-          && words.sql().startsWith("[", token.end())
-          && !words.sql().startsWith("[]", token.end())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static String query(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    int begin = Prefix.end(words.sql(), words.tokens());
-    int suffix = Suffix.begin(words);
-    String body = words.sql().substring(begin, words.tokens().get(suffix - 1).end());
-    String translated =
-        UpdateFrom.begin(words) >= 0
-            ? UpdateFrom.translate(Words.of(body), schema)
-            : QUERIES.translate(body, schema);
-    String head = words.sql().substring(0, begin) + (translated == null ? body : translated);
-    if (suffix == words.size()) {
-      return translated == null ? null : head;
-    }
-    String clauses = words.text(suffix, words.size());
-    String newClauses =
-        schema.compiles(head + " " + clauses) ? clauses : Suffix.translate(words, suffix, schema);
-    return translated == null && newClauses.equals(clauses) ? null : head + " " + newClauses;
-  }
-
-  /**
-   * Translates a fragment of a statement, or returns it unchanged if it is not standard SQL.
-   *
-   * @param frame a prefix, such as {@code SELECT}, that turns the fragment into a complete
-   *     statement
-   */
-  public static String fragment(String frame, String part, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    String translated = hasQueries() ? QUERIES.translate(frame + " " + part, schema) : null;
-    if (translated == null) {
-      return part;
-    }
-    Words words = Words.of(translated);
-    return words.text(Words.of(frame).size(), words.size());
   }
 
   /** Removes the N from {@code N'text'} literals, since all strings are Unicode anyway. */

@@ -111,7 +111,7 @@ final class ParserPropertyTest {
   }
 
   private static String withoutSpans(StatementTree tree) {
-    return tree.toString().replaceAll("Span\\[.*?]", "");
+    return tree.toString().replaceAll("Span\\[.*?]", "").replace("Spelling=null", "Spelling=");
   }
 
   /** Returns null if SQLite refuses the statement. Nothing is executed. */

@@ -13,7 +13,7 @@ import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.admin.Diagnosis;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.sql.translate.StandardSql;
+import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class NodeDescription implements OwnStatus {
     values.put("file", replica.currentFile().toString());
     values.put("version.lockstep", ProductVersion.get());
     values.put("version.sqlite", sqliteVersion);
-    values.put("calcite", StandardSql.hasQueries() ? "present" : "absent");
+    values.put("calcite", QueryTranslation.hasQueries() ? "present" : "absent");
     values.put(
         "uptime.seconds",
         String.valueOf(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos)));

@@ -9,7 +9,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.StandardSql;
+import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,6 +172,6 @@ final class ChangedType {
             i -> words.is(i, SqlToken.Type.QUOTED) ? Words.name(words.unquoted(i)) : null);
     return schema.compiles("SELECT " + value + " FROM " + Words.name(present.name()))
         ? value
-        : "(" + StandardSql.fragment("DELETE FROM `x` WHERE", value, schema) + ")";
+        : "(" + QueryTranslation.fragment("DELETE FROM `x` WHERE", value, schema) + ")";
   }
 }

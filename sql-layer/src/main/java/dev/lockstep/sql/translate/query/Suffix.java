@@ -3,7 +3,6 @@ package dev.lockstep.sql.translate.query;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.StandardSql;
 import dev.lockstep.sql.types.NumberedText;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class Suffix {
       } else {
         String frame = keyword == begin ? "SELECT" : "UPDATE lockstep_row SET";
         clauses.add(words.text(begin, keyword + 1));
-        clauses.add(StandardSql.fragment(frame, words.text(keyword + 1, end), schema));
+        clauses.add(QueryTranslation.fragment(frame, words.text(keyword + 1, end), schema));
       }
       begin = end;
     }

@@ -4,7 +4,6 @@ import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.StandardSql;
 import java.sql.SQLException;
 
 /**
@@ -42,8 +41,8 @@ public final class UpdateFrom {
       throw new UntranslatableException("UPDATE with LATERAL");
     }
     String assignments = words.text(1, source.begin());
-    String newAssignments = StandardSql.fragment("UPDATE", assignments, schema);
-    String newSource = StandardSql.fragment("SELECT *", words.text(source), schema);
+    String newAssignments = QueryTranslation.fragment("UPDATE", assignments, schema);
+    String newSource = QueryTranslation.fragment("SELECT *", words.text(source), schema);
     String translated = "UPDATE " + TwoPhaseUpdate.without(newAssignments) + " " + newSource;
     // A part that Calcite cannot parse stays as it is, and SQLite's own error then has the
     // position.

@@ -128,8 +128,7 @@ final class ExpressionRewriter {
               ? dates.interval(node, operands.get(0))
               : casts.cast(node, operands.get(0));
       case CALL -> calls.call(node, operands);
-      case POSTFIX_CAST, TYPED_LITERAL, INTERVAL, QUANTIFIED, NEXT_VALUE, GROUPING, KEYWORD ->
-          throw new IllegalArgumentException("not in SQLite's dialect: " + node.form());
+
       case WINDOW -> window(node, operands);
       case SORT_KEY ->
           NullOrder.explicit(
@@ -139,6 +138,9 @@ final class ExpressionRewriter {
         queries.query(node.query(), scope);
         yield context.keep(node, OperandType.BOOLEAN);
       }
+      default ->
+          throw Refusal.unsupported(
+              context.text.original(node.span()) + " is not supported in this place");
     };
   }
 

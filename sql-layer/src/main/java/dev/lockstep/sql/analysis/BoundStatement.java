@@ -1,0 +1,72 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.ModeEffects;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
+import dev.lockstep.sql.translate.rewrite.TypeAssumptions;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * What the binder has found out about a statement in the standard mode.
+ *
+ * @param sql the text that was bound, in SQLite's dialect
+ */
+record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions assumptions) {
+
+  /** Adds the binder's types, conversions and warnings to the facts of the lowered text. */
+  AnalyzedStatement appliedTo(AnalyzedStatement compiled) throws StatementException, SQLException {
+    List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
+    if (compiled.kind() != StatementKind.EXPLAIN
+        && rewritten.resultTypes().size() == columns.size()) {
+      for (int i = 0; i < columns.size(); i++) {
+        columns.set(i, typed(columns.get(i), rewritten.resultTypes().get(i)));
+      }
+    }
+    return compiled.withMode(
+        new ModeEffects(
+            sql,
+            rewritten.parameters(),
+            rewritten.checks(),
+            rewritten.warnings(),
+            List.of(),
+            compiled.kind() == StatementKind.QUERY
+                ? assumptions.of(StatementShape.of(sql), rewritten.tables())
+                : List.of()),
+        columns);
+  }
+
+  /**
+   * Sets the declared type of a computed column if clients could not infer that type from the
+   * values, as for BOOLEAN or DATE. Returns other columns unchanged.
+   */
+  private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
+    return switch (type.kind()) {
+      case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID ->
+          column.declaredType().isEmpty()
+              ? new ColumnInfo(column.label(), column.table(), type.sql())
+              : column;
+      case TEXT, ANY -> withPaddedLength(column, type);
+      case INTEGER, REAL -> column;
+    };
+  }
+
+  /**
+   * Declares a column as {@code CHAR(n)} exactly if the driver must pad it. SQLite declares no type
+   * for an expression, and for a UNION only the type of one SELECT.
+   */
+  private static ColumnInfo withPaddedLength(ColumnInfo column, ColumnType type) {
+    ColumnType declared = ColumnType.of(column.declaredType());
+    boolean pads =
+        type.variant() == ColumnType.Variant.FIXED_LENGTH
+            || declared.variant() == ColumnType.Variant.FIXED_LENGTH;
+    return pads && !declared.equals(type) ? new ColumnInfo(column.label(), "", type.sql()) : column;
+  }
+}
