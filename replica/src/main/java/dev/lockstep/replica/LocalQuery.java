@@ -7,7 +7,7 @@ import dev.lockstep.sql.analysis.TextAnalysis;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;

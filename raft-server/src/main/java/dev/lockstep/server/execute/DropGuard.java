@@ -1,10 +1,10 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.CascadingDrop;
-import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;

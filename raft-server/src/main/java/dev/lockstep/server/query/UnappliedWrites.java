@@ -6,7 +6,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.TableUse;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.HashSet;

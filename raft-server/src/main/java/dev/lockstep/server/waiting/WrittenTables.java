@@ -6,7 +6,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.feed.Feed;
 import java.sql.SQLException;
 import java.util.HashSet;

@@ -10,6 +10,7 @@ import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;

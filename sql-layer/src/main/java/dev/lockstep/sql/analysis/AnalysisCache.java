@@ -1,10 +1,10 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.RequiredRights;
 import java.util.concurrent.ConcurrentHashMap;

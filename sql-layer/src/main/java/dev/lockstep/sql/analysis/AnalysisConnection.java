@@ -2,12 +2,12 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.Schema;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;

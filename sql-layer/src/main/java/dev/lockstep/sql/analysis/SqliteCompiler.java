@@ -26,6 +26,7 @@ import dev.lockstep.sql.rules.WindowRules;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.InsertTarget;
@@ -75,7 +76,7 @@ public final class SqliteCompiler {
         String table = rows.getString(2);
         if (Feed.isStorage(table)) {
           feedRoots.add(rows.getInt(1));
-        } else if (table.startsWith(TextRules.INTERNAL_PREFIX)) {
+        } else if (table.startsWith(InternalTables.PREFIX)) {
           internalRoots.add(rows.getInt(1));
         } else if (table.startsWith("sqlite_stat")) {
           statisticsRoots.add(rows.getInt(1));

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.program.TableUse;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteReader;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.text.SqlNames;
 import java.nio.file.Path;
@@ -23,9 +23,9 @@ public final class PlainFile {
   private static final String REMOVED_PREFIX = "lockstep_removed_";
   private static final String OWN =
       "substr(tbl_name, 1, "
-          + TextRules.INTERNAL_PREFIX.length()
+          + InternalTables.PREFIX.length()
           + ") = '"
-          + TextRules.INTERNAL_PREFIX
+          + InternalTables.PREFIX
           + "'";
 
   private PlainFile() {}
@@ -86,7 +86,7 @@ public final class PlainFile {
   }
 
   private static String renamed(String column) {
-    return "replace(" + column + ", '" + TextRules.INTERNAL_PREFIX + "', '" + REMOVED_PREFIX + "')";
+    return "replace(" + column + ", '" + InternalTables.PREFIX + "', '" + REMOVED_PREFIX + "')";
   }
 
   private static List<String> names(Statement statement, String sql) throws SQLException {

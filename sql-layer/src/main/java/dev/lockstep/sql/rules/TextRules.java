@@ -3,6 +3,7 @@ package dev.lockstep.sql.rules;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.LockFunction;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementKind;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
  * reveal.
  */
 public final class TextRules {
-  public static final String INTERNAL_PREFIX = "sqlite_lockstep_";
 
   private static final String PRAGMA_PREFIX = "pragma_";
   private static final Pattern STATISTICS = Pattern.compile("sqlite_stat\\d");
@@ -84,7 +84,9 @@ public final class TextRules {
         String name = SqlNames.lower(token.unquoted(shape.sql()));
         // In DDL, an internal table's name may be embedded in a longer token, as in the content=…
         // option of a full-text table.
-        if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
+        if (definition
+            ? name.contains(InternalTables.PREFIX)
+            : name.startsWith(InternalTables.PREFIX)) {
           throw internal();
         }
         // Reject these forbidden tables by name in DDL. In a query they are detected in the
@@ -170,7 +172,7 @@ public final class TextRules {
 
   public static StatementException internal() {
     return Refusal.notAllowed(
-        "names that begin with " + INTERNAL_PREFIX + " are reserved for Lockstep");
+        "names that begin with " + InternalTables.PREFIX + " are reserved for Lockstep");
   }
 
   public static StatementException statistics() {

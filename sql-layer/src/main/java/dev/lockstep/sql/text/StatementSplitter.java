@@ -1,6 +1,5 @@
 package dev.lockstep.sql.text;
 
-import dev.lockstep.sql.analysis.ExplainLockstep;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -98,7 +97,7 @@ public final class StatementSplitter {
         !create
             && ((words == 0 && token.isWord(text, "EXPLAIN"))
                 || (words == 1 && token.isWord(text, "QUERY"))
-                || (words == 1 && token.isWord(text, ExplainLockstep.WORD))
+                || (words == 1 && token.isWord(text, "LOCKSTEP"))
                 || (words == 2 && token.isWord(text, "PLAN")));
     if (explain) {
       words++;

@@ -8,7 +8,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
-import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,8 @@
-package dev.lockstep.sql.analysis;
+package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.runtime.stored.InternalTables;
-import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
-package dev.lockstep.sql.program;
+package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
