@@ -34,7 +34,8 @@ import java.util.Set;
  */
 final class AccessSchema implements AutoCloseable {
   /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
-  private static final Set<String> FREE = Set.of("sqlite_schema", "sqlite_sequence");
+  private static final Set<String> FREE =
+      Set.of("sqlite_schema", "sqlite_lockstep_written", "sqlite_sequence");
 
   /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS =

@@ -32,6 +32,7 @@ import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.NodeValues;
 import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.statement.StatementBuilder;
 import dev.lockstep.sql.text.RandomNames;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
@@ -249,19 +250,7 @@ public final class SqliteCompiler {
       return facts(executed, false, isAlike ? NodeValues.NONE : NodeValues.ALONE, null, null)
           .withPlain(false);
     }
-    return new AnalyzedStatement(
-        decision.sql(),
-        decision.kind(),
-        true,
-        false,
-        0,
-        false,
-        false,
-        DateUse.NONE,
-        NodeValues.NONE,
-        List.of(),
-        false,
-        null);
+    return new StatementBuilder(decision.sql(), decision.kind()).writes(true).build();
   }
 
   private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
@@ -291,7 +280,7 @@ public final class SqliteCompiler {
       }
       return program(StatementShape.of(update));
     }
-    boolean locks = LockFunction.isCalledBy(program);
+    boolean locks = program.calls(LockFunction.LOCK) || program.calls(LockFunction.UNLOCK);
     if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
       throw TextRules.lock();
     }
@@ -423,20 +412,18 @@ public final class SqliteCompiler {
       // ALTER TABLE statements, which run checks internally.
       List<ColumnInfo> columns =
           shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
-      return new AnalyzedStatement(
-              shape.sql(),
-              shape.kind(),
-              writes,
-              !columns.isEmpty(),
-              statement.getParameterMetaData().getParameterCount(),
-              program != null && program.calls("last_insert_rowid"),
-              program != null && (program.calls("changes") || program.calls("total_changes")),
-              program == null ? DateUse.NONE : program.dates(),
-              nodeValues,
-              columns,
-              false,
-              columns.isEmpty() ? target : null)
-          .withCost(program == null ? StatementCost.UNKNOWN : costs.of(program));
+      return new StatementBuilder(shape.sql(), shape.kind())
+          .writes(writes)
+          .parameterCount(statement.getParameterMetaData().getParameterCount())
+          .usesLastInsertRowid(program != null && program.calls("last_insert_rowid"))
+          .usesChanges(
+              program != null && (program.calls("changes") || program.calls("total_changes")))
+          .dates(program == null ? DateUse.NONE : program.dates())
+          .nodeValues(nodeValues)
+          .columns(columns)
+          .insertTarget(columns.isEmpty() ? target : null)
+          .cost(program == null ? StatementCost.UNKNOWN : costs.of(program))
+          .build();
     }
   }
 }

@@ -15,12 +15,15 @@ import java.util.Map;
  *     mode and for the switch to that mode, and is otherwise 0
  * @param tableDigests by SQL, the digest of the table that a statement was translated for, if the
  *     translation relies on it
+ * @param textUpdates by the index of a statement, the SQL that then brings the written texts of the
+ *     schema up to date. It has no result, and runs only from log format 4 on
  */
 public record Analysis(
     List<AnalyzedStatement> statements,
     int schemaVersion,
     int schemaDigest,
-    Map<String, Integer> tableDigests) {
+    Map<String, Integer> tableDigests,
+    Map<Integer, List<String>> textUpdates) {
   /**
    * The placeholder for {@code schemaVersion} when the statements were analysed against a schema
    * with uncommitted changes.
@@ -31,13 +34,22 @@ public record Analysis(
     this(statements, NO_VERSION, 0, Map.of());
   }
 
+  public Analysis(
+      List<AnalyzedStatement> statements,
+      int schemaVersion,
+      int schemaDigest,
+      Map<String, Integer> tableDigests) {
+    this(statements, schemaVersion, schemaDigest, tableDigests, Map.of());
+  }
+
   public Analysis withSchemaVersion(int version) {
-    return new Analysis(statements, version, schemaDigest, tableDigests);
+    return new Analysis(statements, version, schemaDigest, tableDigests, textUpdates);
   }
 
   public Analysis {
     statements = List.copyOf(statements);
     tableDigests = Map.copyOf(tableDigests);
+    textUpdates = Map.copyOf(textUpdates);
   }
 
   /** Whether any statement changes the replicated state. */

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * @param kind the statement's category
  * @param writes whether it changes the replicated state and so must go through the log; false for
  *     transaction and savepoint control
- * @param returnsRows whether it has result columns, including from RETURNING
  * @param parameterCount the highest parameter number
  * @param usesLastInsertRowid whether it or a trigger calls {@code last_insert_rowid()}
  * @param usesChanges whether it or a trigger calls {@code changes()} or {@code total_changes()}
@@ -37,7 +36,6 @@ public record AnalyzedStatement(
     String sql,
     StatementKind kind,
     boolean writes,
-    boolean returnsRows,
     int parameterCount,
     boolean usesLastInsertRowid,
     boolean usesChanges,
@@ -59,47 +57,11 @@ public record AnalyzedStatement(
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
     }
     columns = List.copyOf(columns);
-    cost = cost == null ? StatementCost.UNKNOWN : cost;
   }
 
-  /**
-   * Creates the analysis of an ordinary statement: one that reads no system tables, is not EXPLAIN
-   * LOCKSTEP, changes no users or privileges, and has no FOR UPDATE clause.
-   */
-  public AnalyzedStatement(
-      String sql,
-      StatementKind kind,
-      boolean writes,
-      boolean returnsRows,
-      int parameterCount,
-      boolean usesLastInsertRowid,
-      boolean usesChanges,
-      DateUse dates,
-      NodeValues nodeValues,
-      List<ColumnInfo> columns,
-      boolean returnsGeneratedKeys,
-      InsertTarget insertTarget) {
-    this(
-        sql,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        nodeValues,
-        columns,
-        returnsGeneratedKeys,
-        insertTarget,
-        null,
-        null,
-        null,
-        null,
-        null,
-        ModeEffects.NONE,
-        null,
-        true);
+  /** Whether the statement has result columns, including from RETURNING. */
+  public boolean returnsRows() {
+    return !columns.isEmpty();
   }
 
   /**
@@ -109,116 +71,35 @@ public record AnalyzedStatement(
    * @param typedColumns the result columns, including the types inferred for expressions
    */
   public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
-    return copy(sql, effects, typedColumns, plain);
+    return copy().mode(effects).columns(typedColumns).build();
   }
 
   /** Returns a copy with SQL of the same meaning. */
   public AnalyzedStatement withSql(String equivalent) {
-    return equivalent.equals(sql) ? this : copy(equivalent, mode, columns, plain);
+    return equivalent.equals(sql) ? this : copy().sql(equivalent).build();
   }
 
   public AnalyzedStatement withPlain(boolean isPlain) {
-    return isPlain == plain ? this : copy(sql, mode, columns, isPlain);
+    return isPlain == plain ? this : copy().plain(isPlain).build();
   }
 
-  private AnalyzedStatement copy(
-      String text, ModeEffects effects, List<ColumnInfo> typedColumns, boolean isPlain) {
-    return new AnalyzedStatement(
-        text,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        nodeValues,
-        typedColumns,
-        returnsGeneratedKeys,
-        insertTarget,
-        systemRead,
-        explanation,
-        access,
-        lock,
-        cost,
-        effects,
-        waitClause,
-        isPlain);
+  private StatementBuilder copy() {
+    return new StatementBuilder(this);
   }
 
   /** Returns a copy with the given cost. */
   public AnalyzedStatement withCost(StatementCost newCost) {
-    return new AnalyzedStatement(
-        sql,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        nodeValues,
-        columns,
-        returnsGeneratedKeys,
-        insertTarget,
-        systemRead,
-        explanation,
-        access,
-        lock,
-        newCost,
-        mode,
-        waitClause,
-        plain);
+    return copy().cost(newCost).build();
   }
 
   /** Returns a copy with the given row lock. */
   public AnalyzedStatement withLock(RowLock rows) {
-    return new AnalyzedStatement(
-        sql,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        nodeValues,
-        columns,
-        returnsGeneratedKeys,
-        insertTarget,
-        systemRead,
-        explanation,
-        access,
-        rows,
-        cost,
-        mode,
-        waitClause,
-        plain);
+    return copy().lock(rows).build();
   }
 
   /** Returns a copy with the given WAIT clause. */
   public AnalyzedStatement withWaitClause(WaitClause clause) {
-    return new AnalyzedStatement(
-        sql,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        nodeValues,
-        columns,
-        returnsGeneratedKeys,
-        insertTarget,
-        systemRead,
-        explanation,
-        access,
-        lock,
-        cost,
-        mode,
-        clause,
-        plain);
+    return copy().waitClause(clause).build();
   }
 
   /** Returns the number of values that the client binds, including those of a WAIT clause. */
@@ -228,27 +109,11 @@ public record AnalyzedStatement(
 
   /** Returns a copy marked as reading system tables. */
   public AnalyzedStatement withSystemRead(SystemRead read) {
-    return new AnalyzedStatement(
-        sql,
-        kind,
-        writes,
-        returnsRows,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        dates,
-        read.content().isEmpty() ? NodeValues.ALONE : NodeValues.WITH_ROWS,
-        columns,
-        returnsGeneratedKeys,
-        insertTarget,
-        read,
-        null,
-        null,
-        null,
-        cost,
-        mode,
-        waitClause,
-        plain);
+    return copy()
+        .systemRead(read)
+        .nodeValues(read.content().isEmpty() ? NodeValues.ALONE : NodeValues.WITH_ROWS)
+        .lock(null)
+        .build();
   }
 
   /**
@@ -258,27 +123,11 @@ public record AnalyzedStatement(
    * @param sql the query, which returns the explanation as rows of item and value
    */
   public static AnalyzedStatement explaining(String sql, Explanation explanation) {
-    return new AnalyzedStatement(
-        sql,
-        StatementKind.EXPLAIN,
-        false,
-        true,
-        0,
-        false,
-        false,
-        DateUse.NONE,
-        NodeValues.ALONE,
-        List.of(new ColumnInfo("item", "", "TEXT"), new ColumnInfo("value", "", "TEXT")),
-        false,
-        null,
-        null,
-        explanation,
-        null,
-        null,
-        null,
-        ModeEffects.NONE,
-        null,
-        true);
+    return new StatementBuilder(sql, StatementKind.EXPLAIN)
+        .nodeValues(NodeValues.ALONE)
+        .columns(List.of(new ColumnInfo("item", "", "TEXT"), new ColumnInfo("value", "", "TEXT")))
+        .explanation(explanation)
+        .build();
   }
 
   /**
@@ -286,19 +135,10 @@ public record AnalyzedStatement(
    * translated ALTER TABLE. Does not compile the SQL.
    */
   public static AnalyzedStatement ofDefinition(String sql) {
-    return new AnalyzedStatement(
-        sql,
-        StatementKind.DDL,
-        true,
-        false,
-        0,
-        false,
-        false,
-        DateUse.POSSIBLE,
-        NodeValues.NONE,
-        List.of(),
-        false,
-        null);
+    return new StatementBuilder(sql, StatementKind.DDL)
+        .writes(true)
+        .dates(DateUse.POSSIBLE)
+        .build();
   }
 
   /**
@@ -307,27 +147,7 @@ public record AnalyzedStatement(
    * @param sql the generated SQL that writes the change to an internal table
    */
   public static AnalyzedStatement changingAccess(String sql, AccessChange change) {
-    return new AnalyzedStatement(
-        sql,
-        StatementKind.ACCESS,
-        true,
-        false,
-        0,
-        false,
-        false,
-        DateUse.NONE,
-        NodeValues.NONE,
-        List.of(),
-        false,
-        null,
-        null,
-        null,
-        change,
-        null,
-        null,
-        ModeEffects.NONE,
-        null,
-        true);
+    return new StatementBuilder(sql, StatementKind.ACCESS).writes(true).access(change).build();
   }
 
   /** Whether the result may differ between nodes with the same data. */
@@ -364,22 +184,12 @@ public record AnalyzedStatement(
     if (keys.isEmpty()) {
       return this;
     }
-    return new AnalyzedStatement(
-            sql + " RETURNING " + names(keys),
-            kind,
-            writes,
-            true,
-            parameterCount,
-            usesLastInsertRowid,
-            usesChanges,
-            dates,
-            nodeValues,
-            keys,
-            true,
-            null)
-        .withCost(cost)
-        .withPlain(plain)
-        .withMode(mode, keys);
+    return copy()
+        .sql(sql + " RETURNING " + names(keys))
+        .columns(keys)
+        .returnsGeneratedKeys(true)
+        .insertTarget(null)
+        .build();
   }
 
   /**

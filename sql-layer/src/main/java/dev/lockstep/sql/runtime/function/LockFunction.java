@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.program.Program;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.sqlite.Function;
@@ -39,11 +38,6 @@ public final class LockFunction extends JavaFunction {
   static void register(Connection connection, StatementContext context) throws SQLException {
     Function.create(connection, LOCK, new LockFunction(LOCK, context), 2, DIRECT_ONLY);
     Function.create(connection, UNLOCK, new LockFunction(UNLOCK, context), 1, DIRECT_ONLY);
-  }
-
-  /** Whether the compiled statement calls {@code lockstep_lock} or {@code lockstep_unlock}. */
-  public static boolean isCalledBy(Program program) {
-    return program.calls(LOCK) || program.calls(UNLOCK);
   }
 
   @Override

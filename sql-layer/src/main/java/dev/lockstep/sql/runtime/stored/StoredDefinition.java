@@ -36,11 +36,12 @@ public record StoredDefinition(String type, String name, String table, String sq
   private static List<StoredDefinition> read(Connection connection, String condition)
       throws SQLException {
     List<StoredDefinition> definitions = new ArrayList<>();
+    // With this alias, a node answers with the stored form instead of the written text.
     try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'"
-                    + " AND "
+                "SELECT type, name, tbl_name, sql FROM sqlite_schema AS stored_schema"
+                    + " WHERE name NOT GLOB 'sqlite_*' AND "
                     + condition
                     + " ORDER BY rowid")) {
       while (row.next()) {

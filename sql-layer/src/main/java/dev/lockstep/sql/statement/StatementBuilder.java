@@ -1,0 +1,171 @@
+package dev.lockstep.sql.statement;
+
+import dev.lockstep.sql.program.DateUse;
+import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.text.StatementKind;
+import java.util.List;
+
+/** Sets the components of an {@link AnalyzedStatement} by name. */
+public final class StatementBuilder {
+  private String sql;
+  private final StatementKind kind;
+  private boolean writes;
+  private int parameterCount;
+  private boolean usesLastInsertRowid;
+  private boolean usesChanges;
+  private DateUse dates = DateUse.NONE;
+  private NodeValues nodeValues = NodeValues.NONE;
+  private List<ColumnInfo> columns = List.of();
+  private boolean returnsGeneratedKeys;
+  private InsertTarget insertTarget;
+  private SystemRead systemRead;
+  private Explanation explanation;
+  private AccessChange access;
+  private RowLock lock;
+  private StatementCost cost = StatementCost.UNKNOWN;
+  private ModeEffects mode = ModeEffects.NONE;
+  private WaitClause waitClause;
+  private boolean plain = true;
+
+  /** Begins with a statement that writes nothing, returns nothing and has no parameters. */
+  public StatementBuilder(String sql, StatementKind kind) {
+    this.sql = sql;
+    this.kind = kind;
+  }
+
+  StatementBuilder(AnalyzedStatement original) {
+    sql = original.sql();
+    kind = original.kind();
+    writes = original.writes();
+    parameterCount = original.parameterCount();
+    usesLastInsertRowid = original.usesLastInsertRowid();
+    usesChanges = original.usesChanges();
+    dates = original.dates();
+    nodeValues = original.nodeValues();
+    columns = original.columns();
+    returnsGeneratedKeys = original.returnsGeneratedKeys();
+    insertTarget = original.insertTarget();
+    systemRead = original.systemRead();
+    explanation = original.explanation();
+    access = original.access();
+    lock = original.lock();
+    cost = original.cost();
+    mode = original.mode();
+    waitClause = original.waitClause();
+    plain = original.plain();
+  }
+
+  StatementBuilder sql(String value) {
+    sql = value;
+    return this;
+  }
+
+  public StatementBuilder writes(boolean value) {
+    writes = value;
+    return this;
+  }
+
+  public StatementBuilder parameterCount(int value) {
+    parameterCount = value;
+    return this;
+  }
+
+  public StatementBuilder usesLastInsertRowid(boolean value) {
+    usesLastInsertRowid = value;
+    return this;
+  }
+
+  public StatementBuilder usesChanges(boolean value) {
+    usesChanges = value;
+    return this;
+  }
+
+  public StatementBuilder dates(DateUse value) {
+    dates = value;
+    return this;
+  }
+
+  public StatementBuilder nodeValues(NodeValues value) {
+    nodeValues = value;
+    return this;
+  }
+
+  public StatementBuilder columns(List<ColumnInfo> value) {
+    columns = value;
+    return this;
+  }
+
+  StatementBuilder returnsGeneratedKeys(boolean value) {
+    returnsGeneratedKeys = value;
+    return this;
+  }
+
+  public StatementBuilder insertTarget(InsertTarget value) {
+    insertTarget = value;
+    return this;
+  }
+
+  StatementBuilder systemRead(SystemRead value) {
+    systemRead = value;
+    return this;
+  }
+
+  StatementBuilder explanation(Explanation value) {
+    explanation = value;
+    return this;
+  }
+
+  StatementBuilder access(AccessChange value) {
+    access = value;
+    return this;
+  }
+
+  StatementBuilder lock(RowLock value) {
+    lock = value;
+    return this;
+  }
+
+  public StatementBuilder cost(StatementCost value) {
+    cost = value;
+    return this;
+  }
+
+  StatementBuilder mode(ModeEffects value) {
+    mode = value;
+    return this;
+  }
+
+  StatementBuilder waitClause(WaitClause value) {
+    waitClause = value;
+    return this;
+  }
+
+  public StatementBuilder plain(boolean value) {
+    plain = value;
+    return this;
+  }
+
+  public AnalyzedStatement build() {
+    return new AnalyzedStatement(
+        sql,
+        kind,
+        writes,
+        parameterCount,
+        usesLastInsertRowid,
+        usesChanges,
+        dates,
+        nodeValues,
+        columns,
+        returnsGeneratedKeys,
+        insertTarget,
+        systemRead,
+        explanation,
+        access,
+        lock,
+        cost,
+        mode,
+        waitClause,
+        plain);
+  }
+}
