@@ -5,17 +5,17 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.function.ResultType;
+import dev.lockstep.sql.translate.function.Rule;
+import dev.lockstep.sql.translate.function.SqlFunction;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -29,32 +29,8 @@ final class CallRules {
   private static final String RANDOM_FRACTION =
       "(random() & 9007199254740991) / 9007199254740992.0";
 
-  /** The fixed result types of functions that need no rewriting. The default is ANY. */
-  private static final Map<String, OperandType> RESULTS = new HashMap<>();
-
-  static {
-    define(OperandType.INTEGER, "length octet_length instr unicode ntile json_array_length");
-    define(
-        OperandType.integer(Long.SIZE, OperandType.largest(14, 0)),
-        "count row_number rank dense_rank changes total_changes regr_count");
-    define(OperandType.BIGINT, "nextval last_insert_rowid");
-    define(OperandType.BOOLEAN, "like glob regexp json_valid");
-    define(OperandType.NUMERIC, "lockstep_avg");
-    define(
-        OperandType.REAL,
-        "total julianday pi sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh"
-            + " degrees radians log2 percent_rank cume_dist stddev stddev_pop stddev_samp var_pop"
-            + " var_samp variance covar_pop covar_samp corr median percentile percentile_cont bm25"
-            + " cot regr_avgx regr_avgy regr_intercept regr_r2 regr_slope regr_sxx regr_sxy"
-            + " regr_syy");
-    define(
-        OperandType.TEXT,
-        "substr substring trim ltrim rtrim replace printf format hex quote char typeof strftime"
-            + " lockstep_upper lockstep_lower lockstep_digits lockstep_time_text lockstep_glob"
-            + " lockstep_real_text reverse unistr");
-
-    define(OperandType.of(Kind.UUID), "gen_random_uuid");
-  }
+  private static final OperandType COUNT =
+      OperandType.integer(Long.SIZE, OperandType.largest(14, 0));
 
   private final RewriteContext context;
   private final CastRules casts;
@@ -75,96 +51,110 @@ final class CallRules {
     this.dates = dates;
   }
 
-  private static void define(OperandType type, String names) {
-    Arrays.stream(names.split(" ")).forEach(name -> RESULTS.put(name, type));
-  }
-
-  /**
-   * Rewrites a function call and infers its type. The argument count may be wrong, because SQLite
-   * does not check calls inside a new view or trigger.
-   */
+  /** Rewrites a function call and infers its type, by the rule that the function table names. */
   Operand call(Expression node, List<Operand> arguments) throws StatementException {
-    if (arguments.isEmpty()) {
-      Operand call = unchanged(node, arguments);
-      return node.isCallOf("random") ? call.marked(RANDOM_FRACTION, OperandType.REAL) : call;
-    }
-    Operand first = arguments.get(0);
-    Operand last = arguments.get(arguments.size() - 1);
-    if (node.isCallOf("abs") || node.isCallOf("hex")) {
-      TypeErrors.refuseRandomAsInteger(first);
-    }
-    return switch (node.name() + "/" + arguments.size()) {
-      case "sum/1" -> numbers.sum(node, first);
-      case "avg/1" -> numbers.average(node, first);
-      case "abs/1" -> numbers.changeSign(node, "abs", first);
-      case "floor/1" -> numbers.toWhole(node, "floor", first);
-      case "ceil/1", "ceiling/1" -> numbers.toWhole(node, "ceil", first);
-      case "round/1", "round/2" -> numbers.toScale(node, "round", arguments);
-      case "trunc/1", "lockstep_trunc/1", "lockstep_trunc/2" ->
-          numbers.toScale(node, "trunc", arguments);
-      case "mod/2" -> numbers.arithmetic(node, "%", first, last);
-      case "pow/2", "power/2", "sqrt/1", "exp/1", "ln/1", "log/1", "log/2", "log10/1" ->
-          numbers.transcendental(node, arguments);
-      case "asin/1", "acos/1", "acosh/1", "atanh/1", "degrees/1" ->
-          DomainRules.finite(unchanged(node, arguments), arguments);
-      case "substr/2", "substr/3", "substring/2", "substring/3" -> {
-        DomainRules.substring(context, node, arguments);
-        yield textFunction(node, arguments);
-      }
-      case "octet_length/1" ->
+
+    SqlFunction function = FunctionTable.find(node.name());
+    return function != null && function.takes(arguments.size())
+        ? apply(function.rule(), node, arguments)
+        : context.keep(node, OperandType.ANY);
+  }
+
+  private Operand apply(Rule rule, Expression node, List<Operand> arguments)
+      throws StatementException {
+    int count = arguments.size();
+    Operand first = count == 0 ? null : arguments.get(0);
+    Operand last = count == 0 ? null : arguments.get(count - 1);
+    return switch (rule) {
+      case NATIVE -> unchanged(node, arguments);
+      case ABS -> numbers.changeSign(node, "abs", notRandom(first));
+      case ARRAY_LENGTH ->
+          count == 1 ? DomainRules.arrayLength(node, first) : unchanged(node, arguments);
+      case AVERAGE -> numbers.average(node, first);
+      case CEIL -> numbers.toWhole(node, "ceil", first);
+      case COALESCE -> choice(node, arguments);
+      case CONCAT -> concatenate(node, arguments);
+      case CONVERSION -> context.keep(node, convertedType(node, arguments.get(1)));
+      case COUNT -> context.keep(node, COUNT);
+      case DATE -> count == 1 ? date(node, first) : unchanged(node, arguments);
+      case DATE_PART -> asReal(dates.extract(node, first, last));
+      case DATE_TRUNC ->
+          typed(node, arguments, OperandType.TIMESTAMP.with(Trait.ZONED, last.type().hasZone()));
+      case EXTRACT -> dates.extract(node, first, last);
+      case FINITE -> DomainRules.finite(unchanged(node, arguments), arguments);
+      case FLOOR -> numbers.toWhole(node, "floor", first);
+      case FORMAT -> format(node, arguments);
+      case GREATEST -> extreme(node, "max", arguments);
+      case HEX -> unchanged(node, List.of(notRandom(first)));
+      case IIF -> choice(node, results(arguments));
+      case INTERVAL -> dates.interval(node, first);
+      case JSON_OBJECT -> jsonObject(node, arguments);
+      case LEAST -> extreme(node, "min", arguments);
+      case LETTER_CASE -> changeCase(node, first);
+      case LIKE -> like(node, arguments);
+      case MIN_MAX -> context.keep(node, orderedType(arguments).with(Trait.VARYING, false));
+      case MOD -> numbers.arithmetic(node, "%", first, last);
+      case NULLIF -> nullIf(node, first, last);
+      case OCTET_LENGTH ->
           textFunction(node, List.of(context.put(PaddingRules.withPadding(first))));
-      case "variance/1" -> new Operand(node, context.renamed(node, "var_samp"), OperandType.REAL);
-      case "percentile_disc/2" ->
-          DomainRules.discretePercentile(context.keep(node, first.type()), last);
-      case "json_array_length/1" -> DomainRules.arrayLength(node, first);
-      case "date/1" -> date(node, first);
-      case "like/2" ->
-          throw Refusal.unsupported(
-              "SQLite and PostgreSQL order the arguments of like() differently; write x LIKE"
-                  + " pattern");
-      case "json_object/2", "jsonb_object/2" -> jsonObject(node, arguments);
-      case "sign/1" -> context.keep(node, OperandType.decimal(0, BigDecimal.ONE));
-      case "upper/1", "lower/1" -> changeCase(node, first);
-      case "nullif/2" -> nullIf(node, first, last);
-      case "lag/2", "lead/2", "lag/3", "lead/3" -> offsetRow(node, arguments);
-      case "lockstep_interval/1" -> dates.interval(node, first);
-      case "lockstep_extract/2" -> dates.extract(node, first, last);
-      case "lockstep_date_part/2" -> {
-        Operand field = dates.extract(node, first, last);
-        yield field.marked(field.sql(), OperandType.REAL);
-      }
-      case "lockstep_as/2", "lockstep_as/3", "lockstep_cast/2", "lockstep_comparand/2" ->
-          context.keep(node, convertedType(node, arguments.get(1)));
-      default -> variadic(node, arguments);
+      case OFFSET_ROW -> count == 1 ? unchanged(node, arguments) : offsetRow(node, arguments);
+      case PERCENTILE_DISC -> DomainRules.discretePercentile(unchanged(node, arguments), last);
+      case RANDOM -> unchanged(node, arguments).marked(RANDOM_FRACTION, OperandType.REAL);
+      case ROUND -> numbers.toScale(node, "round", arguments);
+      case SIGN -> context.keep(node, OperandType.decimal(0, BigDecimal.ONE));
+      case SUBSTRING -> substring(node, arguments);
+      case SUM -> numbers.sum(node, first);
+      case TEXT_ARGUMENTS -> textFunction(node, arguments);
+      case TRANSCENDENTAL -> numbers.transcendental(node, arguments);
+      case TRUNC -> numbers.toScale(node, "trunc", arguments);
+      case VARIANCE -> new Operand(node, context.renamed(node, "var_samp"), OperandType.REAL);
+      case WHOLE_SECONDS -> wholeSeconds(node, arguments);
     };
   }
 
-  private Operand variadic(Expression node, List<Operand> arguments) throws StatementException {
-    return switch (node.name()) {
-      case "coalesce", "ifnull" -> choice(node, arguments);
-      case "iif", "if" -> choice(node, results(arguments));
-      case "length", "instr", "replace", "trim", "ltrim", "rtrim", "reverse" ->
-          textFunction(node, arguments);
-      case "format" -> {
-        DomainRules.checkFormat(arguments);
-        yield concatenate(node, arguments);
-      }
-      case "min", "max" -> context.keep(node, orderedType(arguments).with(Trait.VARYING, false));
-      case "lockstep_greatest" -> extreme(node, "max", arguments);
-      case "lockstep_least" -> extreme(node, "min", arguments);
-      case "lag",
-          "lead",
-          "first_value",
-          "last_value",
-          "nth_value",
-          "likely",
-          "unlikely",
-          "likelihood" ->
-          context.keep(node, arguments.get(0).type());
-      case "concat", "concat_ws", "group_concat", "string_agg" -> concatenate(node, arguments);
-      case "count" -> context.keep(node, RESULTS.get("count"));
-      default -> unchanged(node, arguments);
-    };
+  private static Operand notRandom(Operand argument) throws StatementException {
+    TypeErrors.refuseRandomAsInteger(argument);
+    return argument;
+  }
+
+  private static Operand asReal(Operand number) {
+    return number.marked(number.sql(), OperandType.REAL);
+  }
+
+  private Operand format(Expression node, List<Operand> arguments) throws StatementException {
+    if (!arguments.isEmpty()) {
+      DomainRules.checkFormat(arguments);
+    }
+    return concatenate(node, arguments);
+  }
+
+  private Operand like(Expression node, List<Operand> arguments) throws StatementException {
+    if (arguments.size() == 2) {
+      throw Refusal.unsupported(
+          "SQLite and PostgreSQL order the arguments of like() differently; write x LIKE pattern");
+    }
+    return unchanged(node, arguments);
+  }
+
+  private Operand substring(Expression node, List<Operand> arguments) throws StatementException {
+    DomainRules.substring(context, node, arguments);
+    return textFunction(node, arguments);
+  }
+
+  /** Types SQLite's {@code time}, {@code datetime} and {@code unixepoch}. */
+  private Operand wholeSeconds(Expression node, List<Operand> arguments) throws StatementException {
+    OperandType type = unchanged(node, arguments).type();
+    boolean hasFraction =
+        arguments.stream()
+            .anyMatch(
+                argument ->
+                    argument.literal() instanceof String text
+                        && SqlNames.lower(text).startsWith("subsec"));
+    if (type.isInteger()) {
+      return context.keep(node, hasFraction || arguments.size() > 1 ? OperandType.ANY : type);
+    }
+    // A fraction may be ".000", unlike that of any stored TIME or TIMESTAMP.
+    return context.keep(node, hasFraction ? OperandType.TEXT : type.withScale(0));
   }
 
   private Operand textFunction(Expression node, List<Operand> arguments) throws StatementException {
@@ -194,7 +184,9 @@ final class CallRules {
   }
 
   private Operand jsonObject(Expression node, List<Operand> arguments) throws StatementException {
-    if (arguments.get(0).literal() instanceof String key && key.startsWith("{")) {
+    if (arguments.size() == 2
+        && arguments.get(0).literal() instanceof String key
+        && key.startsWith("{")) {
       throw Refusal.unsupported(node.name() + "() takes no arrays; list each key before its value");
     }
     return unchanged(node, arguments);
@@ -210,25 +202,35 @@ final class CallRules {
     return context.keep(node, comparisons.unify(results));
   }
 
+  /** Returns the call with the result type of its entry in the function table. */
   private Operand unchanged(Expression node, List<Operand> arguments) throws StatementException {
+    ResultType result = FunctionTable.find(node.name()).result();
+    OperandType type =
+        switch (result) {
+          case ANY, NUMBER, BLOB, JSON -> OperandType.ANY;
+          case ARGUMENT -> arguments.get(0).type();
+          case NONE -> OperandType.NULL;
+          case BOOLEAN -> OperandType.BOOLEAN;
+          case INTEGER -> OperandType.INTEGER;
+          case BIGINT -> OperandType.BIGINT;
+          case COUNT -> COUNT;
+          case NUMERIC -> OperandType.NUMERIC;
+          case REAL -> OperandType.REAL;
+          case TEXT -> OperandType.TEXT;
+          case UUID -> OperandType.of(Kind.UUID);
+          case DATE -> OperandType.DATE;
+          case TIME -> OperandType.TIME;
+          case TIMESTAMP -> OperandType.TIMESTAMP;
+        };
+    return result == ResultType.ARGUMENT ? context.keep(node, type) : typed(node, arguments, type);
+  }
+
+  /** Returns a call that takes no intervals, with the given type. */
+  private Operand typed(Expression node, List<Operand> arguments, OperandType type)
+      throws StatementException {
     for (Operand argument : arguments) {
       TypeErrors.refuseInterval(argument.type());
     }
-    OperandType type =
-        switch (node.name()) {
-          case "date", "time", "datetime" ->
-              DateTimeRules.typeOfSqliteFunction(node.name(), arguments);
-          case "unixepoch" ->
-              arguments.size() <= 1
-                      && !DateTimeRules.typeOfSqliteFunction("time", arguments).is(Kind.TEXT)
-                  ? RESULTS.get("count")
-                  : OperandType.ANY;
-          case "lockstep_date_trunc" ->
-              OperandType.TIMESTAMP.with(
-                  Trait.ZONED, arguments.stream().anyMatch(argument -> argument.type().hasZone()));
-          case "raise", "lockstep_error" -> OperandType.NULL;
-          default -> RESULTS.getOrDefault(node.name(), OperandType.ANY);
-        };
     return context.keep(node, type);
   }
 
@@ -273,7 +275,7 @@ final class CallRules {
     for (Operand part : parts) {
       // PostgreSQL keeps the padding of a CHAR, except in aggregates and separators.
       boolean trims =
-          AggregateNames.ALL.contains(node.name())
+          FunctionTable.isAggregateCall(node)
               || (node.isCallOf("concat_ws") && part.equals(parts.get(0)));
       Operand text =
           casts.toText(trims ? PaddingRules.withoutPadding(part) : PaddingRules.withPadding(part));

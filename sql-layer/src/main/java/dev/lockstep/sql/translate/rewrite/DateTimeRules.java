@@ -12,7 +12,6 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Map;
 
 /** Rewrites the operators and functions of dates, times and intervals. */
@@ -241,23 +240,5 @@ final class DateTimeRules {
     return type.hasDate() && DATE_FIELDS.containsKey(field)
         ? "substr(" + source.sql() + ", " + DATE_FIELDS.get(field) + ")"
         : "lockstep_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
-  }
-
-  /**
-   * Returns the result type of a call to SQLite's {@code date}, {@code time} or {@code datetime}
-   * function.
-   */
-  static OperandType typeOfSqliteFunction(String name, List<Operand> arguments) {
-    if (name.equals("date")) {
-      return OperandType.DATE;
-    }
-    for (Operand argument : arguments) {
-      // With the subsec modifier the result may end in ".000", unlike any stored TIME or TIMESTAMP
-      // value. It must therefore be typed as plain text.
-      if (argument.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec")) {
-        return OperandType.TEXT;
-      }
-    }
-    return (name.equals("time") ? OperandType.TIME : OperandType.TIMESTAMP).withScale(0);
   }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.function.Verbatim;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
 import java.sql.SQLException;
@@ -169,10 +170,17 @@ final class ExpressionRewriter {
   /**
    * Checks that an expression that was already rewritten for the standard SQL mode, as its {@link
    * TypeMarker} shows, still fits the schema. The columns that it uses must still exist, and
-   * decimal columns must still have the same number of decimal places.
+   * decimal columns must still have the same number of decimal places. Only the arguments of a
+   * {@link Verbatim} template are rewritten.
    */
   private void checkRewritten(Expression node, NameScope scope)
       throws StatementException, SQLException {
+    if (Verbatim.isArgument(node)) {
+      Operand argument = PaddingRules.withoutPadding(rewriteChecked(node.operand(0), scope));
+      TypeErrors.refuseInterval(argument.type());
+      context.text.replace(node.span(), "(" + argument.sql() + ")");
+      return;
+    }
     scope.noteUse(node);
     if (node.query() != null) {
       queries.query(node.query(), scope);
