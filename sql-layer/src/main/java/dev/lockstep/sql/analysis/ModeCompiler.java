@@ -12,12 +12,14 @@ import dev.lockstep.sql.runtime.stored.TableDigests;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.statement.OneTimeWarning;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.ColumnTyping;
-import dev.lockstep.sql.translate.expand.StandardSyntax;
+import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.mode.ColumnDeclarations;
 import dev.lockstep.sql.translate.mode.ModeSwitch;
 import dev.lockstep.sql.translate.mode.ModeWarnings;
@@ -138,7 +140,13 @@ final class ModeCompiler {
         shape.kind() == StatementKind.DDL
             ? ColumnDeclarations.normalized(shape.sql())
             : shape.sql();
-    sql = StandardSyntax.desugar(sql);
+    ParsedStatement parsed;
+    try {
+      parsed = ParsedStatement.of(sql, Dialect.EXTENDED);
+    } catch (StatementException e) {
+      return shape;
+    }
+    sql = Expander.expand(parsed);
     return sql.equals(shape.sql()) ? shape : StatementShape.of(sql);
   }
 

@@ -35,6 +35,10 @@ public final class Refusal {
     return new StatementException(NOT_ALLOWED, SQLITE_AUTH, message);
   }
 
+  public static StatementException tooDeep() {
+    return of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
+  }
+
   public static StatementException cancelled() {
     return new StatementException(
         CANCELLED,

@@ -10,11 +10,10 @@ import java.util.TreeMap;
  * supersedes earlier replacements inside its span, which allows rewriting a syntax tree bottom-up.
  */
 public final class EditedText {
-  private record Replacement(int end, String text, int depth) {}
+  private record Replacement(int end, String text) {}
 
   private final String original;
   private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
-  private int depth;
 
   public EditedText(String original) {
     this.original = original;
@@ -24,19 +23,16 @@ public final class EditedText {
     return original.substring(span.start(), span.end());
   }
 
-  public void replace(Span span, String text) {
-    Map<Integer, Replacement> superseded = replacements.subMap(span.start(), span.end());
-    int ownDepth = 1 + superseded.values().stream().mapToInt(Replacement::depth).max().orElse(0);
-    depth = Math.max(depth, ownDepth);
-    superseded.clear();
-    if (!text.equals(original(span))) {
-      replacements.put(span.start(), new Replacement(span.end(), text, ownDepth));
-    }
+  /** Returns a character of the original text. */
+  public char charAt(int offset) {
+    return original.charAt(offset);
   }
 
-  /** Returns how deeply replacements were nested. Each level copies the text of those inside. */
-  public int depth() {
-    return depth;
+  public void replace(Span span, String text) {
+    replacements.subMap(span.start(), span.end()).clear();
+    if (!text.equals(original(span))) {
+      replacements.put(span.start(), new Replacement(span.end(), text));
+    }
   }
 
   /** Returns the SQL of a span, with all replacements inside the span applied. */

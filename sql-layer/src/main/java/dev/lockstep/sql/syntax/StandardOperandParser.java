@@ -83,7 +83,8 @@ final class StandardOperandParser {
     }
     int start = tokens.start();
     tokens.skip(1);
-    Expression amount = expressions.operand();
+    Expression amount =
+        tokens.type() == SqlToken.Type.STRING ? expressions.literal() : expressions.operand();
     String fields = isUnit(0) ? types.standard().text() : "";
     if (!fields.isEmpty() && isUnit(1) && tokens.accept("TO")) {
       fields += " TO " + types.standard().text();

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The tokens of a statement, and the position up to which the parsers have read them. */
-public final class TokenCursor {
+final class TokenCursor {
   /** The size of the stack of SQLite's parser, so that SQLite refuses deeper nesting too. */
   static final int DEPTH_MAX = 2_500;
 
@@ -87,7 +87,7 @@ public final class TokenCursor {
   }
 
   /** Returns a word or symbol token in upper case, or an empty string for any other token. */
-  public static String keyword(String sql, SqlToken token) {
+  private static String keyword(String sql, SqlToken token) {
     return token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.SYMBOL
         ? SqlNames.upper(sql.substring(token.start(), token.end()))
         : "";

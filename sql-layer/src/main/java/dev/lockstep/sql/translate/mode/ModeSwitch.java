@@ -13,10 +13,12 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypeCheck;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.TableDefinition;
-import dev.lockstep.sql.translate.expand.StandardSyntax;
+import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -100,7 +102,10 @@ public final class ModeSwitch {
       convertTable(definition);
       return;
     }
-    String rewritten = rewriter.rewrite(StandardSyntax.desugar(definition.sql())).sql();
+    String rewritten =
+        rewriter
+            .rewrite(Expander.expand(ParsedStatement.of(definition.sql(), Dialect.SQLITE)))
+            .sql();
     if (definition.type().equals("trigger")) {
       changes.add(rewritten);
     } else if (!TypedTable.isSameExpression(rewritten, definition.sql())) {
@@ -111,7 +116,8 @@ public final class ModeSwitch {
 
   private void convertTable(StoredDefinition stored)
       throws StatementException, InvalidStatementException, SQLException {
-    TypedTable table = new TypedTable(StandardSyntax.desugar(stored.sql()), rewriter);
+    TypedTable table =
+        new TypedTable(Expander.expand(ParsedStatement.of(stored.sql(), Dialect.SQLITE)), rewriter);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(
           "the generated column "

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.translate.expand.StandardSyntax;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.translate.expand.Expander;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -82,7 +84,10 @@ final class ClockRulesTest {
     StatementRewriter rewriter = new StatementRewriter(new SqlCatalog(writer.connection()));
     writer.beginStatement(millis, 0, 0);
     try (ResultSet row =
-        writer.prepare(rewriter.rewrite(StandardSyntax.desugar(sql)).sql()).executeQuery()) {
+        writer
+            .prepare(
+                rewriter.rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED))).sql())
+            .executeQuery()) {
       row.next();
       return row.getString(1);
     }

@@ -12,8 +12,10 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.translate.expand.StandardSyntax;
+import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -97,7 +99,7 @@ final class StatementRewriterTest {
           due > 2025                                          => 42883
           name > 20                                           => 42883
           coalesce(due, 0)                                    => 42804
-          1 || 2 + 3                                          => 0AL01
+          1 || 2 + 3                                          => 15
           name::inet                                          => 0AL01
           '[1]'::jsonb                                        => [1]
           tag = '7C9E6679-7425-40DE-944B-E07FC1F90AE7'        => 1
@@ -528,7 +530,8 @@ final class StatementRewriterTest {
   }
 
   private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    return new StatementRewriter(new SqlCatalog(connection)).rewrite(StandardSyntax.desugar(sql));
+    return new StatementRewriter(new SqlCatalog(connection))
+        .rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED)));
   }
 
   /** The first value of a statement's result, or the SQLSTATE of its failure. */
