@@ -68,12 +68,9 @@ public final class LiveQuery implements AutoCloseable {
   /** Removes the semicolons and comments at the end of a query. */
   private static String withoutTail(String sql) {
     int end = 0;
-    for (int i = 0; i < sql.length(); ) {
-      char c = sql.charAt(i);
-      boolean comment = sql.startsWith("--", i) || sql.startsWith("/*", i);
-      i = Math.max(i + 1, DriverSqlToken.endOfOpaque(sql, i));
-      if (!comment && c != ';' && c > ' ') {
-        end = i;
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
+      if (!token.is(";")) {
+        end = token.end();
       }
     }
     return sql.substring(0, end);

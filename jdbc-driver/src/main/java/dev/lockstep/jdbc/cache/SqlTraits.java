@@ -1,10 +1,8 @@
 package dev.lockstep.jdbc.cache;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.IntStream;
 
 /**
  * The properties of an SQL text that decide how the driver executes it. Each is computed on first
@@ -16,6 +14,15 @@ public final class SqlTraits {
 
   /** The words after the FOR of a locking clause. */
   private static final Set<String> LOCKS = Set.of("UPDATE", "SHARE", "KEY", "NO");
+
+  private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP", "RENAME");
+
+  private static final Set<String> TIME_UNITS =
+      Set.of(
+          "MILLISECOND", "MILLISECONDS", "SECOND", "SECONDS", "MINUTE", "MINUTES", "HOUR", "HOURS");
+
+  /** The number of tokens in an amount such as {@code 1.5e-3}. */
+  private static final int AMOUNT_TOKENS_MAX = 5;
 
   private static final SqlCache<SqlTraits> CACHE = new SqlCache<>();
 
@@ -61,7 +68,7 @@ public final class SqlTraits {
   /** Returns whether the SQL may call the function {@code lockstep_lock}. */
   public boolean namesLocks() {
     if (namesLocks == null) {
-      namesLocks = mentions("lockstep_lock");
+      namesLocks = mentions("lockstep_lock") && hasPair(sql, SqlTraits::isLockCall);
     }
     return namesLocks;
   }
@@ -74,7 +81,47 @@ public final class SqlTraits {
     return namesForeignKeys;
   }
 
-  /** Returns whether the SQL contains the name, ignoring case. The name must have an underscore. */
+  /** Returns whether the SQL may change a table or view. */
+  public boolean changesSchema() {
+    return hasPair(sql, (token, next) -> DEFINITIONS.contains(token.keyword()));
+  }
+
+  public boolean dropsTable() {
+    return hasPair(sql, (token, next) -> token.is("DROP") && next.is("TABLE"));
+  }
+
+  /** Returns whether the SQL has {@code IF [NOT] EXISTS}. */
+  public boolean isConditional() {
+    return hasPair(sql, (token, next) -> token.is("IF") && (next.is("NOT") || next.is("EXISTS")));
+  }
+
+  /**
+   * Returns whether the SQL has {@code WAIT n unit}. Keep it in line with the node's {@code
+   * WaitClause}.
+   */
+  public boolean hasWaitClause() {
+    return hasPair(sql, (token, next) -> token.is("WAIT") && isDuration(next));
+  }
+
+  private boolean isDuration(DriverSqlToken amount) {
+    if ("0123456789.?:@$".indexOf(sql.charAt(amount.start())) < 0
+        || sql.startsWith("::", amount.start())) {
+      return false;
+    }
+    // An amount such as 0.5 or :name is several tokens without a space between them.
+    int end = amount.end();
+    DriverSqlToken unit = DriverSqlToken.next(sql, end);
+    for (int i = 1; i < AMOUNT_TOKENS_MAX && unit != null && unit.start() == end; i++) {
+      end = unit.end();
+      unit = DriverSqlToken.next(sql, end);
+    }
+    return unit != null && TIME_UNITS.contains(unit.keyword());
+  }
+
+  /**
+   * Returns whether the SQL contains the name, ignoring case, which usually avoids tokenizing. The
+   * name must have an underscore.
+   */
   private boolean mentions(String name) {
     int underscore = name.indexOf('_');
     for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
@@ -107,9 +154,19 @@ public final class SqlTraits {
 
   /** Returns whether two consecutive tokens pass a test. */
   private static boolean hasPair(String sql, BiPredicate<DriverSqlToken, DriverSqlToken> test) {
-    List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
-    return IntStream.range(1, tokens.size())
-        .anyMatch(i -> test.test(tokens.get(i - 1), tokens.get(i)));
+    DriverSqlToken token = DriverSqlToken.next(sql, 0);
+    while (token != null) {
+      DriverSqlToken next = DriverSqlToken.next(sql, token.end());
+      if (next != null && test.test(token, next)) {
+        return true;
+      }
+      token = next;
+    }
+    return false;
+  }
+
+  private static boolean isLockCall(DriverSqlToken token, DriverSqlToken next) {
+    return token.text().equalsIgnoreCase("lockstep_lock") && next.is("(");
   }
 
   private static boolean isLockOrSequence(DriverSqlToken token, DriverSqlToken next) {

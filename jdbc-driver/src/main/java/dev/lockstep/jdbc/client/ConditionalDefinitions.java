@@ -1,8 +1,8 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.protocol.StatementCall;
 import java.sql.SQLException;
-import java.util.regex.Pattern;
 
 /**
  * Retries an autocommit DDL statement with {@code IF [NOT] EXISTS} after a race with another
@@ -16,9 +16,6 @@ import java.util.regex.Pattern;
  * session.
  */
 final class ConditionalDefinitions {
-  private static final Pattern CONDITION =
-      Pattern.compile("\\bIF\\s+(NOT\\s+)?EXISTS\\b", Pattern.CASE_INSENSITIVE);
-
   /** The SQLSTATE class of errors such as "duplicate column name" and "no such table". */
   private static final String NAME_ERRORS = "42";
 
@@ -54,6 +51,9 @@ final class ConditionalDefinitions {
 
   private static boolean mayBeOutdated(ExecutionRequest request, SQLException failure) {
     return String.valueOf(failure.getSQLState()).startsWith(NAME_ERRORS)
-        && request.calls().stream().map(StatementCall::sql).anyMatch(CONDITION.asPredicate());
+        && request.calls().stream()
+            .map(StatementCall::sql)
+            .map(SqlTraits::of)
+            .anyMatch(SqlTraits::isConditional);
   }
 }

@@ -1,11 +1,11 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import java.sql.SQLException;
-import java.util.regex.Pattern;
 
 /**
  * Asks a node for a statement's parameter and column types. After uncommitted DDL, the node answers
@@ -13,9 +13,6 @@ import java.util.regex.Pattern;
  * report that the transaction was rolled back.
  */
 final class DescribeStatement extends Operation {
-  /** Finds SQL that may change a table or view. */
-  private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(CREATE|ALTER|DROP|RENAME)\\b");
-
   private final ClientState state;
   private final ClientMessage.Describe message;
   private boolean resuming;
@@ -38,7 +35,7 @@ final class DescribeStatement extends Operation {
         && !transaction.isReadOnly()
         && !transaction.hasOnlyRead()
         && !transaction.livesAt(link)
-        && transaction.hasExecuted(DEFINITION);
+        && transaction.hasExecuted(SqlTraits::changesSchema);
   }
 
   @Override

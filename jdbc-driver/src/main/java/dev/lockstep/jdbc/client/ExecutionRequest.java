@@ -2,7 +2,6 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.link.ClientOptions;
-import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -10,7 +9,6 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionParameters;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The statements that the application wants to execute, with their options.
@@ -28,12 +26,6 @@ public record ExecutionRequest(
     long maxRows,
     int timeoutMillis,
     List<StatementCall> calls) {
-  /** Matches the start of a WAIT clause. Keep it in line with the node's {@code WaitClause}. */
-  private static final Pattern WAIT_CLAUSE =
-      Pattern.compile(
-          "\\bWAIT\\s+[\\d.?:@$]\\S*\\s+(MILLISECOND|SECOND|MINUTE|HOUR)",
-          Pattern.CASE_INSENSITIVE);
-
   /** Builds the message that runs this request in autocommit mode. */
   Execute message(
       ClientState state,
@@ -109,24 +101,11 @@ public record ExecutionRequest(
   }
 
   boolean hasWaitClause() {
-    return onlyReads() && WAIT_CLAUSE.matcher(withoutQuotesAndComments(text())).find();
-  }
-
-  /** Replaces comments by a space, and each string or quoted name by an empty string literal. */
-  private static String withoutQuotesAndComments(String sql) {
-    StringBuilder code = new StringBuilder();
-    int end = 0;
-    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
-      boolean quoted =
-          token.kind() == DriverSqlToken.Kind.QUOTED_NAME || sql.charAt(token.start()) == '\'';
-      code.append(token.start() > end ? " " : "").append(quoted ? "''" : token.text());
-      end = token.end();
-    }
-    return code.toString();
+    return onlyReads() && SqlTraits.of(text()).hasWaitClause();
   }
 
   /**
-   * Returns whether the SQL mentions the function {@code lockstep_lock}, and so may acquire a named
+   * Returns whether the SQL calls the function {@code lockstep_lock}, and so may acquire a named
    * lock.
    */
   boolean namesLocks() {

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -7,7 +8,6 @@ import dev.lockstep.protocol.StatementCall;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Checks whether foreign key enforcement can be turned off in a transaction that has already
@@ -23,12 +23,6 @@ import java.util.regex.Pattern;
  * must hold the client's lock.
  */
 final class ForeignKeysTrial {
-  /**
-   * Matches DROP TABLE, and also DROP followed by an SQL comment, since TABLE may come after the
-   * comment.
-   */
-  private static final Pattern DROP_TABLE = Pattern.compile("(?i)\\bDROP\\s*+(?:TABLE\\b|/\\*|--)");
-
   private static final ExecutionRequest CHANGES = query("SELECT total_changes()");
 
   /**
@@ -57,7 +51,7 @@ final class ForeignKeysTrial {
     }
     transaction.checkNotEnded();
     client.transactions().step(transaction, CHANGES, false);
-    if (transaction.hasExecuted(DROP_TABLE)) {
+    if (transaction.hasExecuted(SqlTraits::dropsTable)) {
       client.transactions().step(transaction, ORPHANS, false);
     }
     client.transactions().rollback(transaction);

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
@@ -10,7 +11,7 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
 /**
  * The client's state of an open transaction. The transaction runs on one node at a time, and fails
@@ -104,11 +105,11 @@ final class Transaction {
     return onlyRead;
   }
 
-  /** Returns whether the pattern occurs in any SQL that this transaction has executed. */
-  boolean hasExecuted(Pattern pattern) {
+  /** Returns whether this transaction has executed any SQL with the trait. */
+  boolean hasExecuted(Predicate<SqlTraits> trait) {
     return script.steps().stream()
         .flatMap(step -> step.calls().stream())
-        .anyMatch(call -> pattern.matcher(call.sql()).find());
+        .anyMatch(call -> trait.test(SqlTraits.of(call.sql())));
   }
 
   /**

@@ -25,7 +25,19 @@ final class SqlTraitsTest {
     check("SELECT ';', 'for update', 'nextval'; -- done", true, false, false, false);
     check("SELECT a FROM t FOR /* now */ UPDATE", true, true, false, false);
     check("SELECT `nextval`('s')", true, true, false, false);
+    check("SELECT 'lockstep_lock(1)', lockstep_lock FROM t", true, false, false, false);
     check("SELECT NEXT VALUE FOR s", true, true, false, false);
+  }
+
+  @Test
+  void definitionsAreRecognizedByTheirTokens() {
+    SqlTraits drop = SqlTraits.of("SELECT 1; drop /* a */ table if /* b */ exists t");
+    SqlTraits text = SqlTraits.of("INSERT INTO log VALUES ('DROP TABLE IF EXISTS t')");
+
+    assertThat(List.of(drop.changesSchema(), drop.dropsTable(), drop.isConditional()))
+        .containsOnly(true);
+    assertThat(List.of(text.changesSchema(), text.dropsTable(), text.isConditional()))
+        .containsOnly(false);
   }
 
   @Test

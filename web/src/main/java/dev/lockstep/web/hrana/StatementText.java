@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * An SQL statement with the properties that the web server needs before executing it, found by
- * scanning its tokens.
+ * scanning its tokens. The scan keeps neither tokens nor a syntax tree, which can be many times as
+ * large as the text that the request's {@link MemoryLease} has paid for.
  *
  * @param verb the statement type; for a WITH statement, the type of the main statement
  * @param target the unquoted table or view name of an INSERT; otherwise empty
