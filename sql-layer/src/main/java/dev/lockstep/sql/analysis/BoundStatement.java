@@ -24,11 +24,12 @@ record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions 
   /** Adds the binder's types, conversions and warnings to the facts of the lowered text. */
   AnalyzedStatement appliedTo(AnalyzedStatement compiled) throws StatementException, SQLException {
     List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
-    if (compiled.kind() != StatementKind.EXPLAIN
-        && rewritten.resultTypes().size() == columns.size()) {
-      for (int i = 0; i < columns.size(); i++) {
-        columns.set(i, typed(columns.get(i), rewritten.resultTypes().get(i)));
-      }
+    boolean isTyped =
+        compiled.kind() != StatementKind.EXPLAIN
+            && rewritten.resultTypes().size() == columns.size();
+    List<ColumnType> types = isTyped ? rewritten.resultTypes() : List.of();
+    for (int i = 0; i < types.size(); i++) {
+      columns.set(i, typed(columns.get(i), types.get(i)));
     }
     return compiled.withMode(
         new ModeEffects(
@@ -39,7 +40,8 @@ record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions 
             List.of(),
             compiled.kind() == StatementKind.QUERY
                 ? assumptions.of(StatementShape.of(sql), rewritten.tables())
-                : List.of()),
+                : List.of(),
+            types),
         columns);
   }
 

@@ -59,7 +59,7 @@ final class StatementDescriber implements AutoCloseable {
                 columns,
                 statement.parameterCount())
             : StatementTypes.unknown(columns, statement.parameterCount());
-    return new DescribedStatement(statement, types);
+    return new DescribedStatement(statement, BoundTypes.of(statement, types));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.statement;
 
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
  * @param warnings messages for the client, at every execution
  * @param oneTimeWarnings messages that only the first client receives
  * @param assumed the column types on which a rewritten query relies
+ * @param resultTypes the binder's type of each result column; empty if they are not known
  */
 public record ModeEffects(
     String originalSql,
@@ -21,16 +23,35 @@ public record ModeEffects(
     List<ParameterCheck> checks,
     List<String> warnings,
     List<OneTimeWarning> oneTimeWarnings,
-    List<AssumedType> assumed) {
-  static final ModeEffects NONE =
-      new ModeEffects(null, List.of(), List.of(), List.of(), List.of(), List.of());
+    List<AssumedType> assumed,
+    List<ColumnType> resultTypes) {
+  static final ModeEffects NONE = ofWarnings(List.of(), List.of());
 
   public ModeEffects {
     parameters = List.copyOf(parameters);
     checks = List.copyOf(checks);
+    resultTypes = List.copyOf(resultTypes);
     assumed = List.copyOf(assumed);
     warnings = List.copyOf(warnings);
     oneTimeWarnings = List.copyOf(oneTimeWarnings);
+  }
+
+  /** Returns the effects of SQLite's mode, which only warns. */
+  public static ModeEffects ofWarnings(
+      List<String> warnings, List<OneTimeWarning> oneTimeWarnings) {
+    return new ModeEffects(
+        null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), List.of());
+  }
+
+  /** Creates effects without result types. */
+  public ModeEffects(
+      String originalSql,
+      List<ParameterCoercion> parameters,
+      List<ParameterCheck> checks,
+      List<String> warnings,
+      List<OneTimeWarning> oneTimeWarnings,
+      List<AssumedType> assumed) {
+    this(originalSql, parameters, checks, warnings, oneTimeWarnings, assumed, List.of());
   }
 
   public boolean isRewritten() {

@@ -33,7 +33,7 @@ public final class ParameterTypes {
   public void stored(int number, CatalogTable.Column column) {
     // A rowid column accepts NULL, for which SQLite generates a value.
     boolean never = column.notNull() && !column.rowid();
-    meets(number, column.type(), never ? Nullability.NEVER : Nullability.POSSIBLE);
+    meets(number, ValueType.of(column), never ? Nullability.NEVER : Nullability.POSSIBLE);
   }
 
   List<Parameter> list(int count) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,11 @@ public record ValueType(String declaration, Family family) {
   public static ValueType declared(String declaration) {
     String stripped = declaration.strip();
     return stripped.isEmpty() ? ANY : new ValueType(stripped, Family.of(stripped));
+  }
+
+  /** Returns the type of a table's column. */
+  public static ValueType of(CatalogTable.Column column) {
+    return column.rowid() ? BIGINT : declared(column.declaration());
   }
 
   /** Whether the type has a name other than ANY, even one that SQLite does not recognize. */
