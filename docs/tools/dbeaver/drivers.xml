@@ -12,7 +12,7 @@
       <property name="booleanObjects" value="number"/>
       <!-- It would cut a number to 32 bits if the cell has held an Integer. -->
       <property name="integerObjects" value="long"/>
-      <!-- It takes a column's length from the name of its type. -->
+      <!-- It takes a column's length and precision from the name of its type. -->
       <property name="typeNames" value="full"/>
       <!-- SQLite's model: tables' text, triggers, sequences, editing by rowid. -->
       <parameter name="meta-model" value="sqlite"/>

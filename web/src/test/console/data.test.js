@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkpointsOf } from "../../main/resources/console/data/checkpoints.js";
-import { withoutTypeChecks } from "../../main/resources/console/data/definitions.js";
+import { commentsOf, withoutTypeChecks } from "../../main/resources/console/data/definitions.js";
 import { errorRange } from "../../main/resources/console/data/error-range.js";
 import { readEvents } from "../../main/resources/console/data/feed.js";
 import { sampleBetween } from "../../main/resources/console/data/samples.js";
@@ -49,6 +49,16 @@ test("a definition loses the generated type checks, and nothing else", () => {
   const generated = ` CHECK (/* lockstep VARCHAR(9) */ length("a)") <= 9)`;
   const own = " CHECK (1) DEFAULT ' CHECK (/* lockstep '";
   assert.equal(withoutTypeChecks(`("a)" VARCHAR(9)${generated}${own})`), `("a)" VARCHAR(9)${own})`);
+});
+
+test("comments are found in tables and views, but not in texts", () => {
+  const expected = { table: "all", columns: new Map([['a"b', "it's (one"]]) };
+  for (const sql of [
+    `CREATE TABLE t ( /* COMMENT all */"a""b" /* COMMENT it's (one */, c DEFAULT '/* COMMENT x */')`,
+    `CREATE VIEW v /* COMMENT all */ /* COLUMN "a""b" COMMENT it's (one */ AS SELECT (1) "a""b"`,
+  ]) {
+    assert.deepEqual(commentsOf(sql), expected);
+  }
 });
 
 test("an error is marked in the statement that failed", () => {

@@ -18,3 +18,46 @@ export function withoutTypeChecks(sql) {
     return "";
   });
 }
+
+/** A comment, a quoted text or name, a word, or another character that is no space. */
+const WORD =
+  /--.*|\/\*[^]*?\*\/|(?:'[^']*')+|(?:"[^"]*")+|(?:`[^`]*`)+|\[[^\]]*\]|[\w$\u0080-\uffff]+|\S/g;
+
+/** The SQL comment in which a node keeps a COMMENT ON. Only a view's comments name their column. */
+const REMARK = /^\/\* (?:COLUMN ((?:"[^"]*")+) )?COMMENT ([^]*) \*\/$/;
+
+/**
+ * Finds the texts of COMMENT ON in a definition.
+ * @param {string} sql a CREATE TABLE or CREATE VIEW
+ * @returns {{ table?: string, columns: Map<string, string> }} with names in lower case
+ */
+export function commentsOf(sql) {
+  const words = sql.match(WORD) ?? [];
+  const isView = words[1]?.toUpperCase() === "VIEW";
+  const tableAnchor = isView ? 2 : words.findIndex((word) => word === "(");
+  const columns = new Map();
+  let table;
+  for (const [index, word] of words.entries()) {
+    const [, column, text] = REMARK.exec(word) ?? [];
+    if (text === undefined) continue;
+    if (column) columns.set(unquoted(column).toLowerCase(), text);
+    else if (index === tableAnchor + 1) table = text;
+    else if (!isView) columns.set(unquoted(words[index - 1]).toLowerCase(), text);
+  }
+  return { table, columns };
+}
+
+/** @param {string} name */
+function unquoted(name) {
+  const quote = name[0];
+  if (quote === "[") return name.slice(1, -1);
+  return "\"'`".includes(quote) ? name.slice(1, -1).replaceAll(quote + quote, quote) : name;
+}
+
+/** The keywords for the defaults that the standard mode makes from the clock. */
+export const CLOCK_DEFAULTS = new Map([
+  ["replace(datetime('now', 'subsec'), '.000', '')", "CURRENT_TIMESTAMP"],
+  ["datetime('now', '+0.5 seconds')", "CURRENT_TIMESTAMP"],
+  ["replace(time('now', 'subsec'), '.000', '')", "CURRENT_TIME"],
+  ["time('now', '+0.5 seconds')", "CURRENT_TIME"],
+]);

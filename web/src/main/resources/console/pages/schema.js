@@ -1,6 +1,6 @@
 /** @file Tables and views, with their rows, columns, keys, indexes and definitions. */
 import { listColumns, listTables, query, quoteName } from "../data/database.js";
-import { withoutTypeChecks } from "../data/definitions.js";
+import { CLOCK_DEFAULTS, commentsOf, withoutTypeChecks } from "../data/definitions.js";
 import { h, input, render } from "../ui/dom.js";
 import { plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -81,6 +81,11 @@ function tableList(tables, chosen) {
 async function columnsCard({ name }) {
   const columns = await listColumns(name);
   const foreignKeys = await query(`PRAGMA foreign_key_list(${quoteName(name)})`);
+  const [definition] = await query(
+    "SELECT sql FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ?",
+    name,
+  );
+  const comments = commentsOf(definition?.sql ?? "");
   /** @param {Row} column */
   const keys = (column) =>
     h(
@@ -93,13 +98,17 @@ async function columnsCard({ name }) {
         ),
     );
   return card(
-    { title: "Columns" },
+    { title: "Columns", hint: comments.table },
     table(columns, [
       ["Column", (column) => h("b", column.name)],
       ["Type", (column) => h("code", column.type)],
       ["Constraint", (column) => column.notnull === "1" && badge("not null")],
-      ["Default", (column) => h("code", column.dflt_value)],
+      [
+        "Default",
+        (column) => h("code", CLOCK_DEFAULTS.get(column.dflt_value) ?? column.dflt_value),
+      ],
       ["Key", keys],
+      ["Comment", (column) => comments.columns.get(column.name.toLowerCase())],
     ]),
   );
 }
@@ -154,7 +163,8 @@ async function rowsCard({ name, type }, signal) {
 /** @param {Row} chosen */
 async function definitionCard({ name }) {
   const objects = await query(
-    "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT NULL",
+    `SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND name NOT GLOB 'sqlite_*'
+      ORDER BY type IN ('index', 'trigger'), type, name`,
     name,
   );
   return card(

@@ -111,6 +111,10 @@ final class ColumnFacts {
     return !columns.get(index).table().isEmpty();
   }
 
+  boolean isStandardMode() {
+    return connection != null && connection.isStandardMode();
+  }
+
   private boolean isSet(ConnectionProperty<Boolean> property) {
     return connection != null && connection.settings().get(property);
   }

@@ -42,6 +42,11 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   }
 
   @Override
+  public boolean isStandardMode() {
+    return connection.isStandardMode();
+  }
+
+  @Override
   public String sqliteVersion() {
     return connection.client().welcome().sqliteVersion();
   }

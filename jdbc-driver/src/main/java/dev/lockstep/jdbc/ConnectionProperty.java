@@ -330,7 +330,7 @@ final class ConnectionProperty<T> {
           "short",
           choice(Map.entry("short", false), Map.entry("full", true)),
           "What getColumns() calls the type of a text: VARCHAR, or VARCHAR(200) for tools that read"
-              + " the length there.");
+              + " the length there. The standard mode then also gives DECIMAL(10,2).");
 
   static final ConnectionProperty<Boolean> DECIMALS =
       new ConnectionProperty<>(

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.ValueInfo;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
@@ -19,12 +20,14 @@ final class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper 
 
   private final int count;
   private final Source source;
+  private final boolean standardMode;
 
   /**
    * Creates parameter metadata. Everything except the parameter count is fetched from {@code
    * source} on demand.
    */
-  LockstepParameterMetaData(int count, Source source) {
+  LockstepParameterMetaData(int count, boolean standardMode, Source source) {
+    this.standardMode = standardMode;
     this.count = count;
     this.source = source;
   }
@@ -82,7 +85,8 @@ final class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper 
   }
 
   private DeclaredType type(int parameter) throws SQLException {
-    return DeclaredType.of(info(parameter).type());
+    String declaration = info(parameter).type();
+    return standardMode ? StandardTypes.of(declaration) : DeclaredType.of(declaration);
   }
 
   private ValueInfo info(int parameter) throws SQLException {

@@ -91,7 +91,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   ResultLayout layoutOf(List<Column> columns) {
-    return ResultLayout.cached(sql, columns);
+    return ResultLayout.cached(sql, columns, lockstepConnection().isStandardMode());
   }
 
   // ---- execution
@@ -270,7 +270,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   @Override
   public ParameterMetaData getParameterMetaData() throws SQLException {
     checkOpen();
-    return new LockstepParameterMetaData(values.length, () -> description().parameters());
+    return new LockstepParameterMetaData(
+        values.length, lockstepConnection().isStandardMode(), () -> description().parameters());
   }
 
   /**

@@ -76,7 +76,9 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
     this.cell = new Cell(rows.columns(), facts);
     this.fieldSize = statement == null ? FieldSize.UNLIMITED : statement.fieldSize();
     this.layout =
-        statement == null ? new ResultLayout(rows.columns()) : statement.layoutOf(rows.columns());
+        statement == null
+            ? new ResultLayout(rows.columns(), false)
+            : statement.layoutOf(rows.columns());
   }
 
   // ---- column access

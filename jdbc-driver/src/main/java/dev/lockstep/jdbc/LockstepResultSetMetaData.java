@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Column;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -57,6 +58,10 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
   @Override
   public String getColumnClassName(int column) throws SQLException {
     DeclaredType type = type(column);
+    if (type.jdbcType() == Types.DOUBLE && !isDeclared(column - 1) && facts.isStandardMode()) {
+      // An expression such as coalesce(ratio, 0) is a DOUBLE, but its 0 stays an Integer.
+      return Number.class.getName();
+    }
     // Report the class that getObject() returns. That method returns a value as SQLite stores it if
     // the column has no declared type, and in some cases also for dates and booleans.
     boolean asStored =
@@ -157,9 +162,10 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
   private DeclaredType type(int column) throws SQLException {
     int index = index(column);
     if (types[index] == null) {
+      String declaration =
+          isDeclared(index) ? columns.get(index).declaredType() : facts.info(index).type();
       types[index] =
-          DeclaredType.of(
-              isDeclared(index) ? columns.get(index).declaredType() : facts.info(index).type());
+          facts.isStandardMode() ? StandardTypes.of(declaration) : DeclaredType.of(declaration);
     }
     return types[index];
   }

@@ -330,7 +330,7 @@ class LockstepStatement implements Statement, SelfWrapper {
 
   /** Returns the layout for a result of this statement. */
   ResultLayout layoutOf(List<Column> columns) {
-    return new ResultLayout(columns);
+    return new ResultLayout(columns, connection.isStandardMode());
   }
 
   /** Called when a result set of this statement closes, to implement {@code closeOnCompletion}. */

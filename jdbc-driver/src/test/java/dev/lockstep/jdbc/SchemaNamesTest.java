@@ -94,6 +94,11 @@ final class SchemaNamesTest {
     }
 
     @Override
+    public boolean isStandardMode() {
+      return false;
+    }
+
+    @Override
     public String sqliteVersion() {
       return "3.54.1";
     }

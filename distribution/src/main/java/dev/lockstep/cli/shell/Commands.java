@@ -10,12 +10,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The shell's backslash commands, named like their psql equivalents. */
@@ -24,7 +23,7 @@ final class Commands {
   enum Name {
     HELP("\\?", "", "this help"),
     QUIT("\\q", "", "quit; so does Ctrl-D"),
-    DESCRIBE("\\d", "[TABLE]", "tables and views; or the columns, indexes and keys of one"),
+    DESCRIBE("\\d", "[TABLE]", "tables and views; or the columns, comments and definition of one"),
     TABLES("\\dt", "", "tables"),
     VIEWS("\\dv", "", "views"),
     INDEXES("\\di", "", "indexes"),
@@ -48,6 +47,25 @@ final class Commands {
       this.description = description;
     }
   }
+
+  /** What users of sqlite3 and mysql type for these commands. */
+  private static final Map<String, Name> FOREIGN =
+      Map.ofEntries(
+          Map.entry(".tables", Name.TABLES),
+          Map.entry(".schema", Name.DESCRIBE),
+          Map.entry(".indexes", Name.INDEXES),
+          Map.entry(".databases", Name.DATABASES),
+          Map.entry(".mode", Name.FORMAT),
+          Map.entry(".read", Name.RUN),
+          Map.entry(".import", Name.IMPORT),
+          Map.entry(".quit", Name.QUIT),
+          Map.entry(".exit", Name.QUIT),
+          Map.entry("show tables", Name.TABLES),
+          Map.entry("show databases", Name.DATABASES),
+          Map.entry("show columns", Name.DESCRIBE),
+          Map.entry("show create", Name.DESCRIBE),
+          Map.entry("describe", Name.DESCRIBE),
+          Map.entry("desc", Name.DESCRIBE));
 
   private static final String OBJECTS =
       "SELECT name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
@@ -121,7 +139,21 @@ final class Commands {
         return name;
       }
     }
-    throw new CommandException("there is no command " + typed + "; \\? lists them");
+    Name meant = FOREIGN.get(typed.replace(";", "").toLowerCase(Locale.ROOT));
+    throw new CommandException(
+        "there is no command " + typed + "; " + (meant == null ? "\\? lists them" : advice(meant)));
+  }
+
+  /** Returns what to type for a statement such as SHOW TABLES, or null for other statements. */
+  static String adviceFor(String sql) {
+    String[] words = sql.toLowerCase(Locale.ROOT).split("\\s+", 3);
+    Name meant =
+        FOREIGN.get(words[0].equals("show") && words.length > 1 ? "show " + words[1] : words[0]);
+    return meant == null ? null : advice(meant);
+  }
+
+  private static String advice(Name meant) {
+    return ("in this shell, type " + meant.text + " " + meant.arguments).strip();
   }
 
   private static String required(Name name, String arguments) throws CommandException {
@@ -173,64 +205,8 @@ final class Commands {
   private void describe(String given) throws SQLException, CommandException {
     if (given.isEmpty()) {
       shell.query(OBJECTS.formatted("'table', 'view'"));
-      return;
-    }
-    String name = unquoted(given);
-    if (!exists(name)) {
-      throw new CommandException("there is no table or view " + given + "; \\d lists them");
-    }
-    shell.query(
-        "SELECT name AS \"column\", type, CASE \"notnull\" WHEN 0 THEN '' ELSE 'not null' END AS"
-            + " \"null\", coalesce(dflt_value, '') AS \"default\", CASE pk WHEN 0 THEN '' ELSE"
-            + " 'primary key' || CASE pk WHEN 1 THEN '' ELSE ' (' || pk || ')' END END AS \"key\""
-            + " FROM pragma_table_xinfo(?)",
-        name);
-    if (shell.format().isForPeople()) {
-      keysAndIndexes(name);
-    }
-  }
-
-  private boolean exists(String name) throws SQLException {
-    return !texts(
-            "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE"
-                + " NOCASE",
-            name)
-        .isEmpty();
-  }
-
-  private void keysAndIndexes(String table) throws SQLException {
-    List<String> keys =
-        texts(
-            "SELECT '  ' || group_concat(\"from\", ', ') || ' references ' || \"table\" || CASE"
-                + " WHEN on_delete = 'NO ACTION' THEN '' ELSE ' on delete ' || lower(on_delete) END"
-                + " FROM pragma_foreign_key_list(?) GROUP BY id ORDER BY id",
-            table);
-    List<String> others =
-        texts(
-            "SELECT '  ' || sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT"
-                + " NULL AND type IN ('index', 'trigger') ORDER BY type, name",
-            table);
-    print("Foreign keys:", keys);
-    print("Indexes and triggers:", others);
-  }
-
-  private void print(String title, List<String> lines) {
-    if (!lines.isEmpty()) {
-      shell.out().println(title);
-      lines.forEach(shell.out()::println);
-    }
-  }
-
-  private List<String> texts(String sql, String parameter) throws SQLException {
-    try (var statement = shell.connection().prepareStatement(sql)) {
-      statement.setString(1, parameter);
-      try (ResultSet rows = statement.executeQuery()) {
-        Stream.Builder<String> texts = Stream.builder();
-        while (rows.next()) {
-          texts.add(rows.getString(1));
-        }
-        return texts.build().collect(Collectors.toList());
-      }
+    } else {
+      new TableDescription(shell, unquoted(given)).print();
     }
   }
 

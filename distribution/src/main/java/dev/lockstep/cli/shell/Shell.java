@@ -14,6 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
@@ -170,6 +171,12 @@ final class Shell implements AutoCloseable {
         out.println(outcome(sql, statement.getLargeUpdateCount()));
       }
 
+    } catch (SQLSyntaxErrorException e) {
+      String advice = Commands.adviceFor(sql);
+      throw advice == null
+          ? e
+          : new SQLSyntaxErrorException(
+              e.getMessage() + "; " + advice, e.getSQLState(), e.getErrorCode(), e);
     } finally {
       running = null;
     }

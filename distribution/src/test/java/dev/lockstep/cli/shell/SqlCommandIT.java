@@ -225,6 +225,33 @@ final class SqlCommandIT {
   }
 
   @Test
+  void descriptionHasConstraintsAndComments() {
+    sql(
+        "-c",
+        "CREATE TABLE seat (code TEXT UNIQUE, tier INTEGER CHECK (tier < 4));"
+            + "COMMENT ON TABLE seat IS 'Of the hall'; COMMENT ON COLUMN seat.tier IS 'From 0'");
+
+    assertThat(sql("-c", "\\d SEAT").out())
+        .contains("code TEXT UNIQUE", "CHECK (tier < 4)", "Comment:\n  Of the hall")
+        .containsPattern("tier\\W+INTEGER\\W+From 0");
+  }
+
+  @Test
+  void descriptionLeavesOutOnlyGeneratedChecks() {
+    String generated = " CHECK (/* lockstep VARCHAR(9) */ length(\"a)\") <= 9)";
+    String table = "CREATE TABLE t (\"a)\" VARCHAR(9)%s CHECK (1) DEFAULT ' CHECK (/* lockstep ')";
+
+    assertThat(TableDescription.withoutTypeChecks(table.formatted(generated)))
+        .isEqualTo(table.formatted(""));
+  }
+
+  @Test
+  void commandsOfOtherShellsGetAHint() {
+    assertThat(sql("-c", "SHOW TABLES").err()).contains("type \\dt");
+    assertThat(sql("-c", ".tables\nSELECT 1").err()).contains("no command .tables", "type \\dt");
+  }
+
+  @Test
   void nodesAndNamesAreShownWhileNoneLeads() throws Exception {
     sql("-c", "CREATE TABLE led (a)");
     String leader = cluster.awaitLeader(PATIENCE);

@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.cache;
 
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Column;
 import java.util.List;
 import java.util.Locale;
@@ -20,11 +21,13 @@ public final class ResultLayout {
   private final String[] labels;
   private final String[] declarations;
   private final DeclaredType[] types;
+  private final boolean standardMode;
 
   /** The one-based column numbers by label; null until a label is looked up. */
   private volatile Map<String, Integer> numbers;
 
-  public ResultLayout(List<Column> columns) {
+  public ResultLayout(List<Column> columns, boolean standardMode) {
+    this.standardMode = standardMode;
     labels = new String[columns.size()];
     declarations = new String[labels.length];
     types = new DeclaredType[labels.length];
@@ -32,7 +35,8 @@ public final class ResultLayout {
       Column column = columns.get(i);
       labels[i] = column.label();
       declarations[i] = column.declaredType();
-      types[i] = DeclaredType.of(declarations[i]);
+      DeclaredType type = DeclaredType.of(declarations[i]);
+      types[i] = standardMode ? StandardTypes.withSynonyms(type) : type;
     }
   }
 
@@ -40,10 +44,10 @@ public final class ResultLayout {
    * Returns the layout of the columns, and reuses that of the SQL's previous result if it matches.
    * The same SQL can have other columns in another database or after a schema change.
    */
-  public static ResultLayout cached(String sql, List<Column> columns) {
+  public static ResultLayout cached(String sql, List<Column> columns, boolean standardMode) {
     ResultLayout layout = CACHE.get(sql);
-    if (layout == null || !layout.matches(columns)) {
-      layout = new ResultLayout(columns);
+    if (layout == null || layout.standardMode != standardMode || !layout.matches(columns)) {
+      layout = new ResultLayout(columns, standardMode);
       CACHE.put(sql, layout, layout.estimatedBytes());
     }
     return layout;

@@ -1,12 +1,13 @@
 package dev.lockstep.jdbc.metadata;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Reads SQLite's catalog by querying its pragma functions. Name patterns follow JDBC: {@code %} and
@@ -44,14 +45,15 @@ final class Catalog {
    */
   private static final String COLUMN_NAME =
       ("CASE WHEN t.type = 'view' AND %1$s GLOB '*:' AND x.name NOT GLOB '*:[1-4]' AND NOT EXISTS"
-              + " (SELECT 1 FROM sqlite_schema s WHERE instr(s.sql, substr(x.name, length(%1$s))))"
+              + " (SELECT 1 FROM sqlite_schema AS stored_schema"
+              + " WHERE instr(sql, substr(x.name, length(%1$s))))"
               + " THEN %1$s || x.cid ELSE x.name END")
           .formatted("rtrim(x.name, '0123456789')");
 
-  private final Connection connection;
+  private final MetaDataSource source;
 
-  Catalog(Connection connection) {
-    this.connection = connection;
+  Catalog(MetaDataSource source) {
+    this.source = source;
   }
 
   /** A table or view; {@code type} is SQLite's: table, view, virtual, shadow. */
@@ -120,13 +122,30 @@ final class Catalog {
       int position,
       String column,
       boolean descending,
-      String condition) {}
+      String condition) {
+    IndexColumn inIndex(String name) {
+      return new IndexColumn(table, name, unique, position, column, descending, condition);
+    }
+  }
 
   List<Table> tables(String namePattern) throws SQLException {
     return query(
         "SELECT t.name, t.type " + TABLES + " ORDER BY t.name",
         row -> new Table(row.getString(1), row.getString(2)),
         pattern(namePattern));
+  }
+
+  /** Returns the remarks of the matching tables and views that have any, by their names. */
+  Map<String, Remarks> remarks(String namePattern) throws SQLException {
+    return byName(
+        "SELECT name, type, sql FROM sqlite_schema WHERE type IN ('table', 'view')"
+            + " AND name LIKE ? ESCAPE '\\' AND instr(sql, ?) > 0 ORDER BY name",
+        row ->
+            row.getString(2).equals("view")
+                ? Remarks.inView(row.getString(3))
+                : Remarks.inTable(row.getString(3)),
+        pattern(namePattern),
+        Remarks.KEYWORD);
   }
 
   /**
@@ -199,7 +218,7 @@ final class Catalog {
             + COLUMN_NAME
             + ", x.cid + 1, x.type, x.\"notnull\", x.dflt_value, x.pk, x.hidden, "
             + IS_ROWID
-            + " "
+            + ", t.strict "
             + TABLES.replace(
                 "pragma_table_list t", "pragma_table_list t, pragma_table_xinfo(t.name, 'main') x")
             + " AND x.hidden <> 1 AND "
@@ -207,7 +226,11 @@ final class Catalog {
             + " LIKE ? ESCAPE '\\' ORDER BY t.name, x.cid",
         row -> {
           boolean rowid = row.getInt(9) != 0;
-          DeclaredType type = DeclaredType.of(text(row.getString(4)));
+          String declaration = text(row.getString(4));
+          DeclaredType type =
+              source.isStandardMode()
+                  ? StandardTypes.ofColumn(declaration, row.getBoolean(10))
+                  : DeclaredType.of(declaration);
           return new TableColumn(
               row.getString(1),
               row.getString(2),
@@ -230,8 +253,9 @@ final class Catalog {
    */
   List<KeyColumn> primaryKeys(String table) throws SQLException {
     return query(
-        "SELECT t.name, x.name, x.pk, (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table'"
-            + " AND s.name = t.name) "
+        "SELECT t.name, x.name, x.pk, "
+            + storedTable("t")
+            + " "
             + TABLES.replace(
                 "pragma_table_list t", "pragma_table_list t, pragma_table_info(t.name, 'main') x")
             + " AND t.type <> 'view' AND x.pk > 0 ORDER BY t.name, x.pk",
@@ -268,8 +292,10 @@ final class Catalog {
             + " pragma_table_info(p.name, 'main') k WHERE CASE WHEN f.\"to\" IS NULL THEN k.pk ="
             + " f.seq + 1 ELSE k.name = f.\"to\" COLLATE NOCASE END), f.\"to\"),"
             + " f.id, f.seq, f.on_update, f.on_delete,"
-            + " (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = t.name),"
-            + " (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = p.name),"
+            + storedTable("t")
+            + ","
+            + storedTable("p")
+            + ","
             // The next expression tests whether the foreign key references exactly the parent
             // table's primary key.
             + " p.name IS NOT NULL AND (f.\"to\" IS NULL OR NOT EXISTS (SELECT 1 FROM"
@@ -311,29 +337,39 @@ final class Catalog {
    * @param table as for {@link #primaryKeys}
    */
   List<IndexColumn> indexes(String table, boolean uniqueOnly) throws SQLException {
-    return query(
-        "SELECT t.name, i.name, i.\"unique\", x.seqno + 1, x.name, x.\"desc\", (SELECT s.sql FROM"
-            + " sqlite_schema s WHERE s.type = 'index' AND s.name = i.name) "
-            + TABLES.replace(
-                "pragma_table_list t",
-                "pragma_table_list t, pragma_index_list(t.name, 'main') i,"
-                    + " pragma_index_xinfo(i.name, 'main') x")
-            + " AND t.type <> 'view' AND x.key = 1 AND i.\"unique\" >= ?"
-            + " ORDER BY i.\"unique\" DESC, i.name, x.seqno",
-        row -> {
-          IndexDeclaration declared = IndexDeclaration.of(row.getString(7));
-          String column = row.getString(5);
-          return new IndexColumn(
-              row.getString(1),
-              row.getString(2),
-              row.getInt(3) != 0,
-              row.getInt(4),
-              column == null ? declared.term(row.getInt(4)) : column,
-              row.getInt(6) != 0,
-              declared.condition());
-        },
-        exactly(table),
-        uniqueOnly ? 1 : 0);
+    List<IndexColumn> columns =
+        query(
+            "SELECT t.name, i.name, i.\"unique\", x.seqno + 1, x.name, x.\"desc\", (SELECT sql FROM"
+                + " sqlite_schema WHERE type = 'index' AND name = i.name) "
+                + TABLES.replace(
+                    "pragma_table_list t",
+                    "pragma_table_list t, pragma_index_list(t.name, 'main') i,"
+                        + " pragma_index_xinfo(i.name, 'main') x")
+                + " AND t.type <> 'view' AND x.key = 1 AND i.\"unique\" >= ?"
+                + " ORDER BY i.\"unique\" DESC, i.name, x.seqno",
+            row -> {
+              IndexDeclaration declared = IndexDeclaration.of(row.getString(7));
+              String column = row.getString(5);
+              return new IndexColumn(
+                  row.getString(1),
+                  row.getString(2),
+                  row.getInt(3) != 0,
+                  row.getInt(4),
+                  column == null ? declared.term(row.getInt(4)) : column,
+                  row.getInt(6) != 0,
+                  declared.condition());
+            },
+            exactly(table),
+            uniqueOnly ? 1 : 0);
+    return source.isStandardMode() ? KeyIndexes.named(columns, declarations(table)) : columns;
+  }
+
+  /** Returns the declarations of the tables that may have named constraints, by table name. */
+  private Map<String, TableDeclaration> declarations(String table) throws SQLException {
+    return byName(
+        "SELECT name, sql FROM sqlite_schema AS stored_schema WHERE type = 'table'"
+            + " AND name LIKE ? ESCAPE '\\' AND sql LIKE '%CONSTRAINT%' ORDER BY name",
+        row -> TableDeclaration.of(row.getString(2)), exactly(table));
   }
 
   /**
@@ -384,6 +420,17 @@ final class Catalog {
         pattern(namePattern));
   }
 
+  /**
+   * Returns a subquery for the definition of the table with this alias. The name {@code
+   * stored_schema} asks the node for the form that SQLite's pragmas describe, not for the text that
+   * the user wrote.
+   */
+  private static String storedTable(String alias) {
+    return "(SELECT sql FROM sqlite_schema AS stored_schema WHERE type = 'table' AND name = "
+        + alias
+        + ".name)";
+  }
+
   private static String pattern(String namePattern) {
     return namePattern == null ? "%" : namePattern;
   }
@@ -402,9 +449,16 @@ final class Catalog {
     return value == null ? "" : value;
   }
 
+  /** Runs a query whose first column is a unique name. */
+  private <T> Map<String, T> byName(String sql, RowMapper<T> mapper, Object... parameters)
+      throws SQLException {
+    return query(sql, row -> Map.entry(row.getString(1), mapper.map(row)), parameters).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
   private <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (PreparedStatement statement = source.connection().prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
       }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -26,7 +27,7 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   public LockstepDatabaseMetaData(MetaDataSource source) {
     this.source = source;
-    this.catalog = new Catalog(source.connection());
+    this.catalog = new Catalog(source);
   }
 
   @Override
@@ -51,6 +52,11 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   @Override
   public boolean nullsAreSortedHigh() throws SQLException {
+    return isStandardModeNow();
+  }
+
+  /** Returns whether the database is in the standard SQL mode, which may take a request. */
+  private boolean isStandardModeNow() throws SQLException {
     return "standard".equals(source.connection().getClientInfo("sqlMode"));
   }
 
@@ -138,10 +144,12 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
       throws SQLException {
     List<Object[]> rows = new ArrayList<>();
     if (isHere(catalogName, schemaPattern)) {
+      Map<String, Remarks> remarks = catalog.remarks(tablePattern);
       for (Catalog.Table table : catalog.tables(tablePattern)) {
         String type = table.isSystem() ? SYSTEM_TABLE : table.isView() ? "VIEW" : "TABLE";
         if (types == null || Arrays.asList(types).contains(type)) {
-          rows.add(row(null, SCHEMA, table.name(), type, null, null, null, null, null, null));
+          String remark = remarks.getOrDefault(table.name(), Remarks.NONE).ofTable();
+          rows.add(row(null, SCHEMA, table.name(), type, remark, null, null, null, null, null));
         }
       }
     }
@@ -175,19 +183,20 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
       throws SQLException {
     List<Object[]> rows = new ArrayList<>();
     if (isHere(catalogName, schemaPattern)) {
+      Map<String, Remarks> remarks = catalog.remarks(tablePattern);
       for (Catalog.TableColumn column : catalog.columns(tablePattern, columnPattern)) {
-        rows.add(columnRow(SCHEMA, column));
+        rows.add(columnRow(SCHEMA, column, remarks.getOrDefault(column.table(), Remarks.NONE)));
       }
     }
     if (isSystem(catalogName, schemaPattern)) {
       for (Catalog.TableColumn column : catalog.systemColumns(tablePattern, columnPattern)) {
-        rows.add(columnRow(Catalog.SYSTEM_SCHEMA, column));
+        rows.add(columnRow(Catalog.SYSTEM_SCHEMA, column, Remarks.NONE));
       }
     }
     return result(ResultShape.COLUMNS, rows);
   }
 
-  private Object[] columnRow(String schema, Catalog.TableColumn column) {
+  private Object[] columnRow(String schema, Catalog.TableColumn column, Remarks remarks) {
     DeclaredType type = column.type();
     boolean notNull = column.notNull() || column.rowid();
     return row(
@@ -196,13 +205,13 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
         column.table(),
         column.name(),
         (long) type.jdbcType(),
-        source.namesLengths() ? type.fullName() : type.name(),
+        typeName(type),
         (long) type.size(),
         null,
         digits(type),
         type.isNumber() ? 10L : null,
         (long) (notNull ? columnNoNulls : columnNullable),
-        null,
+        remarks.ofColumns().get(column.name()),
         column.defaultValue(),
         0L,
         0L,
@@ -217,9 +226,18 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
         column.generated() ? "YES" : "NO");
   }
 
-  /** Returns the value of DECIMAL_DIGITS, which is null for non-numeric types. */
-  private static Long digits(DeclaredType type) {
-    return type.isNumber() ? (Long) (long) type.scale() : null;
+  private String typeName(DeclaredType type) {
+    if (!source.namesLengths()) {
+      return type.name();
+    }
+    return source.isStandardMode() ? type.fullNameWithScale() : type.fullName();
+  }
+
+  /** Returns the value of DECIMAL_DIGITS, which is null for types without a scale. */
+  private Long digits(DeclaredType type) {
+    return type.isNumber() || (type.hasSeconds() && source.isStandardMode())
+        ? (Long) (long) type.scale()
+        : null;
   }
 
   /**
@@ -352,7 +370,7 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   @Override
   public ResultSet getTypeInfo() throws SQLException {
-    return result(ResultShape.TYPE_INFO, TypeInfo.rows());
+    return result(ResultShape.TYPE_INFO, TypeInfo.rows(isStandardModeNow()));
   }
 
   @Override
@@ -384,7 +402,7 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
     return !column.notNull() && !column.rowid();
   }
 
-  private static Object[] identifierRow(int scope, String name, DeclaredType type, int pseudo) {
+  private Object[] identifierRow(int scope, String name, DeclaredType type, int pseudo) {
     return row(
         (long) scope,
         name,

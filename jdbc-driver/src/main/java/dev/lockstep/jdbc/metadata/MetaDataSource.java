@@ -24,6 +24,9 @@ public interface MetaDataSource {
   /** Returns whether {@code getColumns} includes lengths in type names, as in VARCHAR(200). */
   boolean namesLengths();
 
+  /** Returns whether the database was in the standard SQL mode at the last request. */
+  boolean isStandardMode();
+
   /** Version of the nodes' SQLite, such as 3.54.1. */
   String sqliteVersion();
 

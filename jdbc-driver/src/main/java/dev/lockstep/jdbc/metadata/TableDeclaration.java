@@ -2,7 +2,10 @@ package dev.lockstep.jdbc.metadata;
 
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -11,21 +14,23 @@ import java.util.Set;
  *
  * @param primaryKey the primary key's constraint name, or null
  * @param foreignKeys the foreign keys in declaration order
+ * @param keyNames the names of primary and unique keys, by their columns in lower case
  */
-record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
-  private static final TableDeclaration NONE = new TableDeclaration(null, List.of());
+record TableDeclaration(
+    String primaryKey, List<ForeignKey> foreignKeys, Map<List<String>, String> keyNames) {
+  private static final TableDeclaration NONE = new TableDeclaration(null, List.of(), Map.of());
 
   /** The keywords that begin a table constraint instead of a column definition. */
   private static final Set<String> CONSTRAINTS =
       Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
   /**
-   * The keywords that begin constraints other than primary and foreign keys. A constraint name
-   * before such a keyword must not be attributed to a later key. For example, in {@code CONSTRAINT
-   * c UNIQUE REFERENCES t}, {@code c} names the UNIQUE constraint, not the foreign key.
+   * The keywords that begin constraints other than keys. A constraint name before such a keyword
+   * must not be attributed to a later key. For example, in {@code CONSTRAINT c NOT NULL REFERENCES
+   * t}, {@code c} names the NOT NULL constraint, not the foreign key.
    */
   private static final Set<String> OTHERS =
-      Set.of("UNIQUE", "CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");
+      Set.of("CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");
 
   /**
    * A declared foreign key.
@@ -42,12 +47,22 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
     }
     Reader reader = new Reader();
     DeclarationParts.of(DriverSqlToken.of(sql), 0).parts().forEach(reader::read);
-    return new TableDeclaration(reader.primaryKey, List.copyOf(reader.foreignKeys));
+    return new TableDeclaration(
+        reader.primaryKey, List.copyOf(reader.foreignKeys), Map.copyOf(reader.keyNames));
   }
 
   /** Returns the primary key's declared name, or {@code PK_} plus the table name if it has none. */
   String primaryKeyOf(String table) {
     return primaryKey == null ? "PK_" + table : primaryKey;
+  }
+
+  /** Returns the declared name of the primary or unique key on these columns, or null. */
+  String keyOn(List<String> columns) {
+    return keyNames.get(lowerCase(columns));
+  }
+
+  private static List<String> lowerCase(List<String> names) {
+    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
   }
 
   /**
@@ -70,11 +85,13 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
   /** Collects the keys from column definitions and table constraints. */
   private static final class Reader {
     private final List<ForeignKey> foreignKeys = new ArrayList<>();
+    private final Map<List<String>, String> keyNames = new HashMap<>();
     private String primaryKey;
 
     void read(List<DriverSqlToken> part) {
       String name = null;
-      int i = !part.isEmpty() && CONSTRAINTS.contains(part.get(0).keyword()) ? 0 : 1;
+      boolean ofTable = !part.isEmpty() && CONSTRAINTS.contains(part.get(0).keyword());
+      int i = ofTable ? 0 : 1;
       int depth = 0;
       for (; i < part.size(); i++) {
         String word = part.get(i).keyword();
@@ -86,8 +103,12 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
           continue;
         } else if (word.equals("CONSTRAINT") && i + 1 < part.size()) {
           name = part.get(++i).text();
-        } else if (word.equals("PRIMARY")) {
-          primaryKey = name;
+        } else if (word.equals("PRIMARY") || word.equals("UNIQUE")) {
+          primaryKey = word.equals("PRIMARY") ? name : primaryKey;
+          if (name != null) {
+            List<String> columns = ofTable ? keyColumns(part, i) : List.of(part.get(0).text());
+            keyNames.putIfAbsent(lowerCase(columns), name);
+          }
           name = null;
         } else if (word.equals("REFERENCES")) {
           foreignKeys.add(new ForeignKey(name, DatabaseMetaData.importedKeyNotDeferrable));
@@ -100,6 +121,18 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
           name = null;
         }
       }
+    }
+
+    /** Returns the columns that are listed after the keyword UNIQUE or PRIMARY. */
+    private static List<String> keyColumns(List<DriverSqlToken> part, int keyword) {
+      int open = keyword + (part.get(keyword).is("PRIMARY") ? 2 : 1);
+      if (open >= part.size() || !part.get(open).is("(")) {
+        return List.of();
+      }
+      return DeclarationParts.of(part, open).parts().stream()
+          .flatMap(column -> column.stream().limit(1))
+          .map(DriverSqlToken::text)
+          .toList();
     }
 
     private void defer(List<DriverSqlToken> part, int position) {

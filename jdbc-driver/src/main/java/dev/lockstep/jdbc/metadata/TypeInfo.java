@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.metadata;
 import java.sql.DatabaseMetaData;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A column type as listed by {@link DatabaseMetaData#getTypeInfo}. SQLite accepts any type name;
@@ -14,8 +15,8 @@ import java.util.List;
  */
 record TypeInfo(String name, String parameters, String prefix) {
   /**
-   * All types that {@code getTypeInfo} lists. If several share a JDBC type, the closest match comes
-   * first: VARCHAR before TEXT, for example.
+   * The types of both SQL modes. If several share a JDBC type, the closest match comes first:
+   * VARCHAR before TEXT, for example.
    */
   private static final List<TypeInfo> ALL =
       List.of(
@@ -43,27 +44,36 @@ record TypeInfo(String name, String parameters, String prefix) {
           new TypeInfo("CLOB", null, "'"),
           new TypeInfo("TIMESTAMP WITH TIME ZONE", null, "'"));
 
+  /** The further types of the standard SQL mode. */
+  private static final List<TypeInfo> STANDARD =
+      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ")
+          .map(name -> new TypeInfo(name, null, "'"))
+          .toList();
+
   /**
    * Returns the rows of {@code getTypeInfo}, ordered by JDBC type and then by how closely each type
    * matches its JDBC type.
    */
-  static List<Object[]> rows() {
-    return ALL.stream()
-        .map(TypeInfo::row)
+  static List<Object[]> rows(boolean standardMode) {
+    return Stream.concat(ALL.stream(), standardMode ? STANDARD.stream() : Stream.empty())
+        .map(type -> type.row(standardMode))
         .sorted(Comparator.comparing(row -> (Long) row[1]))
         .toList();
   }
 
-  private Object[] row() {
+  private Object[] row(boolean standardMode) {
     DeclaredType type = DeclaredType.of(name);
     boolean decimal = parameters != null && parameters.endsWith("scale");
+    boolean roundsSeconds = standardMode && type.hasSeconds();
+    // SQLite's mode puts no limit on a declared scale.
+    long decimalScale = standardMode ? StandardTypes.DECIMAL_DIGITS : Short.MAX_VALUE;
     return new Object[] {
       name,
       (long) type.jdbcType(),
-      (long) type.size(),
+      (long) (standardMode && decimal ? StandardTypes.DECIMAL_DIGITS : type.size()),
       prefix,
       prefix == null ? null : "'",
-      parameters,
+      roundsSeconds ? "precision" : parameters,
       (long) DatabaseMetaData.typeNullable,
       type.isText() ? 1L : 0L,
       (long) DatabaseMetaData.typeSearchable,
@@ -72,8 +82,7 @@ record TypeInfo(String name, String parameters, String prefix) {
       name.equals("INTEGER") ? 1L : 0L,
       name,
       0L,
-      // MAXIMUM_SCALE: SQLite puts no limit on a declared scale.
-      decimal ? (long) Short.MAX_VALUE : 0L,
+      decimal ? decimalScale : roundsSeconds ? StandardTypes.SECOND_SCALE_MAX : 0L,
       0L,
       0L,
       type.isNumber() ? 10L : null

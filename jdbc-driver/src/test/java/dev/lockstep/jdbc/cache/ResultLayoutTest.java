@@ -28,6 +28,8 @@ final class ResultLayoutTest {
 
   private static ResultLayout layout(String type, String... labels) {
     return ResultLayout.cached(
-        "SELECT * FROM t", Stream.of(labels).map(label -> new Column(label, "t", type)).toList());
+        "SELECT * FROM t",
+        Stream.of(labels).map(label -> new Column(label, "t", type)).toList(),
+        false);
   }
 }

@@ -6,6 +6,8 @@ import static java.sql.DatabaseMetaData.importedKeyNotDeferrable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.metadata.TableDeclaration.ForeignKey;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,34 @@ final class DeclarationsTest {
         .isEqualTo(new ForeignKey("FK_t_2", importedKeyInitiallyDeferred));
     assertThat(table.foreignKey("t", 3))
         .isEqualTo(new ForeignKey("FK_t_3", importedKeyNotDeferrable));
+  }
+
+  @Test
+  void keysAreFoundByTheirColumns() {
+    TableDeclaration table =
+        TableDeclaration.of(
+            "CREATE TABLE t(a TEXT[] CONSTRAINT one UNIQUE, b UNIQUE CHECK (b::int > 0),"
+                + " CONSTRAINT two UNIQUE (\"B\" DESC, a))");
+
+    assertThat(table.keyOn(List.of("a"))).isEqualTo("one");
+    assertThat(table.keyOn(List.of("b", "a"))).isEqualTo("two");
+    assertThat(table.keyOn(List.of("b"))).isNull();
+  }
+
+  @Test
+  void onlyTheCommentsOfCommentOnAreRemarks() {
+    Remarks expected = new Remarks("all", Map.of("a\"b", "it's (one"));
+
+    assertThat(
+            Remarks.inTable(
+                "CREATE TABLE t ( /* COMMENT all */\"a\"\"b\" /* COMMENT it's (one */ INT,"
+                    + " c /* other */ DEFAULT ' /* COMMENT x */', d /* COMMENT */)"))
+        .isEqualTo(expected);
+    assertThat(
+            Remarks.inView(
+                "CREATE VIEW v /* COMMENT all */ /* COLUMN \"a\"\"b\" COMMENT it's (one */"
+                    + " AS SELECT (1) /* COMMENT x */"))
+        .isEqualTo(expected);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import liquibase.database.Database;
@@ -18,7 +19,7 @@ import liquibase.exception.UnexpectedLiquibaseException;
 final class StoredSchema {
   private final Connection connection;
 
-  /** A row of {@code sqlite_schema}. */
+  /** A row of {@code sqlite_schema}, with the definition in SQLite's syntax. */
   record Definition(String name, String table, String sql) {}
 
   StoredSchema(Database database) {
@@ -38,10 +39,18 @@ final class StoredSchema {
     return definitionsWhere("type = ? AND tbl_name = ? COLLATE NOCASE", type, table);
   }
 
+  /** Returns the definition of a view as its author wrote it. */
+  Optional<String> writtenView(String name) {
+    return values(
+            "SELECT sql FROM sqlite_schema WHERE type = 'view' AND name = ? COLLATE NOCASE", name)
+        .stream()
+        .findFirst();
+  }
+
   private List<Definition> definitionsWhere(String condition, Object... parameters) {
     return rows(
-            "SELECT name, tbl_name, sql FROM sqlite_schema WHERE sql NOT LIKE 'CREATE VIRTUAL %'"
-                + " AND "
+            "SELECT name, tbl_name, sql FROM sqlite_schema AS stored_schema"
+                + " WHERE sql NOT LIKE 'CREATE VIRTUAL %' AND "
                 + condition,
             parameters)
         .stream()

@@ -13,10 +13,9 @@ public final class ViewRenameGenerator extends LockstepGenerator<RenameViewState
     StoredSchema schema = new StoredSchema(database);
     String name = statement.getOldViewName();
     String definition =
-        schema.definitions("view", name).stream()
-            .findFirst()
-            .orElseThrow(() -> new UnexpectedLiquibaseException("no such view: " + name))
-            .sql();
+        schema
+            .writtenView(name)
+            .orElseThrow(() -> new UnexpectedLiquibaseException("no such view: " + name));
     List<String> dependents = new ArrayList<>(schema.viewsOn(name));
     for (StoredSchema.Definition trigger : schema.definitions("trigger")) {
       if (trigger.table().equalsIgnoreCase(name) || SqlTokens.of(trigger.sql()).selectsFrom(name)) {
@@ -30,7 +29,7 @@ public final class ViewRenameGenerator extends LockstepGenerator<RenameViewState
               + "; first drop what uses it: "
               + String.join(", ", dependents));
     }
-    // SQLite stores every view as CREATE VIEW, its name, and the rest as it was written.
+    // Every view comes back as CREATE VIEW, its name, and the rest as it was written.
     String rest = definition.substring(SqlTokens.of(definition).tokens().get(2).end());
     return List.of(
         "CREATE VIEW " + SqlTokens.quoted(statement.getNewViewName()) + rest,

@@ -193,8 +193,13 @@ final class LiquibaseExtensionIT {
   void generatedChangeLogRestoresSequencesAndKeys() throws Exception {
     rows("CREATE SEQUENCE seat_seq START WITH 40");
     rows(
-        "CREATE TABLE seat (a INTEGER UNIQUE, b INTEGER, c BIGINT, UNIQUE (b, c),"
+        "CREATE TABLE seat (a INTEGER UNIQUE, b INTEGER, c BIGINT,"
+            + " at TIMESTAMP(3), CONSTRAINT place UNIQUE (b, c),"
             + " CONSTRAINT seat_c_fkey FOREIGN KEY (c) REFERENCES crew (id))");
+    rows(
+        "CREATE TABLE hall (a TEXT, b TEXT, CONSTRAINT hall_key PRIMARY KEY (a, b), UNIQUE (b,"
+            + " a))");
+    rows("COMMENT ON COLUMN seat.b IS 'The row'");
     Path file = directory.resolve("changes.yaml");
     Files.deleteIfExists(file);
     try (Liquibase liquibase = open()) {
@@ -211,6 +216,21 @@ final class LiquibaseExtensionIT {
     assertThat(rows("SELECT nextval('seat_seq') AS n")).containsExactly("{n=40}");
     assertThat(rows("SELECT name FROM pragma_index_list('seat') WHERE `unique` = 1")).hasSize(2);
     assertThat(rows("SELECT id FROM pragma_foreign_key_list('seat')")).hasSize(1);
+    assertThat(rows("SELECT name FROM pragma_index_list('hall')")).hasSize(2);
+    assertThat(rows("SELECT sql FROM sqlite_schema WHERE name = 'seat'").get(0))
+        .contains("The row");
+  }
+
+  @Test
+  void typeInACheckIsNotTakenForADroppedColumn() throws Exception {
+    rows(
+        "CREATE TABLE visit (date TEXT, day DATE, CONSTRAINT late CHECK (day > DATE"
+            + " '2020-01-01'))");
+
+    update("dropColumn: {tableName: visit, columnName: date}");
+
+    assertThatThrownBy(() -> rows("INSERT INTO visit VALUES ('2019-01-01')"))
+        .hasMessageContaining("late");
   }
 
   /** A change set that was applied with Liquibase's own classes must stay valid. */
