@@ -1,6 +1,9 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.StatementBoundary;
 import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.text.StreamedTokens;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,7 +16,7 @@ import java.util.List;
 /**
  * Reads SQL statements and shell commands from a script incrementally, so that memory use is
  * bounded by the longest statement. A command is a line between statements that begins with a
- * backslash.
+ * backslash or a dot.
  */
 final class ScriptReader implements Closeable {
   /**
@@ -24,7 +27,7 @@ final class ScriptReader implements Closeable {
    */
   record Item(String text, int line) {
     boolean isCommand() {
-      return text.startsWith("\\");
+      return ScriptReader.isCommand(text);
     }
   }
 
@@ -34,7 +37,8 @@ final class ScriptReader implements Closeable {
   /** Buffered input that does not yet form a complete statement. */
   private final StringBuilder open = new StringBuilder();
 
-  private StatementEndScanner state = new StatementEndScanner();
+  private final StreamedTokens tokens = new StreamedTokens();
+  private final StatementBoundary boundary = new StatementBoundary();
   private int openLine = 1;
   private int line;
 
@@ -54,34 +58,40 @@ final class ScriptReader implements Closeable {
         return ready.poll();
       }
       line++;
-      if (read.stripLeading().startsWith("\\") && state.isBetweenStatements()) {
+      if (isCommand(read) && boundary.isBetweenStatements() && !tokens.isInComment()) {
         open.setLength(0);
         openLine = line + 1;
         return new Item(read.strip(), line);
       }
-      boolean mayEnd = state.read(read + "\n");
-      String ending = state.isQuoted() ? lineEnding : "\n";
-      open.append(read).append(ending);
-      if (ending.equals("\r")) {
-        // A lone carriage return inside quotes is data, not a line break, so undo the line++ above.
-        line--;
-      }
-      if (mayEnd) {
-        takeEnded();
-      }
+      append(read);
     }
     return ready.poll();
   }
 
-  private void takeEnded() {
-    int length = StatementSplitter.endedLength(open.toString());
-    if (length == 0) {
-      state.goesOn();
-      return;
+  /** Buffers a line of SQL, and moves the statements that end in it to the ready queue. */
+  private void append(String read) {
+    String piece = read + "\n";
+    int endedLength = 0;
+    for (SqlToken token : tokens.read(piece)) {
+      if (boundary.endsAt(token, piece)) {
+        endedLength = open.length() + token.end();
+      }
     }
-    take(length);
-    state = new StatementEndScanner();
-    state.read(open);
+    String ending = tokens.isInQuotes() ? lineEnding : "\n";
+    open.append(read).append(ending);
+    if (ending.equals("\r")) {
+      // A lone carriage return inside quotes is data, so it does not count as a line break.
+      line--;
+    }
+    if (endedLength > 0) {
+      take(endedLength);
+    }
+  }
+
+  /** Whether a line between statements is a command of this shell, or of {@code sqlite3}. */
+  static boolean isCommand(String line) {
+    String text = line.stripLeading();
+    return text.startsWith("\\") || text.startsWith(".");
   }
 
   private String readLine() throws IOException {

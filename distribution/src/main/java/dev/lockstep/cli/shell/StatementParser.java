@@ -58,7 +58,7 @@ final class StatementParser implements Parser {
 
   static boolean isWhole(String text) {
     return text.isBlank()
-        || text.stripLeading().startsWith("\\")
+        || ScriptReader.isCommand(text)
         || Commands.ofWord(text) != null
         || StatementSplitter.split(text.substring(StatementSplitter.endedLength(text))).isEmpty();
   }

@@ -12,6 +12,7 @@ public final class SqlTokens {
 
   private final String text;
   private int position;
+  private String openComment = "";
 
   public SqlTokens(String text) {
     this.text = text;
@@ -63,6 +64,11 @@ public final class SqlTokens {
     int start = position;
     SqlToken.Type type = scan(text.charAt(start));
     return new SqlToken(type, start, position);
+  }
+
+  /** Returns the opening of the comment in which the text has ended, or an empty string. */
+  String openComment() {
+    return openComment;
   }
 
   private SqlToken.Type scan(char first) {
@@ -120,9 +126,11 @@ public final class SqlTokens {
       } else if (c == '-' && peek(1) == '-') {
         int newline = text.indexOf('\n', position);
         position = newline < 0 ? text.length() : newline + 1;
+        openComment = newline < 0 ? "--" : "";
       } else if (c == '/' && peek(1) == '*') {
         int close = text.indexOf("*/", position + 2);
         position = close < 0 ? text.length() : close + 2;
+        openComment = close < 0 ? "/*" : "";
       } else {
         return;
       }

@@ -6,9 +6,6 @@ import java.util.List;
 /**
  * Splits an SQL string into statements. Every SQL string must be split, because sqlite-jdbc
  * prepares only the first statement and silently ignores the rest.
- *
- * <p>The rules are those of SQLite's {@code sqlite3_complete()}: a semicolon ends a statement, but
- * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon.
  */
 public final class StatementSplitter {
   private final String text;
@@ -17,11 +14,6 @@ public final class StatementSplitter {
   private int start = -1;
   private int end;
   private int ended;
-  private int words;
-  private boolean create;
-  private boolean trigger;
-  private boolean afterSemicolon;
-  private boolean afterEnd;
 
   private StatementSplitter(String text) {
     this.text = text;
@@ -63,11 +55,10 @@ public final class StatementSplitter {
 
   private List<String> split() {
     SqlTokens tokens = new SqlTokens(text);
+    StatementBoundary boundary = new StatementBoundary();
     for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
-      if (!token.isSymbol(text, ';')) {
-        take(token);
-      } else if (trigger && !afterEnd) {
-        afterSemicolon = true;
+      if (!boundary.endsAt(token, text)) {
+        start = start < 0 ? token.start() : start;
         end = token.end();
       } else {
         endStatement();
@@ -78,49 +69,11 @@ public final class StatementSplitter {
     return statements;
   }
 
-  private void take(SqlToken token) {
-    if (start < 0) {
-      start = token.start();
-    }
-    end = token.end();
-    afterEnd = trigger && afterSemicolon && token.isWord(text, "END");
-    afterSemicolon = false;
-    recogniseTrigger(token);
-  }
-
-  /**
-   * Tracks whether the statement starts with {@code [EXPLAIN [QUERY PLAN | LOCKSTEP]] CREATE [TEMP
-   * | TEMPORARY] TRIGGER}.
-   */
-  private void recogniseTrigger(SqlToken token) {
-    boolean explain =
-        !create
-            && ((words == 0 && token.isWord(text, "EXPLAIN"))
-                || (words == 1 && token.isWord(text, "QUERY"))
-                || (words == 1 && token.isWord(text, "LOCKSTEP"))
-                || (words == 2 && token.isWord(text, "PLAN")));
-    if (explain) {
-      words++;
-    } else if (!create && words <= 3) {
-      create = token.isWord(text, "CREATE");
-      words = create ? 4 : Integer.MAX_VALUE;
-    } else if (create && words == 4) {
-      boolean temporary = token.isWord(text, "TEMP") || token.isWord(text, "TEMPORARY");
-      trigger = token.isWord(text, "TRIGGER");
-      words = temporary ? 4 : Integer.MAX_VALUE;
-    }
-  }
-
   private void endStatement() {
     if (start >= 0) {
       statements.add(text.substring(start, end));
       starts.add(start);
     }
     start = -1;
-    words = 0;
-    create = false;
-    trigger = false;
-    afterSemicolon = false;
-    afterEnd = false;
   }
 }

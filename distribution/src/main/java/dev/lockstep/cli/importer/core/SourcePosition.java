@@ -13,4 +13,9 @@ public record SourcePosition(Path file, long line, int column) {
   public String toString() {
     return file + ":" + line + ":" + column;
   }
+
+  /** Returns the position so many characters further in the same line. */
+  public SourcePosition after(int chars) {
+    return new SourcePosition(file, line, column + chars);
+  }
 }

@@ -1,23 +1,31 @@
 package dev.lockstep.cli.importer.core;
 
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.IntPredicate;
 
 /** Reads a text file character by character, tracking the line and column. Not thread-safe. */
 public final class SourceText implements AutoCloseable {
   private static final int MARK_BYTES_MAX = 3;
+  private static final int BUFFER_CHARS = 8_192;
 
   private final Path file;
   private final Charset charset;
-  private final BufferedReader in;
+  private final Reader in;
+
+  /** Takes the place of a BufferedReader, which would acquire its lock for every character. */
+  private final char[] buffer = new char[BUFFER_CHARS];
+
+  private int buffered;
+  private int position;
   private int ahead;
   private long line = 1;
   private int column = 1;
@@ -36,7 +44,7 @@ public final class SourceText implements AutoCloseable {
       byte[] head = bytes.readNBytes(MARK_BYTES_MAX);
       bytes.reset();
       charset = marked(head, otherwise);
-      in = new BufferedReader(new InputStreamReader(bytes, charset.newDecoder()));
+      in = new InputStreamReader(bytes, charset.newDecoder());
       ahead = read();
       if (ahead == '\uFEFF') {
         ahead = read();
@@ -66,7 +74,11 @@ public final class SourceText implements AutoCloseable {
 
   private int read() throws IOException, ImportException {
     try {
-      return in.read();
+      if (position == buffered) {
+        buffered = Math.max(0, in.read(buffer));
+        position = 0;
+      }
+      return buffered == 0 ? -1 : buffer[position++];
     } catch (CharacterCodingException e) {
       throw new ImportException(EncodingAdvice.of(file, charset), e);
     }
@@ -87,6 +99,17 @@ public final class SourceText implements AutoCloseable {
       column = 1;
     }
     return taken;
+  }
+
+  /** Takes characters up to and including the first that passes the test, or up to the end. */
+  public String takeThrough(IntPredicate isLast) throws IOException, ImportException {
+    StringBuilder text = new StringBuilder();
+    boolean isDone = false;
+    while (!isDone && ahead >= 0) {
+      isDone = isLast.test(ahead);
+      text.append((char) take());
+    }
+    return text.toString();
   }
 
   /** The place of the next character. */

@@ -4,26 +4,28 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.core.StatementSource;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.StatementBoundary;
+import dev.lockstep.sql.text.StreamedTokens;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Splits an SQL file in SQLite's dialect into statements, holding one statement in memory at a
- * time. A semicolon ends a statement, but CREATE TRIGGER ends only at {@code END;}. Not
+ * Reads the statements of an SQL file in SQLite's dialect, holding one in memory at a time. Not
  * thread-safe.
  */
 final class DumpReader implements StatementSource {
-  private static final Pattern TRIGGER =
-      Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?TRIGGER\\b.*", Pattern.DOTALL);
-
-  private static final Pattern TRIGGER_END = Pattern.compile(".*;\\s*END\\s*", Pattern.DOTALL);
-  private static final int HEAD_CHARS = 40;
-  private static final int TAIL_CHARS = 200;
+  private static final Pattern COMMENT = Pattern.compile("(?s)--[^\\r\\n]*|/\\*.*?\\*/");
 
   private final SourceText in;
+  private final StreamedTokens tokens = new StreamedTokens();
+  private final StatementBoundary boundary = new StatementBoundary();
+  private final StringBuilder statement = new StringBuilder();
+
+  /** The blanks and comments since the statement's last token. */
+  private final StringBuilder gap = new StringBuilder();
 
   /** Where the statement begins; null before its first character. */
   private SourcePosition place;
@@ -41,21 +43,13 @@ final class DumpReader implements StatementSource {
 
   @Override
   public String next() throws IOException, ImportException {
-    StringBuilder text = new StringBuilder();
+    statement.setLength(0);
     place = null;
     while (in.ahead() >= 0) {
-      boolean isBetween = place == null && Character.isWhitespace(in.ahead());
-      SourcePosition begin = place == null && !isBetween ? in.place() : place;
-      int next = in.take();
-      if (isComment(next)) {
-        text.append(place == null ? "" : " ");
-      } else if (next != ';' || isTrigger(text) && !endsTrigger(text)) {
-        if (!isBetween) {
-          place = begin;
-          part(text, (char) next);
-        }
-      } else if (place != null) {
-        return text.toString().strip();
+      if (place == null && !tokens.isInComment() && Character.isWhitespace(in.ahead())) {
+        in.take();
+      } else if (append(in.place(), in.takeThrough(StreamedTokens::mayEndPiece))) {
+        return statement.toString().strip();
       }
     }
     if (place == null) {
@@ -67,62 +61,35 @@ final class DumpReader implements StatementSource {
             + (hint().isEmpty() ? "; is the file cut off?" : hint()));
   }
 
-  /** Skips a comment, if the character that was just taken begins one. */
-  private boolean isComment(int taken) throws IOException, ImportException {
-    if (taken == '-' && in.ahead() == '-') {
-      while (in.ahead() >= 0 && in.ahead() != '\n' && in.ahead() != '\r') {
-        in.take();
-      }
-      return true;
-    }
-    if (taken != '/' || in.ahead() != '*') {
-      return false;
-    }
-    in.take();
-    while (in.ahead() >= 0) {
-      if (in.take() == '*' && in.ahead() == '/') {
-        in.take();
-        break;
-      }
-    }
-    return true;
-  }
-
-  private void part(StringBuilder text, char next) throws IOException, ImportException {
-    text.append(next);
-    if (next == '\'' || next == '"' || next == '`' || next == '[') {
-      quoted(text, next == '[' ? ']' : next);
-    }
-  }
-
   /**
-   * Copies input up to and including the closing quote. A doubled quote needs no special handling:
-   * reading it as two adjacent strings copies the same characters.
+   * Appends a piece of one line to the statement, with a space in place of each comment.
+   *
+   * @param piece has no semicolon before its last character
+   * @return whether the statement is complete
    */
-  private void quoted(StringBuilder text, char end) throws IOException, ImportException {
-    int before = 0;
-    while (in.ahead() >= 0) {
-      if (before == '\\' && in.ahead() == end && end == '\'' && backslash == null) {
-        backslash = in.place();
+  private boolean append(SourcePosition start, String piece) {
+    boolean hasBackslash = piece.contains("\\'");
+    int end = 0;
+    for (SqlToken token : tokens.read(piece)) {
+      if (boundary.endsAt(token, piece)) {
+        return place != null;
+      } else if (place == null) {
+        place = start.after(token.start());
+      } else if (!gap.append(piece, end, token.start()).isEmpty()) {
+        statement.append(gap.length() == 1 ? gap : COMMENT.matcher(gap).replaceAll(" "));
       }
-      int next = in.take();
-
-      text.append((char) next);
-      if (next == end) {
-        return;
+      gap.setLength(0);
+      end = token.end();
+      statement.append(piece, token.start(), end);
+      if (hasBackslash && backslash == null && token.type() == SqlToken.Type.STRING) {
+        int found = piece.substring(token.start(), end).indexOf("\\'");
+        backslash = found < 0 ? null : start.after(token.start() + found + 1);
       }
-      before = next;
     }
-  }
-
-  private static boolean isTrigger(StringBuilder text) {
-    String head = text.substring(0, Math.min(HEAD_CHARS, text.length()));
-    return TRIGGER.matcher(head.toUpperCase(Locale.ROOT)).matches();
-  }
-
-  private static boolean endsTrigger(StringBuilder text) {
-    String tail = text.substring(Math.max(0, text.length() - TAIL_CHARS));
-    return TRIGGER_END.matcher(tail.toUpperCase(Locale.ROOT)).matches();
+    if (place != null) {
+      gap.append(piece, end, piece.length());
+    }
+    return false;
   }
 
   @Override

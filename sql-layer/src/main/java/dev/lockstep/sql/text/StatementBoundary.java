@@ -1,0 +1,62 @@
+package dev.lockstep.sql.text;
+
+
+/**
+ * Finds the ends of statements in a sequence of tokens.
+ *
+ * <p>The rules are those of SQLite's {@code sqlite3_complete()}: a semicolon ends a statement, but
+ * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon.
+ */
+public final class StatementBoundary {
+  private int words;
+  private boolean create;
+  private boolean trigger;
+  private boolean afterSemicolon;
+  private boolean afterEnd;
+
+  /** Takes the next token, and returns whether it is a semicolon that ends a statement. */
+  public boolean endsAt(SqlToken token, String text) {
+    if (!token.isSymbol(text, ';')) {
+      afterEnd = trigger && afterSemicolon && token.isWord(text, "END");
+      afterSemicolon = false;
+      recogniseTrigger(token, text);
+      return false;
+    } else if (trigger && !afterEnd) {
+      afterSemicolon = true;
+      return false;
+    }
+    words = 0;
+    create = false;
+    trigger = false;
+    afterEnd = false;
+    return true;
+  }
+
+  /** Whether the next token will be the first of a statement. */
+  public boolean isBetweenStatements() {
+    return words == 0;
+  }
+
+  /**
+   * Tracks whether the statement starts with {@code [EXPLAIN [QUERY PLAN | LOCKSTEP]] CREATE [TEMP
+   * | TEMPORARY] TRIGGER}.
+   */
+  private void recogniseTrigger(SqlToken token, String text) {
+    boolean explain =
+        !create
+            && ((words == 0 && token.isWord(text, "EXPLAIN"))
+                || (words == 1 && token.isWord(text, "QUERY"))
+                || (words == 1 && token.isWord(text, "LOCKSTEP"))
+                || (words == 2 && token.isWord(text, "PLAN")));
+    if (explain) {
+      words++;
+    } else if (!create && words <= 3) {
+      create = token.isWord(text, "CREATE");
+      words = create ? 4 : Integer.MAX_VALUE;
+    } else if (create && words == 4) {
+      boolean temporary = token.isWord(text, "TEMP") || token.isWord(text, "TEMPORARY");
+      trigger = token.isWord(text, "TRIGGER");
+      words = temporary ? 4 : Integer.MAX_VALUE;
+    }
+  }
+}
