@@ -1,5 +1,7 @@
 package dev.lockstep.sql.syntax;
 
+import java.util.List;
+
 /** One action of ALTER TABLE. */
 public sealed interface Alteration {
   /** RENAME TO. */
@@ -12,7 +14,8 @@ public sealed interface Alteration {
   record AddColumn(boolean ifNotExists, Definition.Column column) implements Alteration {}
 
   /** DROP COLUMN. */
-  record DropColumn(boolean ifExists, String column) implements Alteration {}
+  record DropColumn(boolean ifExists, String column, Definition.DropBehavior behavior)
+      implements Alteration {}
 
   /** ADD with a constraint of the table. */
   record AddConstraint(Constraint constraint) implements Alteration {}
@@ -22,7 +25,8 @@ public sealed interface Alteration {
       implements Alteration {}
 
   /** ALTER COLUMN … TYPE. */
-  record SetType(String column, TypeName type, Expression using) implements Alteration {}
+  record SetType(String column, TypeName type, List<Constraint> constraints, Expression using)
+      implements Alteration {}
 
   /** SET DEFAULT, or DROP DEFAULT if the value is null. */
   record SetDefault(String column, Expression value) implements Alteration {}
@@ -32,4 +36,16 @@ public sealed interface Alteration {
 
   /** libSQL's ALTER COLUMN … TO, which replaces the whole definition. */
   record Redefine(String column, Definition.Column definition) implements Alteration {}
+
+  /** ALTER COLUMN … ADD GENERATED … AS IDENTITY. */
+  record AddIdentity(String column, Constraint.Identity identity) implements Alteration {}
+
+  /** ALTER COLUMN … RESTART. */
+  record RestartIdentity(String column, SequenceOption restart) implements Alteration {}
+
+  /** ATTACH PARTITION. The bound is DEFAULT or the clause FOR VALUES, as written. */
+  record AttachPartition(ObjectName partition, String bound) implements Alteration {}
+
+  /** OWNER TO. */
+  record SetOwner(String user) implements Alteration {}
 }

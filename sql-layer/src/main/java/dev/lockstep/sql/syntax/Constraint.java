@@ -7,10 +7,23 @@ import java.util.List;
  * A constraint of a table or column. As in SQLite's grammar, defaults and collations count too.
  *
  * @param rule null for {@code CONSTRAINT name} on its own, which SQLite accepts
+ * @param clauses what PostgreSQL adds to the rule, such as NOT VALID
  */
-public record Constraint(Span span, String name, Rule rule) {
+public record Constraint(Span span, String name, Rule rule, List<Clause> clauses) {
   /** What a constraint declares. Its list of columns is empty if it is part of a column. */
-  public sealed interface Rule {}
+  public sealed interface Rule
+      permits PrimaryKey,
+          Unique,
+          Nullable,
+          RequiredColumn,
+          Check,
+          Default,
+          Collation,
+          Generated,
+          Identity,
+          ForeignKey,
+          Deferral,
+          Unparsed {}
 
   /** PRIMARY KEY. Only the key of a column can be {@code descending} as a whole. */
   public record PrimaryKey(
@@ -22,6 +35,9 @@ public record Constraint(Span span, String name, Rule rule) {
 
   /** NULL or NOT NULL. */
   public record Nullable(boolean allowed, Resolution onConflict) implements Rule {}
+
+  /** {@code NOT NULL column}, as a constraint of the table. */
+  public record RequiredColumn(String column) implements Rule {}
 
   /** CHECK. */
   public record Check(Expression condition, Resolution onConflict) implements Rule {}
@@ -36,7 +52,8 @@ public record Constraint(Span span, String name, Rule rule) {
   public record Generated(Expression value, boolean stored) implements Rule {}
 
   /** {@code GENERATED … AS IDENTITY}. AUTO_INCREMENT and IDENTITY are read as BY DEFAULT. */
-  public record Identity(Generation generation, List<SequenceOption> options) implements Rule {}
+  public record Identity(Generation generation, List<SequenceOption> options, List<Clause> clauses)
+      implements Rule {}
 
   /** When an identity column takes the next number. */
   public enum Generation {
@@ -55,8 +72,8 @@ public record Constraint(Span span, String name, Rule rule) {
       Deferral deferral)
       implements Rule {}
 
-  /** A clause such as ON DELETE CASCADE. */
-  public record Reaction(Definition.Event event, Action action) {}
+  /** A clause such as ON DELETE CASCADE. The columns are those of {@code SET NULL (a)}. */
+  public record Reaction(Definition.Event event, Action action, List<String> columns) {}
 
   /** What happens to the rows that refer to a changed row. */
   public enum Action {
@@ -69,5 +86,5 @@ public record Constraint(Span span, String name, Rule rule) {
 
   /** {@code [NOT] DEFERRABLE}. On its own, SQLite applies it to the latest foreign key. */
   public record Deferral(Span span, boolean deferrable, boolean initiallyDeferred)
-      implements Rule {}
+      implements Rule, Clause {}
 }

@@ -1,47 +1,94 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.Constraint.Rule;
+import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Parses the constraints of columns and tables (sqlite.org/lang_createtable.html). */
 final class ConstraintParser {
+  private static final Set<String> COLUMN_RULES =
+      Keywords.setOf(
+          "NOT NULL DEFAULT CONSTRAINT CHECK PRIMARY UNIQUE REFERENCES COLLATE GENERATED"
+              + " AUTO_INCREMENT ON COMMENT");
+
   private final TokenCursor tokens;
   private final ExpressionParser expressions;
+  private final ClauseParser clauses;
 
   ConstraintParser(TokenCursor tokens, ExpressionParser expressions) {
     this.tokens = tokens;
     this.expressions = expressions;
+    this.clauses = new ClauseParser(tokens);
   }
 
   boolean atTableConstraint() {
-    return tokens.atAny("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
+    return tokens.atAny("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN")
+        || (tokens.isExtended() && tokens.at("NOT", "NULL"))
+        || (tokens.isDump() && (tokens.at("EXCLUDE", "USING") || tokens.at("EXCLUDE", "(")));
   }
 
   Constraint ofTable() throws StatementException {
-    return constraint(this::tableRule);
+    int start = tokens.start();
+    String name = name();
+    List<Clause> added = new ArrayList<>();
+    Rule rule = rule(() -> tableRule(added), tokens::atEndOfItem);
+    if (rule != null) {
+      added.addAll(clauses.repeated(this::tableClause));
+    }
+    return new Constraint(tokens.since(start), name, rule, added);
   }
 
   List<Constraint> ofColumn() throws StatementException {
     List<Constraint> all = new ArrayList<>();
-    for (Constraint next = constraint(this::columnRule);
-        next != null;
-        next = constraint(this::columnRule)) {
-      all.add(next);
+    while (true) {
+      int start = tokens.start();
+      String name = name();
+      Rule rule = rule(this::columnRule, this::atEndOfColumnRule);
+      if (name == null && rule == null) {
+        return all;
+      }
+      List<Clause> added = rule == null ? List.of() : clauses.repeated(this::clause);
+      all.add(new Constraint(tokens.since(start), name, rule, added));
     }
-    return all;
   }
 
-  /** Returns null if neither a name nor a rule comes next. */
-  private Constraint constraint(TokenCursor.Rule<Rule> body) throws StatementException {
-    int start = tokens.start();
-    String name = tokens.accept("CONSTRAINT") ? tokens.name() : null;
-    Rule rule = body.parse();
-    return name == null && rule == null ? null : new Constraint(tokens.since(start), name, rule);
+  private String name() throws StatementException {
+    return tokens.accept("CONSTRAINT") ? tokens.name() : null;
   }
 
-  private Rule tableRule() throws StatementException {
+  /** Parses a rule, or returns null. In a dump, skips anything else up to the given end. */
+  private Rule rule(TokenCursor.Rule<Rule> body, BooleanSupplier isEnd) throws StatementException {
+    Rule rule = tokens.recovering(body, () -> null);
+    if (rule != null || !tokens.isDump() || tokens.atEndOfItem()) {
+      return rule;
+    }
+    return tokens.skipUntil(isEnd);
+  }
+
+  private boolean atEndOfColumnRule() {
+    return tokens.atEndOfItem() || COLUMN_RULES.contains(tokens.peek());
+  }
+
+  private Clause clause() throws StatementException {
+    return tokens.atAny("NOT", "NO")
+        ? clauses.flag(Flag.NOT_VALID, Flag.NO_INHERIT, Flag.NOT_ENFORCED)
+        : clauses.ofIndex();
+  }
+
+  private Clause tableClause() throws StatementException {
+    Clause deferral = deferral();
+    Clause clause = deferral == null ? clause() : deferral;
+    return clause == null && tokens.isDump() && !tokens.atEndOfItem()
+        ? tokens.skipUntil(() -> tokens.atEndOfItem() || tokens.atAny("NOT", "DEFERRABLE"))
+        : clause;
+  }
+
+  private Rule tableRule(List<Clause> added) throws StatementException {
     if (tokens.accept("PRIMARY")) {
       tokens.expect("KEY", "(");
       List<Expression> keys = tokens.list(expressions::sortKey);
@@ -49,10 +96,13 @@ final class ConstraintParser {
       tokens.expect(")");
       return new Constraint.PrimaryKey(keys, false, onConflict(), autoincrement);
     } else if (tokens.accept("UNIQUE")) {
+      added.addAll(clauses.repeated(clauses::nulls));
       return new Constraint.Unique(tokens.listInParentheses(expressions::sortKey), onConflict());
     } else if (tokens.accept("FOREIGN")) {
       tokens.expect("KEY");
       return references(tokens.listInParentheses(this::keyColumn));
+    } else if (tokens.acceptExtended("NOT", "NULL")) {
+      return new Constraint.RequiredColumn(tokens.name());
     }
     return tokens.accept("CHECK") ? check() : null;
   }
@@ -72,9 +122,12 @@ final class ConstraintParser {
     } else if (tokens.accept("CHECK")) {
       return check();
     } else if (tokens.accept("DEFAULT")) {
-      return new Constraint.Default(expressions.columnDefault());
+      Expression value = expressions.columnDefault();
+      // Otherwise the start of an unknown expression would pass for the whole default.
+      tokens.require(!tokens.isDump() || atEndOfColumnRule());
+      return new Constraint.Default(value);
     } else if (tokens.accept("COLLATE")) {
-      return new Constraint.Collation(tokens.name());
+      return new Constraint.Collation(tokens.collation());
     } else if (tokens.at("REFERENCES")) {
       return references(List.of());
     } else if (tokens.accept("GENERATED", "ALWAYS", "AS", "(") || tokens.accept("AS", "(")) {
@@ -103,16 +156,23 @@ final class ConstraintParser {
     return new Constraint.Check(tokens.inParentheses(expressions::condition), onConflict());
   }
 
-  private Rule identity() throws StatementException {
+  Constraint.Identity identity() throws StatementException {
+    boolean hasNumbers =
+        tokens.at("IDENTITY", "(")
+            && tokens.type(2) != SqlToken.Type.WORD
+            && !tokens.peek(2).equals(")");
     Constraint.Generation generation = Constraint.Generation.BY_DEFAULT;
     if (!tokens.acceptAny("AUTO_INCREMENT", "IDENTITY")) {
       tokens.expect("GENERATED");
       generation = tokens.expectOneOf(Constraint.Generation.values());
       tokens.expect("AS", "IDENTITY");
     }
-    return new Constraint.Identity(
-        generation,
-        tokens.at("(") ? tokens.inParentheses(new SequenceParser(tokens)::options) : List.of());
+    SequenceParser sequence = new SequenceParser(tokens);
+    List<SequenceOption> options =
+        tokens.at("(")
+            ? tokens.inParentheses(hasNumbers ? sequence::startAndIncrement : sequence::options)
+            : List.of();
+    return new Constraint.Identity(generation, options, sequence.clauses);
   }
 
   private Rule references(List<String> columns) throws StatementException {
@@ -130,7 +190,8 @@ final class ConstraintParser {
         reactions.add(
             new Constraint.Reaction(
                 tokens.expectOneOf(Definition.Event.values()),
-                tokens.expectOneOf(Constraint.Action.values())));
+                tokens.expectOneOf(Constraint.Action.values()),
+                tokens.isExtended() ? tokens.names() : List.of()));
       }
     }
     return new Constraint.ForeignKey(columns, parent, parentColumns, match, reactions, deferral());

@@ -14,7 +14,8 @@ public sealed interface Definition extends StatementTree {
       List<Column> columns,
       List<Constraint> constraints,
       boolean strict,
-      boolean withoutRowid)
+      boolean withoutRowid,
+      List<Clause> clauses)
       implements Definition {}
 
   /** The definition of a column. */
@@ -32,7 +33,13 @@ public sealed interface Definition extends StatementTree {
   record CreateView(Head head, List<String> columns, QueryTree query) implements Definition {}
 
   /** CREATE INDEX. The method is the name after USING. */
-  record CreateIndex(Head head, boolean unique, ObjectName table, String method, IndexKey key)
+  record CreateIndex(
+      Head head,
+      boolean unique,
+      ObjectName table,
+      String method,
+      IndexKey key,
+      List<Clause> clauses)
       implements Definition {}
 
   /** CREATE TRIGGER. The columns are those of UPDATE OF. */
@@ -61,15 +68,25 @@ public sealed interface Definition extends StatementTree {
     DELETE
   }
 
+  /** CREATE TYPE … AS ENUM. */
+  record CreateEnum(ObjectName name, List<String> labels) implements Definition {}
+
+  /** CREATE DOMAIN. Its checks refer to a column named VALUE. */
+  record CreateDomain(ObjectName name, TypeName type, List<Constraint> constraints)
+      implements Definition {}
+
   /** CREATE SEQUENCE. */
-  record CreateSequence(Head head, List<SequenceOption> options) implements Definition {}
+  record CreateSequence(Head head, List<SequenceOption> options, List<Clause> clauses)
+      implements Definition {}
 
   /** ALTER SEQUENCE. */
-  record AlterSequence(boolean ifExists, ObjectName name, List<SequenceOption> options)
+  record AlterSequence(
+      boolean ifExists, ObjectName name, List<SequenceOption> options, List<Clause> clauses)
       implements Definition {}
 
   /** ALTER TABLE. ONLY leaves no trace, because no table inherits from another. */
-  record AlterTable(boolean ifExists, ObjectName name, List<Alteration> actions)
+  record AlterTable(
+      boolean ifExists, ObjectName name, List<Alteration> actions, List<Span> actionSpans)
       implements Definition {}
 
   /** DROP. */

@@ -3,25 +3,33 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Head;
 import dev.lockstep.sql.syntax.Definition.ObjectKind;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Parses CREATE, ALTER, DROP and COMMENT ON. */
 final class DefinitionParser {
   private final TokenCursor tokens;
   private final QueryParser queries;
   private final TableParser tables;
+  private final ClauseParser clauses;
 
   DefinitionParser(TokenCursor tokens, QueryParser queries) {
     this.tokens = tokens;
     this.queries = queries;
     this.tables = new TableParser(tokens, queries.expressions);
+    this.clauses = new ClauseParser(tokens);
   }
 
   Definition definition() throws StatementException {
     if (tokens.isExtended() && tokens.peek(1).equals("FEED")) {
       return feed();
+    } else if (tokens.acceptExtended("CREATE", "TYPE")) {
+      return enumType();
+    } else if (tokens.acceptExtended("CREATE", "DOMAIN")) {
+      return tables.domain();
     } else if (tokens.accept("CREATE")) {
       return create();
     } else if (tokens.accept("DROP")) {
@@ -29,10 +37,12 @@ final class DefinitionParser {
     } else if (tokens.acceptExtended("COMMENT", "ON")) {
       return comment();
     } else if (tokens.acceptExtended("ALTER", "SEQUENCE")) {
+      SequenceParser sequence = new SequenceParser(tokens);
       return new Definition.AlterSequence(
           tokens.accept("IF", "EXISTS"),
           tokens.objectName(tokens::anyName),
-          new SequenceParser(tokens).options());
+          sequence.options(),
+          sequence.clauses);
     }
     tokens.expect("ALTER", "TABLE");
     return tables.alter();
@@ -42,21 +52,49 @@ final class DefinitionParser {
     boolean orReplace = tokens.acceptExtended("OR", "REPLACE");
     tokens.require(!orReplace || tokens.at("VIEW"));
     boolean temporary = tokens.acceptAny("TEMP", "TEMPORARY");
+    List<Clause> added = new ArrayList<>();
+    if (Set.of("TABLE", "SEQUENCE").contains(tokens.peek(1)) && tokens.acceptExtended("UNLOGGED")) {
+      added.add(Clause.Flag.UNLOGGED);
+    }
     boolean unique = tokens.at("UNIQUE", "INDEX") && tokens.accept("UNIQUE");
     boolean virtual = tokens.at("VIRTUAL", "TABLE") && tokens.accept("VIRTUAL");
     ObjectKind kind = objectKind();
+    // For SQLite, CONCURRENTLY before ON is the name of the index.
+    if (kind == ObjectKind.INDEX
+        && (tokens.isDump() || tokens.isName(1))
+        && tokens.acceptExtended("CONCURRENTLY")) {
+      added.add(Clause.Flag.CONCURRENTLY);
+    }
     boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
     boolean unnamed = tokens.isExtended() && kind == ObjectKind.INDEX && tokens.at("ON");
     Head head =
         new Head(
             orReplace, temporary, ifNotExists, unnamed ? null : tokens.objectName(tokens::anyName));
     return switch (kind) {
-      case TABLE -> virtual ? virtualTable(head) : table(head);
+      case TABLE -> virtual ? virtualTable(head) : table(head, added);
       case VIEW -> view(head);
-      case INDEX -> index(head, unique);
+      case INDEX -> index(head, unique, added);
       case TRIGGER -> trigger(head);
-      default -> new Definition.CreateSequence(head, new SequenceParser(tokens).options());
+      default -> sequence(head, added);
     };
+  }
+
+  private Definition sequence(Head head, List<Clause> added) throws StatementException {
+    SequenceParser sequence = new SequenceParser(tokens);
+    sequence.clauses.addAll(added);
+    return new Definition.CreateSequence(head, sequence.options(), sequence.clauses);
+  }
+
+  private Definition enumType() throws StatementException {
+    ObjectName name = tokens.objectName();
+    tokens.expect("AS", "ENUM");
+    return new Definition.CreateEnum(
+        name, tokens.accept("(", ")") ? List.of() : tokens.listInParentheses(this::label));
+  }
+
+  private String label() throws StatementException {
+    tokens.require(tokens.atCharacters("'"));
+    return tokens.next();
   }
 
   private ObjectKind objectKind() throws StatementException {
@@ -66,10 +104,10 @@ final class DefinitionParser {
     return tokens.expectOneOf(ObjectKind.values());
   }
 
-  private Definition table(Head head) throws StatementException {
-    return tokens.accept("AS")
+  private Definition table(Head head, List<Clause> added) throws StatementException {
+    return added.isEmpty() && tokens.accept("AS")
         ? new Definition.CreateTableAs(head, queries.query())
-        : tables.create(head);
+        : tables.create(head, added);
   }
 
   private Definition virtualTable(Head head) throws StatementException {
@@ -89,11 +127,34 @@ final class DefinitionParser {
     return new Definition.CreateView(head, columns, queries.query());
   }
 
-  private Definition index(Head head, boolean unique) throws StatementException {
+  private Definition index(Head head, boolean unique, List<Clause> added)
+      throws StatementException {
     tokens.expect("ON");
+    if (tokens.isName(1) && tokens.acceptExtended("ONLY")) {
+      added.add(Clause.Flag.ONLY);
+    }
     ObjectName table = tokens.objectName();
     String method = tokens.acceptExtended("USING") ? tokens.name() : null;
-    return new Definition.CreateIndex(head, unique, table, method, queries.expressions.indexKey());
+    List<Expression> keys = new ArrayList<>();
+    tokens.expect("(");
+    do {
+      keys.add(indexKey(keys.size(), added));
+    } while (tokens.accept(","));
+    tokens.expect(")");
+    added.addAll(clauses.repeated(clauses::ofIndex));
+    IndexKey key = new IndexKey(keys, queries.expressions.conditionAfter("WHERE"));
+    return new Definition.CreateIndex(head, unique, table, method, key, added);
+  }
+
+  /** Parses a sort key that may have an operator class before its direction. */
+  private Expression indexKey(int number, List<Clause> added) throws StatementException {
+    Expression value = queries.expressions.expression();
+    if (tokens.isExtended() && tokens.isName(0) && !tokens.atAny("ASC", "DESC", "NULLS")) {
+      added.add(new Clause.OperatorClass(number, tokens.objectName()));
+    }
+    boolean descending = !tokens.accept("ASC") && tokens.accept("DESC");
+    Detail order = new Detail.Order(descending, tokens.acceptOneOf(Detail.Nulls.values()));
+    return queries.expressions.node(Form.SORT_KEY, value.span().start(), "", value).with(order);
   }
 
   private Definition trigger(Head head) throws StatementException {

@@ -10,5 +10,16 @@ public enum Dialect {
   /** Like {@link #SQLITE}, but refuses set operations that PostgreSQL would group differently. */
   UNAMBIGUOUS_SQLITE,
   /** Adds the standard SQL that Lockstep translates, and Lockstep's own statements. */
-  EXTENDED
+  EXTENDED,
+  /**
+   * The syntax of {@link #EXTENDED} with the precedence that translated statements have in SQLite's
+   * mode, where {@code ||} binds like {@code *}.
+   */
+  EXTENDED_SQLITE,
+  /**
+   * Like {@link #EXTENDED}, with PostgreSQL's brackets, type names and reserved words. A clause of
+   * a table, domain or sequence that has a syntax error becomes {@link Unparsed}, so that an import
+   * can keep the rest. The text must have standard quoting, without dollar quotes or escapes.
+   */
+  DUMP
 }

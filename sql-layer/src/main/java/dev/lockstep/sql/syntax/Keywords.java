@@ -12,6 +12,12 @@ final class Keywords {
               + " NOTNULL NULL ON OR ORDER PRIMARY REFERENCES RETURNING SELECT SET TABLE THEN TO"
               + " TRANSACTION UNION UNIQUE UPDATE USING VALUES WHEN WHERE");
 
+  /** The reserved words that PostgreSQL's dumps use as names without quotes. */
+  static final Set<String> NAMES_IN_DUMPS =
+      setOf(
+          "ADD ALTER AUTOINCREMENT COMMIT DELETE DROP ESCAPE INDEX INSERT NOTHING SET TRANSACTION"
+              + " UPDATE");
+
   /** These can be names, but an alias only after AS. */
   static final Set<String> BEFORE_JOIN = setOf("NATURAL LEFT RIGHT FULL OUTER INNER CROSS");
 

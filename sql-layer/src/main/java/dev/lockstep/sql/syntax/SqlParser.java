@@ -1,14 +1,16 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Parses one statement, or a part of one, by recursive descent. It never backtracks, so its time is
- * linear in the text. It looks up no names, and accepts some texts that SQLite then refuses. An
- * instance parses once.
+ * Parses one statement, or a part of one, by recursive descent. It backtracks only to skip a clause
+ * of a dump, so its time is linear in the text. It looks up no names, and accepts some texts that
+ * SQLite then refuses. An instance parses once.
  */
 public final class SqlParser {
   private final TokenCursor tokens;
@@ -52,7 +54,15 @@ public final class SqlParser {
 
   /** Reads the text as the options of a sequence. */
   public List<SequenceOption> parseSequenceOptions() throws StatementException {
-    return whole(new SequenceParser(tokens)::options);
+    SequenceParser parser = new SequenceParser(tokens);
+    List<SequenceOption> options = whole(parser::options);
+    tokens.require(parser.clauses.isEmpty());
+    return options;
+  }
+
+  /** Reads the text as the name of a type. */
+  public TypeName parseType() throws StatementException {
+    return whole(new TypeParser(tokens)::standard);
   }
 
   /** Reads the locking clause with which the text begins. */
@@ -80,6 +90,10 @@ public final class SqlParser {
   /** Returns the lower-case table names in all FROM clauses parsed so far. */
   public Set<String> sources() {
     return queries.from.sources();
+  }
+
+  Map<Span, String> synonyms() {
+    return tokens.synonyms;
   }
 
   private <T> T whole(TokenCursor.Rule<T> rule) throws StatementException {

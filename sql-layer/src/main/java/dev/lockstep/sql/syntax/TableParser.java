@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,29 +15,33 @@ final class TableParser {
   private final ExpressionParser expressions;
   private final ConstraintParser constraints;
   private final TypeParser types;
+  private final ClauseParser clauses;
 
   TableParser(TokenCursor tokens, ExpressionParser expressions) {
     this.tokens = tokens;
     this.expressions = expressions;
     this.constraints = new ConstraintParser(tokens, expressions);
     this.types = new TypeParser(tokens);
+    this.clauses = new ClauseParser(tokens);
   }
 
-  /** Parses what follows the table's name in CREATE TABLE. */
-  Definition create(Definition.Head head) throws StatementException {
+  /** Parses what follows the table's name in CREATE TABLE, and adds to the clauses before it. */
+  Definition create(Definition.Head head, List<Clause> added) throws StatementException {
     List<Definition.Column> columns = new ArrayList<>();
     List<Constraint> ofTable = new ArrayList<>();
-    tokens.expect("(");
-    do {
-      if (!constraints.atTableConstraint()) {
-        columns.add(column());
-      }
-      // SQLite needs no comma between two constraints.
-      while (constraints.atTableConstraint()) {
-        ofTable.add(constraints.ofTable());
-      }
-    } while (tokens.accept(","));
-    tokens.expect(")");
+    ObjectName parent = tokens.acceptExtended("PARTITION", "OF") ? tokens.objectName() : null;
+    boolean isEmpty =
+        (tokens.isDump() || tokens.peek(2).equals("INHERITS")) && tokens.acceptExtended("(", ")");
+    if (!isEmpty && (parent == null || tokens.at("("))) {
+      elements(columns, ofTable, added);
+    }
+    if (parent != null) {
+      added.add(new Clause.PartitionOf(parent, clauses.partitionBound()));
+    }
+    added.addAll(clauses.repeated(clauses::ofTable));
+    if (tokens.isDump() && !tokens.atEnd() && !tokens.at("AS")) {
+      added.add(tokens.skipUntil(() -> tokens.atAny("AS", "SELECT", "INHERITS")));
+    }
     boolean strict = false;
     boolean withoutRowid = false;
     do {
@@ -46,13 +51,39 @@ final class TableParser {
         withoutRowid |= tokens.accept("WITHOUT", "ROWID");
       }
     } while (tokens.accept(","));
-    return new Definition.CreateTable(head, columns, ofTable, strict, withoutRowid);
+    return new Definition.CreateTable(head, columns, ofTable, strict, withoutRowid, added);
+  }
+
+  private void elements(
+      List<Definition.Column> columns, List<Constraint> ofTable, List<Clause> added)
+      throws StatementException {
+    tokens.expect("(");
+    do {
+      if (clauses.atLike()) {
+        added.add(clauses.like());
+      } else if (!constraints.atTableConstraint()) {
+        columns.add(column());
+      }
+      // SQLite needs no comma between two constraints.
+      while (constraints.atTableConstraint()) {
+        ofTable.add(constraints.ofTable());
+      }
+    } while (tokens.accept(","));
+    tokens.expect(")");
+  }
+
+  /** Parses what follows CREATE DOMAIN. */
+  Definition domain() throws StatementException {
+    ObjectName name = tokens.objectName();
+    tokens.accept("AS");
+    tokens.require(tokens.isName(0));
+    return new Definition.CreateDomain(name, types.ofColumn(), constraints.ofColumn());
   }
 
   private Definition.Column column() throws StatementException {
     int start = tokens.start();
-    String name = tokens.name();
-    TypeName type = types.declared();
+    String name = tokens.isDump() ? tokens.anyName() : tokens.name();
+    TypeName type = types.ofColumn();
     List<Constraint> ofColumn = constraints.ofColumn();
     return new Definition.Column(tokens.since(start), name, type, ofColumn);
   }
@@ -64,11 +95,22 @@ final class TableParser {
       tokens.acceptExtended("ONLY");
     }
     ObjectName name = tokens.objectName(tokens::anyName);
-    return new Definition.AlterTable(
-        ifExists, name, tokens.isExtended() ? tokens.list(this::action) : List.of(action()));
+    List<Alteration> actions = new ArrayList<>();
+    List<Span> spans = new ArrayList<>();
+    do {
+      int start = tokens.start();
+      actions.add(action());
+      spans.add(tokens.since(start));
+    } while (tokens.acceptExtended(","));
+    return new Definition.AlterTable(ifExists, name, actions, spans);
   }
 
   private Alteration action() throws StatementException {
+    if (tokens.acceptExtended("ATTACH", "PARTITION")) {
+      return new Alteration.AttachPartition(tokens.objectName(), clauses.partitionBound());
+    } else if (tokens.acceptExtended("OWNER", "TO")) {
+      return new Alteration.SetOwner(tokens.name());
+    }
     tokens.require(ACTIONS.contains(tokens.peek()));
     return switch (SqlNames.upper(tokens.next())) {
       case "ADD" -> add();
@@ -94,7 +136,8 @@ final class TableParser {
           tokens.acceptExtended("IF", "EXISTS"), tokens.anyName(), dropBehavior());
     }
     tokens.accept("COLUMN");
-    return new Alteration.DropColumn(tokens.acceptExtended("IF", "EXISTS"), tokens.name());
+    return new Alteration.DropColumn(
+        tokens.acceptExtended("IF", "EXISTS"), tokens.name(), dropBehavior());
   }
 
   Definition.DropBehavior dropBehavior() {
@@ -127,10 +170,15 @@ final class TableParser {
       return new Alteration.SetDefault(column, null);
     } else if (tokens.accept("TO")) {
       return new Alteration.Redefine(column, column());
+    } else if (tokens.accept("ADD")) {
+      return new Alteration.AddIdentity(column, constraints.identity());
+    } else if (tokens.at("RESTART")) {
+      return new Alteration.RestartIdentity(column, new SequenceParser(tokens).option());
     }
     tokens.accept("SET", "DATA");
     tokens.expect("TYPE");
     tokens.require(tokens.isName(0));
-    return new Alteration.SetType(column, types.declared(), expressions.expressionAfter("USING"));
+    return new Alteration.SetType(
+        column, types.ofColumn(), constraints.ofColumn(), expressions.expressionAfter("USING"));
   }
 }

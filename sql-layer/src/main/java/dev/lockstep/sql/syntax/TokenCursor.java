@@ -9,7 +9,10 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +32,10 @@ final class TokenCursor {
   }
 
   final Dialect dialect;
+
+  /** The spellings read so far that SQLite lacks, with SQLite's own. */
+  final Map<Span, String> synonyms = new LinkedHashMap<>();
+
   private final String sql;
   private final List<SqlToken> tokens = new ArrayList<>();
   private final String[] keywords;
@@ -59,9 +66,7 @@ final class TokenCursor {
   }
 
   private void tokenize() throws StatementException {
-    // Mask "::", which SQLite's rules would read as part of a named parameter.
-    SqlTokens lexer =
-        new SqlTokens(SqlTokens.withoutVerticalTabs(isExtended() ? sql.replace("::", "~~") : sql));
+    SqlTokens lexer = new SqlTokens(SqlTokens.withoutVerticalTabs(masked()));
     int end = 0;
     for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
       if (token.start() >= end) {
@@ -75,6 +80,18 @@ final class TokenCursor {
             "a statement has at most " + EXTENDED_TOKENS_MAX + " tokens");
       }
     }
+  }
+
+  /**
+   * Replaces the symbols that SQLite's rules would read as the start of a parameter or quoted name.
+   * Tokens hold only offsets, so the parsers still see the original characters.
+   */
+  private String masked() {
+    if (isDump()) {
+      // A bit string such as B'01' becomes one token, like a blob.
+      return sql.replaceAll("[\\[:@#?]", "~").replace("B'", "X'");
+    }
+    return isExtended() ? sql.replace("::", "~~") : sql;
   }
 
   /** The lexer ends a word at a byte order mark, but for SQLite the mark is part of the word. */
@@ -94,7 +111,11 @@ final class TokenCursor {
   }
 
   boolean isExtended() {
-    return dialect == Dialect.EXTENDED;
+    return dialect == Dialect.EXTENDED || dialect == Dialect.EXTENDED_SQLITE || isDump();
+  }
+
+  boolean isDump() {
+    return dialect == Dialect.DUMP;
   }
 
   /** Returns the {@link #keyword} of the next token. */
@@ -157,6 +178,7 @@ final class TokenCursor {
     SqlToken.Type type = type(ahead);
     return type == SqlToken.Type.WORD
         ? !Keywords.RESERVED.contains(peek(ahead))
+            || (isDump() && Keywords.NAMES_IN_DUMPS.contains(peek(ahead)))
         : type == SqlToken.Type.QUOTED || type == SqlToken.Type.STRING;
   }
 
@@ -229,7 +251,7 @@ final class TokenCursor {
   }
 
   String name() throws StatementException {
-    require(isName(0));
+    require(isName(0) || (isDump() && at("VALUES")));
     return next();
   }
 
@@ -245,11 +267,18 @@ final class TokenCursor {
 
   ObjectName objectName(Rule<String> part) throws StatementException {
     int start = start();
+    // A dump has one database, so its name before the schema says nothing.
+    skip(isDump() && peek(1).equals(".") && peek(3).equals(".") ? 2 : 0);
     String first = part.parse();
-    String second = accept(".") ? part.parse() : null;
+    String second = accept(".") ? (isDump() ? anyName() : part.parse()) : null;
     return second == null
         ? new ObjectName(since(start), null, first)
         : new ObjectName(since(start), first, second);
+  }
+
+  /** Reads the name of a collation. The schema that a dump gives it is skipped. */
+  String collation() throws StatementException {
+    return isDump() ? objectName().name() : name();
   }
 
   /** Reads {@code (a, b)}. Returns an empty list unless a parenthesis comes next. */
@@ -282,6 +311,43 @@ final class TokenCursor {
     return parsed;
   }
 
+  /** Whether an item of a list, or the whole statement, ends here. */
+  boolean atEndOfItem() {
+    return atEnd() || atAny(",", ")");
+  }
+
+  /**
+   * Applies a rule. In a dump, a syntax error goes back to where the rule began, and applies {@code
+   * recovery} there.
+   */
+  <T> T recovering(Rule<T> rule, Rule<T> recovery) throws StatementException {
+    int startPosition = position;
+    int startDepth = depth;
+    try {
+      return rule.parse();
+    } catch (StatementException e) {
+      if (!isDump()) {
+        throw e;
+      }
+      position = startPosition;
+      depth = startDepth;
+      return recovery.parse();
+    }
+  }
+
+  /** Skips one token or more, up to an end that stands outside parentheses, brackets and CASE. */
+  Unparsed skipUntil(BooleanSupplier isEnd) {
+    int start = start();
+    String keyword = peek();
+    int open = 0;
+    do {
+      open += atAny("[", "CASE") ? 1 : atAny("]", "END") ? -1 : 0;
+      // The NULL in IS NOT NULL is no constraint.
+      skip(at("IS", "NOT") ? 3 : at("IS") ? 2 : Math.max(1, afterGroup(0)));
+    } while (!atEnd() && (open > 0 || !isEnd.getAsBoolean()));
+    return new Unparsed(keyword, textSince(start));
+  }
+
   /** Counts a level of nesting until {@link #ascend}. Every cycle of the grammar must call this. */
   void descend() throws StatementException {
     if (++depth > DEPTH_MAX) {
@@ -305,6 +371,11 @@ final class TokenCursor {
   /** Returns the span from offset {@code start} to the end of the last consumed token. */
   Span since(int start) {
     return new Span(start, Math.max(start, tokens.get(position - 1).end()));
+  }
+
+  /** Notes how SQLite spells the tokens consumed since an offset. */
+  void respell(int start, String inSqlite) {
+    synonyms.put(since(start), inSqlite);
   }
 
   String textSince(int start) {

@@ -94,9 +94,7 @@ public abstract class TreeWalker<X extends Exception> {
   }
 
   protected void column(Definition.Column column) throws X {
-    for (Constraint constraint : column.constraints()) {
-      constraint(constraint);
-    }
+    constraints(column.constraints());
   }
 
   protected void constraint(Constraint constraint) throws X {
@@ -121,6 +119,7 @@ public abstract class TreeWalker<X extends Exception> {
     } else if (action instanceof Alteration.AddConstraint add) {
       constraint(add.constraint());
     } else if (action instanceof Alteration.SetType set) {
+      constraints(set.constraints());
       optional(set.using());
     } else if (action instanceof Alteration.SetDefault set) {
       optional(set.value());
@@ -132,9 +131,9 @@ public abstract class TreeWalker<X extends Exception> {
       for (Definition.Column column : table.columns()) {
         column(column);
       }
-      for (Constraint constraint : table.constraints()) {
-        constraint(constraint);
-      }
+      constraints(table.constraints());
+    } else if (definition instanceof Definition.CreateDomain domain) {
+      constraints(domain.constraints());
     } else if (definition instanceof Definition.CreateTableAs table) {
       query(table.query());
     } else if (definition instanceof Definition.CreateView view) {
@@ -162,6 +161,12 @@ public abstract class TreeWalker<X extends Exception> {
       optional(upsert.where());
     }
     outputs(insert.returning());
+  }
+
+  private void constraints(List<Constraint> constraints) throws X {
+    for (Constraint constraint : constraints) {
+      constraint(constraint);
+    }
   }
 
   private void commonTables(List<CommonTable> tables) throws X {

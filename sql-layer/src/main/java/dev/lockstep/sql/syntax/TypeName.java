@@ -1,6 +1,16 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.text.Span;
+import java.util.List;
 
-/** A type as it was written, since SQLite accepts any words. Both parts are empty for no type. */
-public record TypeName(Span span, String text) {}
+/**
+ * A type. SQLite accepts any words as one.
+ *
+ * @param text the whole type as written; empty for no type
+ * @param schema null unless the name is qualified
+ * @param name the words without quotes, such as {@code timestamp with time zone}
+ * @param modifiers what stands in parentheses, such as precision and scale
+ * @param dimensions 0 unless the type is an array
+ */
+public record TypeName(
+    Span span, String text, String schema, String name, List<String> modifiers, int dimensions) {}

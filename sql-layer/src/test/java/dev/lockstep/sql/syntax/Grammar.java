@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Generates statements from the rules in {@code grammar.txt}. */
+/**
+ * Generates statements from the rules in {@code grammar.txt} and {@code grammar-postgresql.txt}.
+ */
 final class Grammar {
   /** From this depth on, a rule takes its first alternative and no optional part. */
   private static final int DEPTH_MAX = 8;
@@ -21,10 +23,11 @@ final class Grammar {
 
   Grammar(Dialect dialect, Random random) throws IOException {
     this.random = random;
-    List<String> lines =
-        Files.readAllLines(Path.of("src/test/resources/grammar.txt")).stream()
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
+    List<String> lines = new ArrayList<>();
+    for (String file : List.of("grammar.txt", "grammar-postgresql.txt")) {
+      lines.addAll(Files.readAllLines(Path.of("src/test/resources", file)));
+    }
+    lines.removeIf(line -> line.isEmpty() || line.startsWith("#"));
     for (String line : lines) {
       String[] parts = line.split(" ", 3);
       if (dialect == Dialect.EXTENDED || parts[1].equals(":=")) {
@@ -42,7 +45,11 @@ final class Grammar {
   }
 
   String statement() {
-    return String.join(" ", expand("<statement>", 0));
+    return text("<statement>");
+  }
+
+  String text(String rule) {
+    return String.join(" ", expand(rule, 0));
   }
 
   /** Returns a statement in which a word was dropped, added or replaced. */

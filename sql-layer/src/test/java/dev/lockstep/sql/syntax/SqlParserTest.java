@@ -68,7 +68,7 @@ final class SqlParserTest {
           """
           SELECT a::int, FROM t               => near "FROM": syntax error
           SELECT a FROM t FETCH FIRST 1 ROWS  => incomplete input
-          CREATE INDEX ON t (a) INCLUDE (b)   => near "INCLUDE": syntax error
+          CREATE INDEX ON t (a) STORING (b)   => near "STORING": syntax error
           COMMENT ON TABLE t IS 'open         => incomplete input
           ALTER USER ann PASSWORD 'x' secret  => ALTER USER: PASSWORD is expected as word 6
           """)

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.syntax.QueryTree.Connector;
 import dev.lockstep.sql.syntax.QueryTree.IndexHint;
@@ -35,6 +36,7 @@ final class TreePrinter {
     addDefinitions();
     addTables();
     addAlterations();
+    addClauses();
     addCommands();
     addAccess();
   }
@@ -298,15 +300,21 @@ final class TreePrinter {
     add(
         Definition.CreateView.class,
         n -> join(create("VIEW", n.head()), names("(%s)", n.columns()), "AS", n.query()));
+    add(Definition.CreateIndex.class, this::index);
     add(
-        Definition.CreateIndex.class,
+        Definition.CreateEnum.class,
         n ->
             join(
-                create(n.unique() ? "UNIQUE INDEX" : "INDEX", n.head()),
-                "ON",
-                n.table(),
-                optional("USING %s", name(n.method())),
-                n.key()));
+                "CREATE TYPE",
+                n.name(),
+                "AS ENUM (",
+                n.labels().stream().map(TreePrinter::textOrNull).toList(),
+                ")"));
+    add(
+        Definition.CreateDomain.class,
+        n ->
+            join(
+                "CREATE DOMAIN", n.name(), "AS", n.type().text(), join(n.constraints().toArray())));
     add(IndexKey.class, n -> join("(", n.sortKeys(), ")", where(n.where())));
     add(
         Definition.CreateTrigger.class,
@@ -321,10 +329,20 @@ final class TreePrinter {
                     .collect(Collectors.joining("; ", "BEGIN ", "; END"))));
     add(
         Definition.CreateSequence.class,
-        n -> join(create("SEQUENCE", n.head()), join(n.options().toArray())));
+        n ->
+            join(
+                create(join(only(n.clauses(), Flag.UNLOGGED), "SEQUENCE"), n.head()),
+                join(n.options().toArray()),
+                except(n.clauses(), Flag.UNLOGGED)));
     add(
         Definition.AlterSequence.class,
-        n -> join("ALTER SEQUENCE", when(n.ifExists(), "IF EXISTS"), n.name(), n.options()));
+        n ->
+            join(
+                "ALTER SEQUENCE",
+                when(n.ifExists(), "IF EXISTS"),
+                n.name(),
+                n.options(),
+                except(n.clauses())));
     add(SequenceOption.class, n -> join(n.kind(), n.value()));
     add(
         Definition.Drop.class,
@@ -359,18 +377,12 @@ final class TreePrinter {
 
   private void addTables() {
     add(Constraint.PrimaryKey.class, this::primaryKey);
-    add(
-        Definition.CreateTable.class,
-        n ->
-            join(
-                create("TABLE", n.head()),
-                join("(", n.columns(), optional(", %s", n.constraints()), ")"),
-                when(n.strict(), n.withoutRowid() ? "STRICT," : "STRICT"),
-                when(n.withoutRowid(), "WITHOUT ROWID")));
+    add(Definition.CreateTable.class, this::table);
+    add(Constraint.RequiredColumn.class, n -> join("NOT NULL", name(n.column())));
     add(
         Definition.Column.class,
         n -> join(name(n.name()), n.type().text(), join(n.constraints().toArray())));
-    add(Constraint.class, n -> join(optional("CONSTRAINT %s", name(n.name())), n.rule()));
+    add(Constraint.class, n -> join(optional("CONSTRAINT %s", name(n.name())), rule(n)));
     add(
         Constraint.Unique.class,
         n -> join("UNIQUE", optional("(%s)", n.sortKeys()), conflict(n.onConflict())));
@@ -385,7 +397,12 @@ final class TreePrinter {
         n -> join("GENERATED ALWAYS AS (", n.value(), ")", when(n.stored(), "STORED")));
     add(
         Constraint.Identity.class,
-        n -> join("GENERATED", n.generation(), "AS IDENTITY", optional("(%s)", n.options())));
+        n ->
+            join(
+                "GENERATED",
+                n.generation(),
+                "AS IDENTITY",
+                optional("(%s)", join(except(n.clauses()), n.options()))));
     add(
         Constraint.ForeignKey.class,
         n ->
@@ -395,7 +412,9 @@ final class TreePrinter {
                 optional("MATCH %s", name(n.match())),
                 join(n.reactions().toArray()),
                 n.deferral()));
-    add(Constraint.Reaction.class, n -> join("ON", n.event(), n.action()));
+    add(
+        Constraint.Reaction.class,
+        n -> join("ON", n.event(), n.action(), names("(%s)", n.columns())));
     add(
         Constraint.Deferral.class,
         n ->
@@ -421,7 +440,7 @@ final class TreePrinter {
         n -> join("ADD COLUMN", when(n.ifNotExists(), "IF NOT EXISTS"), n.column()));
     add(
         Alteration.DropColumn.class,
-        n -> join("DROP COLUMN", when(n.ifExists(), "IF EXISTS"), name(n.column())));
+        n -> join("DROP COLUMN", when(n.ifExists(), "IF EXISTS"), name(n.column()), n.behavior()));
     add(Alteration.AddConstraint.class, n -> join("ADD", n.constraint()));
     add(
         Alteration.DropConstraint.class,
@@ -433,7 +452,13 @@ final class TreePrinter {
                 n.behavior()));
     add(
         Alteration.SetType.class,
-        n -> join(alter(n.column()), "TYPE", n.type().text(), optional("USING %s", n.using())));
+        n ->
+            join(
+                alter(n.column()),
+                "TYPE",
+                n.type().text(),
+                join(n.constraints().toArray()),
+                optional("USING %s", n.using())));
     add(
         Alteration.SetDefault.class,
         n -> join(alter(n.column()), n.value() == null ? "DROP" : "SET", "DEFAULT", n.value()));
@@ -441,6 +466,92 @@ final class TreePrinter {
         Alteration.SetNullable.class,
         n -> join(alter(n.column()), n.rule().allowed() ? "DROP NOT" : "SET", n.rule()));
     add(Alteration.Redefine.class, n -> join(alter(n.column()), "TO", n.definition()));
+    add(Alteration.AddIdentity.class, n -> join(alter(n.column()), "ADD", n.identity()));
+    add(Alteration.RestartIdentity.class, n -> join(alter(n.column()), n.restart()));
+    add(Alteration.AttachPartition.class, n -> join("ATTACH PARTITION", n.partition(), n.bound()));
+    add(Alteration.SetOwner.class, n -> join("OWNER TO", name(n.user())));
+  }
+
+  private String table(Definition.CreateTable n) {
+    List<Object> elements = new ArrayList<>(only(n.clauses(), Clause.Like.class));
+    elements.addAll(n.columns());
+    elements.addAll(n.constraints());
+    String body = join("(", elements, ")");
+    for (Clause clause : n.clauses()) {
+      if (clause instanceof Clause.PartitionOf of) {
+        body = join("PARTITION OF", of.parent(), optional("(%s)", elements), of.bound());
+      }
+    }
+    return join(
+        create(join(only(n.clauses(), Flag.UNLOGGED), "TABLE"), n.head()),
+        body,
+        except(n.clauses(), Flag.UNLOGGED, Clause.Like.class, Clause.PartitionOf.class),
+        when(n.strict(), n.withoutRowid() ? "STRICT," : "STRICT"),
+        when(n.withoutRowid(), "WITHOUT ROWID"));
+  }
+
+  private String index(Definition.CreateIndex n) {
+    List<Object> keys = new ArrayList<>(n.key().sortKeys());
+    for (Clause clause : n.clauses()) {
+      if (clause instanceof Clause.OperatorClass operators) {
+        Expression key = n.key().sortKeys().get(operators.key());
+        Detail.Order order = (Detail.Order) key.detail();
+        keys.set(
+            operators.key(),
+            join(
+                key.operand(0), operators.name(), when(order.descending(), "DESC"), order.nulls()));
+      }
+    }
+    return join(
+        create(
+            join(when(n.unique(), "UNIQUE"), "INDEX", only(n.clauses(), Flag.CONCURRENTLY)),
+            n.head()),
+        join("ON", only(n.clauses(), Flag.ONLY), n.table()),
+        optional("USING %s", name(n.method())),
+        join("(", keys, ")"),
+        except(n.clauses(), Flag.CONCURRENTLY, Flag.ONLY, Clause.OperatorClass.class),
+        where(n.key().where()));
+  }
+
+  private String rule(Constraint n) {
+    Object[] nulls = {Flag.NULLS_DISTINCT, Flag.NULLS_NOT_DISTINCT};
+    return n.rule() instanceof Constraint.Unique key && !key.sortKeys().isEmpty()
+        ? join(
+            "UNIQUE",
+            only(n.clauses(), nulls),
+            join("(", key.sortKeys(), ")"),
+            conflict(key.onConflict()),
+            except(n.clauses(), nulls))
+        : join(n.rule(), except(n.clauses()));
+  }
+
+  /** Returns the clauses of the given kinds, each of which is a flag or a class. */
+  private static List<Clause> only(List<Clause> clauses, Object... kinds) {
+    return clauses.stream()
+        .filter(each -> List.of(kinds).contains(each instanceof Flag ? each : each.getClass()))
+        .toList();
+  }
+
+  private String except(List<Clause> clauses, Object... kinds) {
+    return join(clauses.stream().filter(each -> !only(clauses, kinds).contains(each)).toArray());
+  }
+
+  private void addClauses() {
+    add(Unparsed.class, n -> "<" + n.text() + ">");
+    add(Clause.Like.class, n -> join("LIKE", n.source(), join(n.options().toArray())));
+    add(
+        Clause.LikeOption.class,
+        n -> join(n.includes() ? "INCLUDING" : "EXCLUDING", name(n.property())));
+    add(Clause.Inherits.class, n -> join("INHERITS (", n.parents(), ")"));
+    add(Clause.PartitionBy.class, n -> join("PARTITION BY", name(n.strategy()), n.keys()));
+    add(Clause.AccessMethod.class, n -> join("USING", name(n.name())));
+    add(Clause.Storage.class, n -> join("WITH", n.parameters()));
+    add(Clause.Tablespace.class, n -> join("TABLESPACE", name(n.name())));
+    add(Clause.Include.class, n -> names("INCLUDE (%s)", n.columns()));
+    add(
+        Clause.OwnedBy.class,
+        n -> join("OWNED BY", n.table() == null ? "NONE" : join(n.table(), ".", name(n.column()))));
+    add(Clause.SequenceName.class, n -> join("SEQUENCE NAME", n.name()));
   }
 
   private void addCommands() {
