@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.translate.function.SqlFunction.Kind;
 
 /**
  * Checks and expands the calls of a statement in the standard mode, as the {@link FunctionTable}
@@ -40,31 +41,31 @@ public final class FunctionCalls {
         || call.name().equals(function.placeholder())) {
       return written.respectsNulls() ? written.withClauses(written.callOf(call.name())) : null;
     }
-    requireKnown(call);
+    requireValid(call);
     String sql = function.expansion().expand(written);
-    if (sql == null) {
-      return null;
-    } else if (function.kind() == SqlFunction.Kind.AGGREGATE) {
-      return written.withClauses(sql);
-    } else if (written.options().distinct()
-        || written.options().star()
-        || !call.clauses().isEmpty()) {
-      throw Refusal.of(
-          SqlState.WRONG_OBJECT_TYPE,
-          call.name() + "() is no aggregate, so it takes no *, DISTINCT, ORDER BY, FILTER or OVER");
-    }
-    return sql;
+    return sql == null || function.kind() == Kind.SCALAR ? sql : written.withClauses(sql);
   }
 
-  /**
-   * Refuses a call of an unknown function, or with a wrong number of arguments, in SQLite's words.
-   */
-  public static void requireKnown(Expression call) throws StatementException {
+  /** Whether the function exists, and takes the call's arguments and clauses. */
+  public static boolean isValid(Expression call) {
+    return FunctionTable.isCallOf(
+        call,
+        function ->
+            function.takes(call.operands().size())
+                && (function.kind() != Kind.SCALAR || call.clauses().isEmpty()));
+  }
+
+  /** Refuses a call that is not {@linkplain #isValid valid}. */
+  public static void requireValid(Expression call) throws StatementException {
     SqlFunction function = FunctionTable.find(call.name());
     if (function == null) {
       throw Refusal.of(SqlState.UNDEFINED_FUNCTION, "no such function: " + call.name());
     } else if (!function.takes(call.operands().size())) {
       throw Call.wrongArgumentCount(call);
+    } else if (!isValid(call)) {
+      throw Refusal.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          call.name() + "() is no aggregate, so it takes no ORDER BY, FILTER or OVER");
     }
   }
 }

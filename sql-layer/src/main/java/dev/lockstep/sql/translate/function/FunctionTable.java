@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.function;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,11 @@ public final class FunctionTable {
   public static boolean isCallOf(Expression node, Predicate<SqlFunction> test) {
     SqlFunction function = node.form() == Form.CALL ? find(node.name()) : null;
     return function != null && test.test(function);
+  }
+
+  /** Whether the node calls a function that has one of these rules. */
+  public static boolean hasRule(Expression node, Rule... rules) {
+    return isCallOf(node, function -> Arrays.asList(rules).contains(function.rule()));
   }
 
   /** Whether the node calls an aggregate, with or without OVER. */

@@ -62,7 +62,7 @@ final class Operands {
     boolean chooses =
         node.form() == Form.SEARCHED_CASE
             || node.form() == Form.SIMPLE_CASE
-            || FunctionTable.isCallOf(node, function -> function.rule() == Rule.IIF);
+            || FunctionTable.hasRule(node, Rule.IIF);
     // The binder gives typed alternatives a common type, but strings keep their formats.
     boolean mixesFormats =
         chooses

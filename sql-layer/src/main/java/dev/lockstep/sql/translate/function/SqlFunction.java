@@ -229,11 +229,12 @@ public final class SqlFunction {
     return examples;
   }
 
-  /** Returns the template for a call with these arguments, or null if there is none. */
+  public boolean hasTemplate(int argumentCount) {
+    return !templates.isEmpty() && takes(argumentCount);
+  }
+
+  /** Returns the template for a call with these arguments. There must be one. */
   public String templateFor(List<Argument> arguments) {
-    if (templates.isEmpty() || !takes(arguments.size())) {
-      return null;
-    }
     String special =
         arguments.stream().anyMatch(Argument::isVolatile) ? singleUse.apply(arguments) : null;
     return special == null ? templates.get(arguments.size() - argumentsMin) : special;

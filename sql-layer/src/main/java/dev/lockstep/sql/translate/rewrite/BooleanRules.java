@@ -3,6 +3,8 @@ package dev.lockstep.sql.translate.rewrite;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.function.Rule;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import java.math.BigDecimal;
 import java.util.List;
@@ -33,7 +35,7 @@ final class BooleanRules {
   /** Refuses arithmetic on booleans, such as {@code paid + 1} or {@code sum(paid)}. */
   static void checkOperands(Expression node, List<Operand> operands) throws StatementException {
     boolean computes =
-        node.form() == Form.ARITHMETIC || node.isCallOf("sum") || node.isCallOf("avg");
+        node.form() == Form.ARITHMETIC || FunctionTable.hasRule(node, Rule.SUM, Rule.AVERAGE);
     for (Operand operand : operands) {
       if (computes && operand.is(Kind.BOOLEAN)) {
         throw TypeErrors.mismatch(operand, "a number; cast it to INTEGER");

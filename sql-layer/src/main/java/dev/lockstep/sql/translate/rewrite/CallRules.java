@@ -6,10 +6,10 @@ import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.function.FunctionCalls;
 import dev.lockstep.sql.translate.function.FunctionTable;
 import dev.lockstep.sql.translate.function.ResultType;
 import dev.lockstep.sql.translate.function.Rule;
-import dev.lockstep.sql.translate.function.SqlFunction;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
 import java.math.BigDecimal;
@@ -54,9 +54,12 @@ final class CallRules {
   /** Rewrites a function call and infers its type, by the rule that the function table names. */
   Operand call(Expression node, List<Operand> arguments) throws StatementException {
 
-    SqlFunction function = FunctionTable.find(node.name());
-    return function != null && function.takes(arguments.size())
-        ? apply(function.rule(), node, arguments)
+    if (context.isNewViewOrTrigger()) {
+      FunctionCalls.requireValid(node);
+    }
+    // An invalid call stays as it is, so that SQLite reports it.
+    return FunctionCalls.isValid(node)
+        ? apply(FunctionTable.find(node.name()).rule(), node, arguments)
         : context.keep(node, OperandType.ANY);
   }
 

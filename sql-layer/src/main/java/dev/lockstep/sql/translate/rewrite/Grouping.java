@@ -8,8 +8,9 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.function.Verbatim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,11 +43,7 @@ final class Grouping {
   }
 
   static boolean isAggregate(Expression node) {
-    boolean isScalarExtreme =
-        (node.isCallOf("min") || node.isCallOf("max")) && node.operands().size() > 1;
-    return node.form() == Form.CALL
-        && AggregateNames.ALL.contains(node.name())
-        && !isScalarExtreme
+    return FunctionTable.isAggregateCall(node)
         && node.clauses().stream().noneMatch(clause -> clause.form() == Form.WINDOW);
   }
 
@@ -171,7 +168,7 @@ final class Grouping {
    * expressions.
    */
   private static boolean wasRewritten(Expression node) {
-    return TypeMarker.isMarker(node)
+    return (TypeMarker.isMarker(node) && !node.contains(Verbatim::isArgument))
         || RuntimeCheck.isCheck(node)
         || node.isCallOf("lockstep_number");
   }

@@ -2,6 +2,8 @@ package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.function.SqlFunction;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
@@ -117,6 +119,8 @@ record Operand(
   }
 
   private static boolean prohibitsRepetition(Expression part) {
-    return part.form() == Form.PARAMETER || part.query() != null || part.isVolatileCall();
+    return part.form() == Form.PARAMETER
+        || part.query() != null
+        || FunctionTable.isCallOf(part, SqlFunction::isVolatile);
   }
 }

@@ -1,10 +1,16 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import static dev.lockstep.sql.translate.function.Rule.AVERAGE;
+import static dev.lockstep.sql.translate.function.Rule.CONCAT;
+import static dev.lockstep.sql.translate.function.Rule.FORMAT;
+import static dev.lockstep.sql.translate.function.Rule.SUM;
+
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.translate.function.FunctionTable;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +23,6 @@ import java.util.TreeSet;
  * would be wrong for some type of value refuses such values when they are bound.
  */
 final class ParameterRules {
-  private static final Set<String> AGGREGATES = Set.of("sum", "avg");
-  private static final Set<String> CONCATENATIONS = Set.of("concat", "concat_ws", "format");
 
   private ParameterRules() {}
 
@@ -28,14 +32,15 @@ final class ParameterRules {
    */
   static Operand follow(
       RewriteContext context, Expression node, List<Operand> operands, Operand result) {
-    boolean isCall = node.form() == Form.CALL;
+
     if (node.form() == Form.PARAMETER) {
       return withType(result, result.type().withParameters(Set.of(Integer.valueOf(node.name()))));
-    } else if (isCall && CONCATENATIONS.contains(node.name())) {
+    } else if (FunctionTable.hasRule(node, CONCAT, FORMAT)
+        && !FunctionTable.isAggregateCall(node)) {
       operands.stream()
           .filter(operand -> operand.is(Form.PARAMETER))
           .forEach(operand -> context.changeUse(operand.node().ungrouped(), Use.CONCAT));
-    } else if (isCall && AGGREGATES.contains(node.name())) {
+    } else if (FunctionTable.hasRule(node, SUM, AVERAGE)) {
       return withType(result, dependingOn(operands, result.type()));
     } else if (node.isCallOf("round") && operands.size() == 1) {
       // PostgreSQL rounds a floating-point half to the even neighbour.

@@ -95,6 +95,11 @@ final class RewriteContext {
     return destination == Destination.VIEW || destination == Destination.TABLE;
   }
 
+  /** Whether SQLite would store the SQL without looking up its functions. */
+  boolean isNewViewOrTrigger() {
+    return !isStored && (destination == Destination.VIEW || destination == Destination.TRIGGER);
+  }
+
   /**
    * Returns a node as an operand without rewriting the node itself. Edits to its children are
    * included.

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -201,11 +202,13 @@ final class SelectRewriter {
         }
       } else if (join.source() instanceof QueryTree.Derived derived) {
         relation = query(derived.query(), outer);
-      } else {
+      } else if (join.source() instanceof QueryTree.Nested group) {
         NameScope nested = new NameScope(outer);
-        pending.addAll(from(((QueryTree.Nested) join.source()).joins(), nested, outer));
+        pending.addAll(from(group.joins(), nested, outer));
         scope.addQualified(nested);
         relation = nested.relation(null);
+      } else {
+        throw Refusal.unsupported("PIVOT and UNPIVOT are not supported in this place");
       }
       List<String> merged = merge(join, relation, scope);
       scope.add(alias, optional ? relation.nullable() : relation, merged);
