@@ -28,15 +28,27 @@ import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses SQL strings. Not thread-safe. */
 final class AnalysisConnection implements AutoCloseable {
-  /** An analysis and the schema version that it is valid for. */
-  record Result(Analysis analysis, int schemaVersion) {}
+  /** A result and the schema version that it is valid for. */
+  record Versioned<T>(T result, int schemaVersion) {}
 
-  /**
-   * A statement's column and parameter types, and the schema version that they are valid for.
-   *
-   * @param statement null if the SQL string has no statement at the requested index
-   */
-  record Description(DescribedStatement statement, int schemaVersion) {}
+  /** What is done with a borrowed connection. */
+  interface Task<T> {
+    T run(AnalysisConnection connection) throws StatementException, SQLException;
+
+    /** Returns a task that has the given result if SQLite refuses the statement. */
+    default Task<T> orIfInvalid(T fallback) {
+      return connection -> {
+        try {
+          return run(connection);
+        } catch (SQLException e) {
+          if (SqlErrors.classify(e).isStatementError()) {
+            return fallback;
+          }
+          throw e;
+        }
+      };
+    }
+  }
 
   private final SQLiteConnection connection;
   private final ModeWarnings warnings;
@@ -95,29 +107,27 @@ final class AnalysisConnection implements AutoCloseable {
     return (int) readSchemaVersion.queryLong();
   }
 
-  Result analyze(String text) throws StatementException, SQLException {
+  /** Runs a task under one version of the schema. Only such a task may call the analyses below. */
+  <T> Versioned<T> read(Task<T> task) throws StatementException, SQLException {
     begin.execute();
     try {
       int version = readSchema();
-      Analysis analysis =
-          TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation());
-      return new Result(analysis.withSchemaVersion(version), version);
+      return new Versioned<>(task.run(this), version);
     } finally {
       end();
     }
   }
 
+  Analysis analyze(String text) throws StatementException, SQLException {
+    return TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation())
+        .withSchemaVersion(compilerSchemaVersion);
+  }
+
   List<Analysis> analyzeBatch(List<String> texts) throws StatementException, SQLException {
-    begin.execute();
-    try {
-      int version = readSchema();
-      return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation())
-          .stream()
-          .map(analysis -> analysis.withSchemaVersion(version))
-          .toList();
-    } finally {
-      end();
-    }
+    return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation())
+        .stream()
+        .map(analysis -> analysis.withSchemaVersion(compilerSchemaVersion))
+        .toList();
   }
 
   /**
@@ -125,58 +135,25 @@ final class AnalysisConnection implements AutoCloseable {
    *
    * @param number the statement's 0-based index
    */
-  Description describe(String text, int number) throws StatementException, SQLException {
-    begin.execute();
-    try {
-      int version = readSchema();
-      Analysis analysis =
-          TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation());
-      if (describer == null) {
-        describer = new StatementDescriber(connection);
-      }
-      return new Description(describer.describe(analysis, number), version);
-    } finally {
-      end();
+  DescribedStatement describe(String text, int number) throws StatementException, SQLException {
+    Analysis analysis = analyze(text);
+    if (describer == null) {
+      describer = new StatementDescriber(connection);
     }
+    return describer.describe(analysis, number);
   }
 
-  /** A statement's required privileges and the schema version that they are valid for. */
-  record Required(RequiredRights rights, int schemaVersion) {}
-
-  Required required(AnalyzedStatement statement) throws SQLException {
-    begin.execute();
-    try {
-      int version = readSchema();
-      if (accessSchema == null) {
-        accessSchema = AccessSchema.of(connection);
-      }
-      return new Required(accessSchema.required(statement), version);
-    } finally {
-      end();
+  RequiredRights required(AnalyzedStatement statement) throws SQLException {
+    if (accessSchema == null) {
+      accessSchema = AccessSchema.of(connection);
     }
+    return accessSchema.required(statement);
   }
 
-  /**
-   * Determines how a statement uses row keys and sequences under the current schema. The cache may
-   * still be of an older one, but a resumed INSERT must get its key even then.
-   */
+  /** Determines how a statement uses row keys and sequences under the current schema. */
   RowAccess rowAccess(AnalyzedStatement statement) throws SQLException {
-    begin.execute();
-    try {
-      readSchema();
-      // Check that the statement compiles, because RowAccesses assumes valid SQL.
-      connection.prepareStatement(statement.sql()).close();
-      return RowAccesses.of(statement.sql(), schema());
-    } catch (SQLException e) {
-      if (SqlErrors.classify(e).isStatementError()) {
-        // The schema has changed since the statement was analysed. The compile error is reported
-        // when the statement runs.
-        return RowAccess.UNKNOWN;
-      }
-      throw e;
-    } finally {
-      end();
-    }
+    checkCompiles(statement);
+    return RowAccesses.of(statement.sql(), schema());
   }
 
   /**
@@ -184,63 +161,27 @@ final class AnalysisConnection implements AutoCloseable {
    * does not allow that.
    */
   FlooredInsert floored(AnalyzedStatement statement) throws SQLException {
-    begin.execute();
-    try {
-      readSchema();
+    checkCompiles(statement);
+    boolean readsSession = statement.usesLastInsertRowid() || statement.usesChanges();
+    return FlooredInsert.of(statement.sql(), readsSession, schema());
+  }
+
+  private void checkCompiles(AnalyzedStatement statement) throws SQLException {
+    if (!compiler.sqlite().programs().contains(statement.sql())) {
       connection.prepareStatement(statement.sql()).close();
-      boolean readsSession = statement.usesLastInsertRowid() || statement.usesChanges();
-      return FlooredInsert.of(statement.sql(), readsSession, schema());
-    } catch (SQLException e) {
-      if (SqlErrors.classify(e).isStatementError()) {
-        return null;
-      }
-      throw e;
-    } finally {
-      end();
     }
   }
 
-  /**
-   * Returns the key ranges that a statement reads and writes, or null if the current schema version
-   * differs from the given version.
-   */
-  StatementRanges ranges(String sql, int schemaVersion) throws SQLException {
+  /** Returns the key ranges that a statement reads and writes. */
+  StatementRanges ranges(String sql) throws SQLException {
     StatementKind kind = StatementShape.of(sql).kind();
-    if (kind != StatementKind.QUERY && kind != StatementKind.DML) {
-      return StatementRanges.OPAQUE;
-    }
-    begin.execute();
-    try {
-      if (readSchema() != schemaVersion) {
-        return null;
-      }
-      return StatementRanges.of(sql, schema());
-    } catch (SQLException e) {
-      if (SqlErrors.classify(e).isStatementError()) {
-        return StatementRanges.OPAQUE;
-      }
-      throw e;
-    } finally {
-      end();
-    }
+    return kind == StatementKind.QUERY || kind == StatementKind.DML
+        ? StatementRanges.of(sql, schema(), compiler.sqlite().programs())
+        : StatementRanges.OPAQUE;
   }
 
-  /**
-   * Returns the tables that a statement uses, or null if the current schema version differs from
-   * the given version.
-   */
-  TableUse tableUse(String sql, int schemaVersion) throws SQLException {
-    begin.execute();
-    try {
-      return readSchema() == schemaVersion ? TableUse.of(sql, connection) : null;
-    } catch (SQLException e) {
-      if (SqlErrors.classify(e).isStatementError()) {
-        return TableUse.UNKNOWN;
-      }
-      throw e;
-    } finally {
-      end();
-    }
+  TableUse tableUse(String sql) throws SQLException {
+    return TableUse.of(sql, connection, compiler.sqlite().programs());
   }
 
   private Schema schema() throws SQLException {

@@ -48,11 +48,6 @@ final class AnalysisPool {
   private boolean changing;
   private boolean closed;
 
-  /** A task that runs on a pooled connection. */
-  interface Work<T> {
-    T with(AnalysisConnection connection) throws StatementException, SQLException;
-  }
-
   /**
    * Opens connections.
    *
@@ -85,13 +80,13 @@ final class AnalysisPool {
    * @throws StatementException from the task, with 53000 if no connection becomes free, or with
    *     57014 on cancellation
    */
-  <T> T use(int characters, Cancellation cancellation, Work<T> work)
+  <T> T use(int characters, Cancellation cancellation, AnalysisConnection.Task<T> work)
       throws StatementException, SQLException {
     boolean longText = characters > SHORT_CHARACTERS_MAX;
     AnalysisConnection connection = take(longText, cancellation);
     try {
       connection.use(cancellation);
-      return work.with(connection);
+      return work.run(connection);
     } catch (SQLException failure) {
       if (cancellation.isOver()
           && SqlErrors.classify(failure).kind() == SqlFailure.Kind.INTERRUPTED) {

@@ -10,10 +10,10 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.inlining.InliningLimit;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.RecentPrograms;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCosts;
 import dev.lockstep.sql.program.VirtualTables;
-import dev.lockstep.sql.rules.CompoundRules;
 import dev.lockstep.sql.rules.DateRules;
 import dev.lockstep.sql.rules.FullTextRules;
 import dev.lockstep.sql.rules.FunctionRules;
@@ -21,8 +21,6 @@ import dev.lockstep.sql.rules.PlainRules;
 import dev.lockstep.sql.rules.PragmaRules;
 import dev.lockstep.sql.rules.ReturningRules;
 import dev.lockstep.sql.rules.TextRules;
-import dev.lockstep.sql.rules.ValuesRules;
-import dev.lockstep.sql.rules.WindowRules;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
@@ -33,6 +31,8 @@ import dev.lockstep.sql.statement.InsertTarget;
 import dev.lockstep.sql.statement.NodeValues;
 import dev.lockstep.sql.statement.ResultColumns;
 import dev.lockstep.sql.statement.StatementBuilder;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.SqliteText;
 import dev.lockstep.sql.text.RandomNames;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
@@ -56,6 +56,7 @@ public final class SqliteCompiler {
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> feedRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
+  private final RecentPrograms programs;
   private final StatementCosts costs;
   private final InliningLimit inlining;
   private final VirtualTables virtualTables;
@@ -65,6 +66,7 @@ public final class SqliteCompiler {
 
   public SqliteCompiler(Connection connection) throws SQLException {
     this.connection = connection;
+    this.programs = new RecentPrograms(connection);
     this.costs = new StatementCosts(connection);
     this.inlining = new InliningLimit(connection);
     this.virtualTables = new VirtualTables(connection);
@@ -139,14 +141,17 @@ public final class SqliteCompiler {
     }
   }
 
+  RecentPrograms programs() {
+    return programs;
+  }
+
   VirtualTables virtualTables() {
     return virtualTables;
   }
 
   /** Refuses what the bytecode would not reveal. */
   void checkText(StatementShape shape) throws StatementException, SQLException {
-    WindowRules.check(shape, connection);
-    CompoundRules.check(shape, connection);
+    inlining.checkUntranslated(shape);
     TextRules.check(shape);
     TextRules.checkShadow(shape, shadowNames);
     FullTextRules.check(shape, connection);
@@ -154,8 +159,7 @@ public final class SqliteCompiler {
 
   /** Refuses what would exhaust SQLite's compiler. */
   void checkSize(StatementShape shape) throws StatementException, SQLException {
-    ValuesRules.check(shape, connection);
-    inlining.check(shape);
+    inlining.check(new SqliteText(shape));
   }
 
   /** Returns the exception for an error of SQLite's compiler, with its place and advice. */
@@ -175,10 +179,23 @@ public final class SqliteCompiler {
 
   /** Compiles a statement. SQLite's own errors are thrown as they are. */
   AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
-    checkSize(shape);
+    return compile(new SqliteText(shape));
+  }
+
+  /**
+   * Like {@link #compile(StatementShape)}, but reuses the tree of a statement that needs no more
+   * translation.
+   */
+  AnalyzedStatement compile(ParsedStatement statement) throws StatementException, SQLException {
+    return compile(new SqliteText(statement));
+  }
+
+  private AnalyzedStatement compile(SqliteText text) throws StatementException, SQLException {
+    inlining.check(text);
+    StatementShape shape = text.shape();
     return switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
-      case QUERY, DML, DDL -> program(shape);
+      case QUERY, DML, DDL -> program(text);
       case MAINTENANCE -> maintenance(shape);
       case SAVEPOINT_CONTROL, TRANSACTION_CONTROL ->
           facts(shape, false, NodeValues.NONE, null, null);
@@ -253,8 +270,9 @@ public final class SqliteCompiler {
     return new StatementBuilder(decision.sql(), decision.kind()).writes(true).build();
   }
 
-  private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
-    Program program = Program.explain(connection, shape.sql());
+  private AnalyzedStatement program(SqliteText text) throws StatementException, SQLException {
+    StatementShape shape = text.shape();
+    Program program = programs.compile(shape.sql());
     // Refuse use of the TEMP schema, except by ALTER and DROP. SQLite itself searches that schema
     // during a RENAME, and DROP TABLE removes the TEMP triggers that fill change feeds.
     if (program.usesTemp() && !shape.word(0).equals("ALTER") && !shape.word(0).equals("DROP")) {
@@ -278,7 +296,7 @@ public final class SqliteCompiler {
       if (update == null) {
         throw NextValueFunction.onlyInWrites();
       }
-      return program(StatementShape.of(update));
+      return program(new SqliteText(StatementShape.of(update)));
     }
     boolean locks = program.calls(LockFunction.LOCK) || program.calls(LockFunction.UNLOCK);
     if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
@@ -298,7 +316,7 @@ public final class SqliteCompiler {
             && (shape.word(shape.verb()).equals("INSERT")
                 || shape.word(shape.verb()).equals("REPLACE"));
     if (insert) {
-      StoredNowRules.check(connection, shape);
+      StoredNowRules.check(connection, text);
     }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
     return facts(shape, writes, nodeValues, program, target).withPlain(isPlain(shape, program));
@@ -323,10 +341,7 @@ public final class SqliteCompiler {
         && !createsTable(shape)) {
       return;
     }
-    WindowRules.check(shape, connection);
-    CompoundRules.check(shape, connection);
-    ValuesRules.check(shape, connection);
-    inlining.check(shape);
+    checkSize(shape);
     Program program;
     try {
       program = Program.explain(connection, shape.sql());

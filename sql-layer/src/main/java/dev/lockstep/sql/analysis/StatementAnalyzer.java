@@ -1,5 +1,7 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.analysis.AnalysisConnection.Task;
+import dev.lockstep.sql.analysis.AnalysisConnection.Versioned;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.KeyRange;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Determines what statements do, and refuses statements that cannot be replicated. Each statement
@@ -63,7 +66,7 @@ public final class StatementAnalyzer implements AutoCloseable {
    * Returns the cached analysis for the current schema, or null. Lock-free, so safe on event loops.
    */
   public Analysis cached(String sql) {
-    return cache.get(sql);
+    return cache.get(Fact.ANALYSIS, sql);
   }
 
   /** Like {@link #analyze(String, Cancellation)}, but cannot be cancelled. */
@@ -82,17 +85,8 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyze(String sql, Cancellation cancellation)
       throws StatementException, SQLException {
-    Analysis known = cached(sql);
-    if (known != null) {
-      return known;
-    }
-    AnalysisConnection.Result result =
-        pool.use(sql.length(), cancellation, connection -> connection.analyze(sql));
-    AnalysisCache present = cache;
-    if (present.schemaVersion() == result.schemaVersion() && !changesAccess(result.analysis())) {
-      present.put(sql, result.analysis());
-    }
-    return result.analysis();
+    return find(cache, Fact.ANALYSIS, sql, cancellation, connection -> connection.analyze(sql))
+        .result();
   }
 
   /**
@@ -105,12 +99,12 @@ public final class StatementAnalyzer implements AutoCloseable {
       return List.of(analyze(texts.get(0), cancellation));
     }
     int length = texts.stream().mapToInt(String::length).sum();
-    return pool.use(length, cancellation, connection -> connection.analyzeBatch(texts));
+    return read(length, cancellation, connection -> connection.analyzeBatch(texts)).result();
   }
 
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
-    return cache.required(statement.sql());
+    return cache.get(Fact.RIGHTS, statement.sql());
   }
 
   /**
@@ -121,20 +115,13 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public RequiredRights required(AnalyzedStatement statement)
       throws StatementException, SQLException {
-    RequiredRights known = requiredIfKnown(statement);
-    if (known != null) {
-      return known;
-    }
-    AnalysisConnection.Required result =
-        pool.use(
-            statement.sql().length(),
+    return find(
+            cache,
+            Fact.RIGHTS,
+            statement.sql(),
             Cancellation.ENDLESS,
-            connection -> connection.required(statement));
-    AnalysisCache present = cache;
-    if (present.schemaVersion() == result.schemaVersion() && statement.access() == null) {
-      present.putRequired(statement.sql(), result.rights());
-    }
-    return result.rights();
+            connection -> connection.required(statement))
+        .result();
   }
 
   /**
@@ -162,7 +149,7 @@ public final class StatementAnalyzer implements AutoCloseable {
             && !statement.usesChanges()
             && !statement.ofTheNode()
             && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
-    return ofRowsAlone ? cache.rowAccess(statement.sql()) : RowAccess.UNKNOWN;
+    return ofRowsAlone ? cache.get(Fact.ROW_ACCESS, statement.sql()) : RowAccess.UNKNOWN;
   }
 
   /**
@@ -172,27 +159,20 @@ public final class StatementAnalyzer implements AutoCloseable {
    * @throws SQLException a fault of this node
    */
   public RowAccess rowAccess(AnalyzedStatement statement) throws SQLException {
-    RowAccess access = rowAccessIfKnown(statement);
-    if (access != null) {
-      return access;
-    }
-    AnalysisCache present = cache;
-    try {
-      access =
-          pool.use(
-              statement.sql().length(),
-              Cancellation.ENDLESS,
-              connection -> connection.rowAccess(statement));
-    } catch (StatementException tooMuchToAnalyse) {
-      return RowAccess.UNKNOWN;
-    }
-    present.putRowAccess(statement.sql(), access);
-    return access;
+    RowAccess known = rowAccessIfKnown(statement);
+    return known != null
+        ? known
+        : findOrElse(
+            cache,
+            Fact.ROW_ACCESS,
+            statement.sql(),
+            connection -> connection.rowAccess(statement),
+            RowAccess.UNKNOWN);
   }
 
   /** Whether the result of {@link #floored} is cached. Does not block. */
   public boolean knowsFloored(AnalyzedStatement statement) {
-    return cache.floored(statement.sql()) != null;
+    return cache.get(Fact.FLOORED, statement.sql()) != null;
   }
 
   /**
@@ -203,28 +183,21 @@ public final class StatementAnalyzer implements AutoCloseable {
    * @throws SQLException a fault of this node
    */
   public FlooredInsert floored(AnalyzedStatement statement, boolean mayBlock) throws SQLException {
-    AnalysisCache present = cache;
-    AnalysisCache.Floored known = present.floored(statement.sql());
-    if (known != null || !mayBlock) {
-      return known == null ? null : known.insert();
-    }
-    FlooredInsert insert;
-    try {
-      insert =
-          pool.use(
-              statement.sql().length(),
-              Cancellation.ENDLESS,
-              connection -> connection.floored(statement));
-    } catch (StatementException tooMuchToAnalyse) {
-      return null;
-    }
-    present.putFloored(statement.sql(), insert);
-    return insert;
+    Optional<FlooredInsert> insert =
+        mayBlock
+            ? findOrElse(
+                cache,
+                Fact.FLOORED,
+                statement.sql(),
+                connection -> Optional.ofNullable(connection.floored(statement)),
+                Optional.empty())
+            : cache.get(Fact.FLOORED, statement.sql());
+    return insert == null ? null : insert.orElse(null);
   }
 
   /** Returns the statement's key ranges if cached, or null. Safe on event loops. */
   public StatementRanges rangesIfKnown(String sql) {
-    return cache.ranges(sql);
+    return cache.get(Fact.RANGES, sql);
   }
 
   /**
@@ -235,34 +208,13 @@ public final class StatementAnalyzer implements AutoCloseable {
    * @throws SQLException a fault of this node
    */
   public StatementRanges ranges(String sql) throws SQLException {
-    AnalysisCache present = cache;
-    StatementRanges ranges = present.ranges(sql);
-    if (ranges != null) {
-      return ranges;
-    }
-    try {
-      ranges =
-          pool.use(
-              sql.length(),
-              Cancellation.ENDLESS,
-              connection -> connection.ranges(sql, present.schemaVersion()));
-    } catch (StatementException tooMuchToAnalyse) {
-      return StatementRanges.OPAQUE;
-    }
-    if (ranges == null) {
-      return StatementRanges.OPAQUE;
-    }
-    // The cache is keyed by SQL text, so leave out statements such as CREATE USER, which may
-    // contain a password.
-    if (!ranges.isOpaque() || !AccessStatements.isMeantBy(StatementShape.of(sql))) {
-      present.putRanges(sql, ranges);
-    }
-    return ranges;
+    return findOrElse(
+        cache, Fact.RANGES, sql, connection -> connection.ranges(sql), StatementRanges.OPAQUE);
   }
 
   /** Returns the tables that a statement uses if cached, or null. Does not block. */
   public TableUse tableUseIfKnown(String sql) {
-    return cache.tableUse(sql);
+    return cache.get(Fact.TABLES, sql);
   }
 
   /**
@@ -279,24 +231,8 @@ public final class StatementAnalyzer implements AutoCloseable {
     if (present.schemaVersion() != schemaVersion || sql.length() > TableUse.CHARACTERS_MAX) {
       return TableUse.UNKNOWN;
     }
-    TableUse use = present.tableUse(sql);
-    if (use != null) {
-      return use;
-    }
-    try {
-      use =
-          pool.use(
-              sql.length(),
-              Cancellation.ENDLESS,
-              connection -> connection.tableUse(sql, schemaVersion));
-    } catch (StatementException tooMuchToAnalyse) {
-      return TableUse.UNKNOWN;
-    }
-    if (use == null) {
-      return TableUse.UNKNOWN;
-    }
-    present.putTableUse(sql, use);
-    return use;
+    return findOrElse(
+        present, Fact.TABLES, sql, connection -> connection.tableUse(sql), TableUse.UNKNOWN);
   }
 
   /**
@@ -323,12 +259,39 @@ public final class StatementAnalyzer implements AutoCloseable {
         .rows(key.columns(), keys, on);
   }
 
+  /** Returns a fact from the cache, or finds it with a borrowed connection and caches it. */
+  private <T> Versioned<T> find(
+      AnalysisCache present, Fact<T> fact, String text, Cancellation cancellation, Task<T> task)
+      throws StatementException, SQLException {
+    T known = present.get(fact, text);
+    if (known != null) {
+      return new Versioned<>(known, present.schemaVersion());
+    }
+    Versioned<T> found = read(text.length(), cancellation, task);
+    if (found.result() != null && present.accepts(fact, found.schemaVersion())) {
+      present.put(fact, text, found.result());
+    }
+    return found;
+  }
+
   /**
-   * Whether a statement changes users or privileges. Such SQL may contain a password and is never
-   * cached.
+   * Like {@link #find}, but returns {@code unknown} if the analyzer is overloaded, the schema is
+   * changing, or the statement does not compile. It then reports its error when it runs.
    */
-  private static boolean changesAccess(Analysis analysis) {
-    return analysis.statements().stream().anyMatch(statement -> statement.access() != null);
+  private <T> T findOrElse(AnalysisCache present, Fact<T> fact, String sql, Task<T> task, T unknown)
+      throws SQLException {
+    try {
+      Versioned<T> found =
+          find(present, fact, sql, Cancellation.ENDLESS, task.orIfInvalid(unknown));
+      return present.accepts(fact, found.schemaVersion()) ? found.result() : unknown;
+    } catch (StatementException tooMuchToAnalyse) {
+      return unknown;
+    }
+  }
+
+  private <T> Versioned<T> read(int characters, Cancellation cancellation, Task<T> task)
+      throws StatementException, SQLException {
+    return pool.use(characters, cancellation, connection -> connection.read(task));
   }
 
   /**
@@ -400,17 +363,13 @@ public final class StatementAnalyzer implements AutoCloseable {
   /** Like {@link #describe(String, int)}, but can be cancelled. */
   public DescribedStatement describe(String sql, int number, Cancellation cancellation)
       throws StatementException, SQLException {
-    DescribedStatement known = cache.descriptions().get(sql, number);
-    if (known != null) {
-      return known;
-    }
-    AnalysisConnection.Description result =
-        pool.use(sql.length(), cancellation, connection -> connection.describe(sql, number));
-    AnalysisCache present = cache;
-    if (present.schemaVersion() == result.schemaVersion()) {
-      present.descriptions().put(sql, number, result.statement());
-    }
-    return result.statement();
+    return find(
+            cache,
+            Fact.description(number),
+            sql,
+            cancellation,
+            connection -> connection.describe(sql, number))
+        .result();
   }
 
   /**

@@ -5,16 +5,15 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateFunction;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.SqliteText;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Rejects an INSERT that stores a string such as {@code 'now'} where an index, constraint or
@@ -29,11 +28,6 @@ import java.util.stream.Collectors;
 final class StoredNowRules {
   private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");
 
-  private static final Set<String> FUNCTIONS =
-      Arrays.stream(DateFunction.values())
-          .map(DateFunction::sqlName)
-          .collect(Collectors.toUnmodifiableSet());
-
   private static final String REFUSED = "non-deterministic use of ";
 
   private StoredNowRules() {}
@@ -44,14 +38,14 @@ final class StoredNowRules {
    * there is an index on {@code date(x)}. The caller must already have compiled the INSERT
    * successfully.
    */
-  static void check(Connection connection, StatementShape shape)
+  static void check(Connection connection, SqliteText text)
       throws StatementException, SQLException {
-    if (!insertsPresent(shape)) {
+    if (!insertsPresent(text)) {
       return;
     }
     try (SchemaCopy copy = SchemaCopy.ofTablesForSqlite(connection)) {
       copy.execute("PRAGMA foreign_keys = OFF");
-      copy.execute(shape.sql());
+      copy.execute(text.shape().sql());
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);
       if (!failure.isStatementError()) {
@@ -70,19 +64,39 @@ final class StoredNowRules {
    * might store that string as it is. A direct argument of a date function, as in {@code
    * date('now')}, does not count.
    */
-  private static boolean insertsPresent(StatementShape shape) {
-    Deque<Boolean> inFunction = new ArrayDeque<>();
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      if (shape.isSymbol(i, '(')) {
-        inFunction.push(i > 0 && FUNCTIONS.contains(SqlNames.lower(shape.text(i - 1))));
-      } else if (shape.isSymbol(i, ')')) {
-        inFunction.poll();
-      } else if (shape.tokens().get(i).type() == SqlToken.Type.STRING
-          && PRESENT.contains(SqlNames.lower(shape.text(i)))
-          && !Boolean.TRUE.equals(inFunction.peek())) {
-        return true;
-      }
+  private static boolean insertsPresent(SqliteText text) {
+    StatementShape shape = text.shape();
+    long literals =
+        shape.tokens().stream()
+            .filter(
+                token ->
+                    token.type() == SqlToken.Type.STRING && isPresent(token.unquoted(shape.sql())))
+            .count();
+    if (literals == 0) {
+      return false;
     }
-    return false;
+    DateArguments arguments = new DateArguments();
+    arguments.statement(text.tree());
+    return literals > arguments.count;
+  }
+
+  private static boolean isPresent(String literal) {
+    return PRESENT.contains(SqlNames.lower(literal));
+  }
+
+  /** Counts the strings that mean the current time and are direct arguments of date functions. */
+  private static final class DateArguments extends TreeWalker<RuntimeException> {
+    long count;
+
+    @Override
+    public void expression(Expression node) {
+      if (node.form() == Expression.Form.CALL && DateFunction.named(node.name()) != null) {
+        count +=
+            node.operands().stream()
+                .filter(each -> each.form() == Expression.Form.STRING && isPresent(each.name()))
+                .count();
+      }
+      super.expression(node);
+    }
   }
 }

@@ -31,11 +31,11 @@ enum Inlining {
     return isFlattened ? EVERYWHERE : IN_CONDITIONS;
   }
 
-  private static boolean isWindowCall(Expression call) {
+  static boolean isWindowCall(Expression call) {
     return call.clauses().stream().anyMatch(clause -> clause.form() == Form.WINDOW);
   }
 
-  private static boolean has(Select select, Predicate<Expression> test) {
+  static boolean has(Select select, Predicate<Expression> test) {
     return select.outputs().stream().anyMatch(output -> output.expression().contains(test));
   }
 }

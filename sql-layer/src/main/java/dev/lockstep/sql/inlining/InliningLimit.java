@@ -1,10 +1,14 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.SqliteText;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -14,12 +18,19 @@ import java.util.stream.IntStream;
  * expression. If each level uses the previous column three times, 14 levels take over 2 GB. SQLite
  * neither limits that work nor lets it be interrupted, so its size is estimated beforehand.
  *
+ * <p>The compiler also recurses over the terms of queries; see {@link CompoundDepth}, {@link
+ * ValuesDepth} and {@link WindowDepth}. A look at the tokens spares most statements all estimates.
+ *
  * <p>An instance is valid until the schema changes, apart from added objects. Not thread-safe.
  */
 public final class InliningLimit {
+  private static final List<String> RECURSIVE_WORDS = List.of("INTERSECT", "EXCEPT", "OVER");
+
+  private final Connection connection;
   private final StoredSources stored;
 
   public InliningLimit(Connection connection) throws SQLException {
+    this.connection = connection;
     this.stored = new StoredSources(connection);
   }
 
@@ -29,17 +40,65 @@ public final class InliningLimit {
   }
 
   /** Checks a statement before SQLite compiles it. Leaves syntax errors to SQLite. */
-  public void check(StatementShape shape) throws StatementException, SQLException {
+  public void check(SqliteText text) throws StatementException, SQLException {
+    StatementShape shape = text.shape();
     try {
+      if (mayRecurseDeeply(shape)) {
+        checkDepth(text.tree());
+      }
+      ValuesDepth.check(text, connection);
       if (mayGenerateColumn(shape)) {
         GeneratedColumns.sizeAfter(shape, stored).checkLimits();
       }
       if (mayHaveChain(shape)) {
-        new StatementEstimator(stored).estimate(SqlParser.tryParse(shape.sql())).checkLimits();
+        new StatementEstimator(stored).estimate(text.tree()).checkLimits();
       }
     } catch (StackOverflowError e) {
       throw Size.tooDeep();
     }
+  }
+
+  /** Checks a statement before its translation, during which SQLite compiles parts of it. */
+  public void checkUntranslated(StatementShape shape) throws StatementException, SQLException {
+    try {
+      if (mayRecurseDeeply(shape)) {
+        checkDepth(parseInAnyDialect(shape.sql()));
+      }
+    } catch (StackOverflowError e) {
+      throw Size.tooDeep();
+    }
+  }
+
+  private static StatementTree parseInAnyDialect(String sql) {
+    try {
+      return new SqlParser(sql, Dialect.EXTENDED).parseStatement();
+    } catch (StatementException notExtended) {
+      return SqlParser.tryParse(sql);
+    }
+  }
+
+  private void checkDepth(StatementTree tree) throws StatementException, SQLException {
+    WindowDepth.check(tree, stored);
+    CompoundDepth.check(tree, stored);
+  }
+
+  private boolean mayRecurseDeeply(StatementShape shape) {
+    int count = shape.tokens().size();
+    return (count > CompoundDepth.HARMLESS_TOKENS || namesView(shape))
+        && (shape.word(1).equals("VIEW")
+            || IntStream.range(0, count).anyMatch(i -> causesRecursion(shape, i)));
+  }
+
+  private static boolean causesRecursion(StatementShape shape, int index) {
+    String word = shape.word(index);
+    return RECURSIVE_WORDS.contains(word)
+        || (word.equals("UNION") && shape.word(index + 1).equals("ALL"));
+  }
+
+  private boolean namesView(StatementShape shape) {
+    return stored.hasViews()
+        && IntStream.range(1, shape.tokens().size())
+            .anyMatch(i -> stored.viewDefinition(shape.text(i)) != null);
   }
 
   private static boolean mayGenerateColumn(StatementShape shape) {
@@ -56,10 +115,7 @@ public final class InliningLimit {
           && (shape.word(i).equals("SELECT") || shape.word(i).equals("WITH"))) {
         subqueries++;
       }
-      if (subqueries > 1 || stored.viewDefinition(shape.text(i)) != null) {
-        return true;
-      }
     }
-    return false;
+    return subqueries > 1 || namesView(shape);
   }
 }

@@ -161,7 +161,9 @@ final class QueryEstimator {
       return source.fixed.plus(expressions(named.arguments(), scope));
     }
     SourceSize source =
-        subquery(((QueryTree.Derived) join.source()).query(), outer).inlined(inlining);
+        join.source() instanceof QueryTree.Derived derived
+            ? subquery(derived.query(), outer).inlined(inlining)
+            : SourceSize.UNKNOWN;
     scope.add(join.alias(), source);
     return source.fixed;
   }

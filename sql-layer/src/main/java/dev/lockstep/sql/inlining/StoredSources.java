@@ -2,6 +2,9 @@ package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.inlining.SourceSize.Column;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,9 +38,23 @@ final class StoredSources {
     views.putIfAbsent(SqlNames.lower(name), definition);
   }
 
+  boolean hasViews() {
+    return !views.isEmpty();
+  }
+
   /** Returns the CREATE VIEW statement, or null if there is no such view. */
   String viewDefinition(String name) {
     return views.get(SqlNames.lower(name));
+  }
+
+  /** Returns the tree of a view's definition, or null if there is no such view. */
+  StatementTree parseView(String name) {
+    String definition = viewDefinition(name);
+    return definition == null ? null : SqlParser.tryParse(definition);
+  }
+
+  List<StoredDefinition> viewsAndTriggers() throws SQLException {
+    return StoredDefinition.ofTypes(connection, "view", "trigger");
   }
 
   /** Returns the CREATE TABLE statement, or an empty string if there is no such table. */

@@ -1,8 +1,6 @@
 package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.text.SqlNames;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,16 +76,16 @@ final class CostEstimator {
   private int violationCheckEnd;
 
   /** Adds the instruction in the current row of an EXPLAIN result to the estimate. */
-  void add(ResultSet row) throws SQLException {
-    String opcode = row.getString(2);
-    int p1 = row.getInt(3);
-    int p2 = row.getInt(4);
+  void add(Instruction op) {
+    String opcode = op.opcode();
+    int p1 = op.p1();
+    int p2 = op.p2();
     operations++;
     if (opcode.equals("Init")) {
       cursorRoots.clear();
       loaded.clear();
       violationCheckEnd = 0;
-    } else if (row.getInt(1) < violationCheckEnd) {
+    } else if (op.address() < violationCheckEnd) {
       return;
     }
     switch (opcode) {
@@ -104,9 +102,9 @@ final class CostEstimator {
       // NullRow.
       case "NullRow" -> recursive |= previous.equals("Rewind");
       case "Column" -> readColumn(p1, p2);
-      case "Copy" -> computedValues += loaded.add(List.of(p1)) ? 0 : row.getInt(5) + 1;
+      case "Copy" -> computedValues += loaded.add(List.of(p1)) ? 0 : op.p3() + 1;
       case "Concat", "VColumn" -> computedValues++;
-      case "Function", "PureFunc", "AggStep" -> call(row.getString(6));
+      case "Function", "PureFunc", "AggStep" -> call(op.p4());
       default -> {}
     }
     previous = opcode;

@@ -6,10 +6,9 @@ import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +63,14 @@ public final class Program {
   private static final Set<String> AUXILIARY_FUNCTIONS =
       Set.of("bm25", "highlight", "snippet", "fts5_get_locale");
 
+  private static final int LISTING_BYTES_MAX = 64 << 10;
+
+  /** About how much memory an instruction takes, without the text of its operand P4. */
+  private static final int INSTRUCTION_BYTES = 100;
+
+  private final List<Instruction> listing = new ArrayList<>();
+  private long listingBytes;
+
   private final Set<Integer> roots = new HashSet<>();
   private final Set<Integer> readRoots = new HashSet<>();
   private final Set<Integer> rootsOutsideTriggers = new HashSet<>();
@@ -116,15 +123,18 @@ public final class Program {
 
   public static Program explain(Connection connection, String sql) throws SQLException {
     Program program = new Program();
-    try (PreparedStatement statement = connection.prepareStatement(EXPLAIN + sql);
-        ResultSet rows = statement.executeQuery()) {
-      while (rows.next()) {
-        program.add(rows);
-        program.values.add(rows);
-        program.estimator.add(rows);
-      }
-    }
+    Instruction.explain(connection, sql, Map.of(), program::add);
     return program;
+  }
+
+  /**
+   * Returns the bytecode for further analyses. Returns null if it was too large to keep, or if it
+   * has the addresses of virtual tables, which do not last.
+   */
+  public List<Instruction> listing() {
+    return listingBytes > LISTING_BYTES_MAX || !virtualTables.isEmpty() || writesVirtualTable
+        ? null
+        : Collections.unmodifiableList(listing);
   }
 
   /**
@@ -147,11 +157,14 @@ public final class Program {
     return false;
   }
 
-  private void add(ResultSet row) throws SQLException {
-    int p1 = row.getInt(3);
-    int p2 = row.getInt(4);
-    String opcode = row.getString(2);
-    replacing.add(opcode, row);
+  private void add(Instruction op) {
+    int p1 = op.p1();
+    int p2 = op.p2();
+    String opcode = op.opcode();
+    keep(op);
+    replacing.add(opcode, op);
+    values.add(op);
+    estimator.add(op);
     switch (opcode) {
       case "Init" -> programs++;
       case "Transaction" -> {
@@ -159,37 +172,37 @@ public final class Program {
         writesAttached |= p1 == ATTACHED && p2 != 0;
         usesTemp |= p1 != MAIN && p1 != ATTACHED && p2 != 0;
       }
-      case "OpenRead", "ReopenIdx" -> open(p1, p2, row, false);
-      case "OpenWrite" -> open(p1, p2, row, true);
+      case "OpenRead", "ReopenIdx" -> open(p1, p2, op, false);
+      case "OpenWrite" -> open(p1, p2, op, true);
       case "Clear" -> touch(p1, p2, true);
       case "Column" -> readsRootPages |= p2 == ROOT_PAGE_COLUMN && schemaCursors.contains(p1);
       case "Integer" -> integers.put(p2, p1);
       case "VOpen" -> {
-        virtualCursors.put(p1, row.getString(6));
-        virtualTables.add(row.getString(6));
+        virtualCursors.put(p1, op.p4());
+        virtualTables.add(op.p4());
       }
       case "VColumn" -> {
-        if ((row.getInt(7) & UNCHANGED) == 0) {
+        if ((op.p5() & UNCHANGED) == 0) {
           VirtualColumn column = new VirtualColumn(virtualCursors.get(p1), p2);
           virtualColumns.add(column);
-          columnsByRegister.put(row.getInt(5), column);
+          columnsByRegister.put(op.p3(), column);
         }
       }
       case "VFilter" -> {
         use(virtualCursors.get(p1));
-        if ((integers.getOrDefault(row.getInt(5), 0) & ORDERED_BY_RANK) != 0) {
+        if ((integers.getOrDefault(op.p3(), 0) & ORDERED_BY_RANK) != 0) {
           orderedByRank.add(virtualCursors.get(p1));
         }
       }
-      case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6), p2);
+      case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(op.p4(), p2);
       case "SorterOpen" -> sorts = true;
-      case "String8" -> addText(Objects.requireNonNullElse(row.getString(6), ""));
+      case "String8" -> addText(Objects.requireNonNullElse(op.p4(), ""));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
-        use(row.getString(6));
+        use(op.p4());
         writesVirtualTable = true;
-        writtenVirtualTables.add(row.getString(6));
-        rollsBack |= row.getInt(7) == ROLLBACK;
+        writtenVirtualTables.add(op.p4());
+        rollsBack |= op.p5() == ROLLBACK;
       }
       default -> {}
     }
@@ -200,16 +213,23 @@ public final class Program {
    * the table or index at page {@code root}. Also forgets which table the cursor number stood for
    * before, because a trigger's bytecode may reuse the number.
    */
-  private void open(int cursor, int root, ResultSet row, boolean write) throws SQLException {
-    int database = row.getInt(5);
+  private void open(int cursor, int root, Instruction op, boolean write) {
+    int database = op.p3();
     schemaCursors.remove(cursor);
-    if ((row.getInt(7) & ROOT_IN_REGISTER) != 0) {
+    if ((op.p5() & ROOT_IN_REGISTER) != 0) {
       return;
     }
     if (database == MAIN && root == SCHEMA_ROOT) {
       schemaCursors.add(cursor);
     }
     touch(root, database, write);
+  }
+
+  private void keep(Instruction op) {
+    listingBytes += INSTRUCTION_BYTES + (op.p4() == null ? 0 : op.p4().length());
+    if (listingBytes <= LISTING_BYTES_MAX) {
+      listing.add(op);
+    }
   }
 
   private void touch(int root, int database, boolean write) {
@@ -397,14 +417,14 @@ public final class Program {
   }
 
   public boolean touches(Set<Integer> rootPages) {
-    return !java.util.Collections.disjoint(roots, rootPages);
+    return !Collections.disjoint(roots, rootPages);
   }
 
   public boolean touchesOutsideTriggers(Set<Integer> rootPages) {
-    return !java.util.Collections.disjoint(rootsOutsideTriggers, rootPages);
+    return !Collections.disjoint(rootsOutsideTriggers, rootPages);
   }
 
   public boolean writes(Set<Integer> rootPages) {
-    return !java.util.Collections.disjoint(writtenRoots, rootPages);
+    return !Collections.disjoint(writtenRoots, rootPages);
   }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,35 +42,35 @@ final class ReplacingUpdates {
   private final Map<Integer, Cursor> ofProgram = new HashMap<>();
 
   /** Adds the next row of EXPLAIN's output. */
-  void add(String opcode, ResultSet row) throws SQLException {
+  void add(String opcode, Instruction op) {
     switch (opcode) {
       case "Init" -> ofProgram.clear();
       case "OpenWrite" -> {
-        Cursor opened = new Cursor(row.getInt(4));
+        Cursor opened = new Cursor(op.p2());
         all.add(opened);
-        ofProgram.put(row.getInt(3), opened);
+        ofProgram.put(op.p1(), opened);
       }
       case "Program" ->
           ofProgram.values().forEach(cursor -> cursor.runsActions |= cursor.deletesFrom != null);
       case "Delete", "NotFound", "Insert", "IdxInsert" -> {
-        Cursor cursor = ofProgram.get(row.getInt(3));
+        Cursor cursor = ofProgram.get(op.p1());
         if (cursor != null) {
-          use(cursor, opcode, row);
+          use(cursor, opcode, op);
         }
       }
       default -> {}
     }
   }
 
-  private static void use(Cursor cursor, String opcode, ResultSet row) throws SQLException {
+  private static void use(Cursor cursor, String opcode, Instruction op) {
     if (opcode.equals("NotFound")) {
       cursor.seeksAgain = true;
     } else if (!opcode.equals("Delete")) {
       cursor.stores = true;
       cursor.updatesAfterActions |=
-          cursor.runsActions && (cursor.seeksAgain || (row.getInt(7) & UPDATES) != 0);
-    } else if (row.getString(6) != null) {
-      cursor.deletesFrom = row.getString(6);
+          cursor.runsActions && (cursor.seeksAgain || (op.p5() & UPDATES) != 0);
+    } else if (op.p4() != null) {
+      cursor.deletesFrom = op.p4();
       cursor.seeksAgain = false;
     }
   }

@@ -1,8 +1,6 @@
 package dev.lockstep.sql.program;
 
 import dev.lockstep.sql.text.SqlNames;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,19 +89,19 @@ final class ValueFlow {
 
   private int lastWritten;
 
-  /** Records the instruction in the current row of an EXPLAIN result. */
-  void add(ResultSet row) throws SQLException {
-    String name = row.getString(2);
+  /** Records the next instruction. */
+  void add(Instruction op) {
+    String name = op.opcode();
     switch (name) {
       case "Init" -> programs.add(new ArrayList<>());
       case "Function", "PureFunc" -> {
-        Operation call = add(name, row, row.getString(6));
+        Operation call = add(name, op, op.p4());
         callsPairwise |= call.isPairwise();
       }
-      case "String8" -> add(name, row, row.getString(6));
+      case "String8" -> add(name, op, op.p4());
       case "Column", "VColumn" -> {
         readsRows |= programs.size() == 1;
-        add(name, row, null);
+        add(name, op, null);
       }
       case "AggFinal",
           "AggValue",
@@ -126,13 +124,13 @@ final class ValueFlow {
           "Remainder",
           "NotNull",
           "Goto" ->
-          add(name, row, null);
+          add(name, op, null);
       default -> {}
     }
   }
 
-  private Operation add(String name, ResultSet row, String p4) throws SQLException {
-    Operation operation = new Operation(name, row.getInt(3), row.getInt(4), row.getInt(5), p4);
+  private Operation add(String name, Instruction op, String p4) {
+    Operation operation = new Operation(name, op.p1(), op.p2(), op.p3(), p4);
     programs.get(programs.size() - 1).add(operation);
     return operation;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

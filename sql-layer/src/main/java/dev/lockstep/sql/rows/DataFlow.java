@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.Schema.Tree;
 import dev.lockstep.sql.text.SqlNames;

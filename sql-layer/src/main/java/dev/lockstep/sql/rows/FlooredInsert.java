@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.rows.InsertText.Gap;
 import dev.lockstep.sql.rows.InsertText.Value;
 import dev.lockstep.sql.text.SqlNames;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.rows.Scan.Between;
 import dev.lockstep.sql.rows.Scan.Equal;
 import dev.lockstep.sql.rows.Schema.Field;

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.program.Instruction;
+import dev.lockstep.sql.program.RecentPrograms;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.RowWrite.Kind;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
@@ -114,8 +116,14 @@ public final class StatementRanges {
    * @throws SQLException if the statement does not compile, or the database fails
    */
   public static StatementRanges of(String sql, Schema schema) throws SQLException {
+    return of(sql, schema, new RecentPrograms(schema.connection()));
+  }
+
+  /** Like {@link #of(String, Schema)}, but reuses the bytecode of a recent compilation. */
+  public static StatementRanges of(String sql, Schema schema, RecentPrograms programs)
+      throws SQLException {
     String exact = FloorSubquery.exactFormOf(sql);
-    List<Instruction> code = Instruction.explain(schema.connection(), exact == null ? sql : exact);
+    List<Instruction> code = programs.listingOf(exact == null ? sql : exact);
     if (isOpaque(code, schema)) {
       return OPAQUE;
     }
@@ -187,7 +195,10 @@ public final class StatementRanges {
       if (sampled.isEmpty()) {
         return null;
       }
-      List<Instruction> code = Instruction.explain(schema.connection(), sql, sampled);
+      Map<Integer, String> samples = new HashMap<>();
+      sampled.forEach(pattern -> samples.put(pattern.number() + 1, pattern.sample()));
+      List<Instruction> code = new ArrayList<>();
+      Instruction.explain(schema.connection(), sql, samples, code::add);
       StatementRanges ranges = new RangeFinder(code, schema, ordered, sampled).find();
       return ranges.patterns.isEmpty() ? null : ranges;
     } catch (NotUnderstoodException e) {

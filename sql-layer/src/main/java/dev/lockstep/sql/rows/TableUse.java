@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.RecentPrograms;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
@@ -44,9 +45,15 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
    * @throws SQLException if the statement does not compile, or the database fails
    */
   public static TableUse of(String sql, Connection connection) throws SQLException {
+    return of(sql, connection, new RecentPrograms(connection));
+  }
+
+  /** Like {@link #of(String, Connection)}, but reuses the bytecode of a recent compilation. */
+  public static TableUse of(String sql, Connection connection, RecentPrograms programs)
+      throws SQLException {
     StatementShape shape = StatementShape.of(sql);
     return switch (shape.kind()) {
-      case QUERY, DML -> of(Program.explain(connection, sql), connection);
+      case QUERY, DML -> of(programs.of(sql), connection);
       case DDL -> ofDefinition(shape, connection);
       case SAVEPOINT_CONTROL -> new TableUse(null, Set.of(), false);
       case PRAGMA_READ, PRAGMA_WRITE, TRANSACTION_CONTROL, MAINTENANCE, EXPLAIN, ACCESS -> UNKNOWN;

@@ -87,11 +87,6 @@ public record AnalyzedStatement(
     return new StatementBuilder(this);
   }
 
-  /** Returns a copy with the given cost. */
-  public AnalyzedStatement withCost(StatementCost newCost) {
-    return copy().cost(newCost).build();
-  }
-
   /** Returns a copy with the given row lock. */
   public AnalyzedStatement withLock(RowLock rows) {
     return copy().lock(rows).build();

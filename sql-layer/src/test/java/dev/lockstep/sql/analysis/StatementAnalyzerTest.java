@@ -454,8 +454,8 @@ final class StatementAnalyzerTest {
     AnalysisCache cache = new AnalysisCache(1);
     Analysis answer = new Analysis(List.of());
     for (int i = 0; i < 5 * AnalysisCache.ANSWERS_MAX; i++) {
-      cache.put("SELECT " + i, answer);
-      assertThat(cache.get("SELECT 0")).as("kept because it is used").isNotNull();
+      cache.put(Fact.ANALYSIS, "SELECT " + i, answer);
+      assertThat(cache.get(Fact.ANALYSIS, "SELECT 0")).as("kept because it is used").isNotNull();
     }
 
     assertThat(cache.size()).isLessThanOrEqualTo(2 * AnalysisCache.ANSWERS_MAX + 2);

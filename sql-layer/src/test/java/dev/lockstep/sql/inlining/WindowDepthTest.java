@@ -1,4 +1,4 @@
-package dev.lockstep.sql.rules;
+package dev.lockstep.sql.inlining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class WindowRulesTest {
+final class WindowDepthTest {
   private static final int ROWS_THAT_OVERFLOW = 30_000;
   private static final String LONG_VIEW =
       "CREATE VIEW R(a) AS VALUES (1)" + ",(1)".repeat(ROWS_THAT_OVERFLOW);
@@ -31,7 +31,7 @@ final class WindowRulesTest {
         "INSERT INTO t SELECT rank() OVER () FROM t ORDER BY (SELECT max(a) FROM r)"
       })
   void subqueryBesideAWindowFunctionLimitsTheRows(String sql) throws Exception {
-    assertThat(analyze(WindowRules.ROWS_MAX, sql)).isOne();
+    assertThat(analyze(WindowDepth.ROWS_MAX, sql)).isOne();
     assertThatExceptionOfType(StatementException.class)
         .isThrownBy(() -> analyze(ROWS_THAT_OVERFLOW, sql))
         .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
@@ -54,7 +54,7 @@ final class WindowRulesTest {
   void rowsOfNestedValuesAddUp() {
     String sql = "SELECT rank() OVER (), b IN (VALUES ((SELECT max(a) FROM r)), (1)) FROM t";
     assertThatExceptionOfType(StatementException.class)
-        .isThrownBy(() -> analyze(WindowRules.ROWS_MAX, sql))
+        .isThrownBy(() -> analyze(WindowDepth.ROWS_MAX, sql))
         .satisfies(refusal -> assertThat(refusal.error().sqlState()).isEqualTo("54001"));
   }
 

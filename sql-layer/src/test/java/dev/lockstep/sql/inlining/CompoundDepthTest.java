@@ -1,4 +1,4 @@
-package dev.lockstep.sql.rules;
+package dev.lockstep.sql.inlining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these statements, # stands for many terms of a compound query. */
-final class CompoundRulesTest {
+final class CompoundDepthTest {
   @TempDir Path directory;
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.rules;
+package dev.lockstep.sql.inlining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these statements, # stands for many repetitions of the given rows. */
-final class ValuesRulesTest {
+final class ValuesDepthTest {
   private static final long NODE_STACK_BYTES = 16 << 20;
 
   @TempDir Path directory;
@@ -46,8 +46,8 @@ final class ValuesRulesTest {
           """)
   @Tag("slow")
   void rowsThatSqliteCompilesRecursivelyAreLimited(String sql, String rows) throws Exception {
-    assertThat(analyze(sql, rows, ValuesRules.TERMS_MAX - 2)).isOne();
-    assertThatThrownBy(() -> analyze(sql, rows, 2 * ValuesRules.TERMS_MAX))
+    assertThat(analyze(sql, rows, ValuesDepth.TERMS_MAX - 2)).isOne();
+    assertThatThrownBy(() -> analyze(sql, rows, 2 * ValuesDepth.TERMS_MAX))
         .cause()
         .isInstanceOfSatisfying(
             StatementException.class,
@@ -71,7 +71,7 @@ final class ValuesRulesTest {
           """)
   @Tag("slow")
   void otherRowsAreNot(String sql, String rows) throws Exception {
-    assertThat(analyze(sql, rows, 2 * ValuesRules.TERMS_MAX)).isOne();
+    assertThat(analyze(sql, rows, 2 * ValuesDepth.TERMS_MAX)).isOne();
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.rows;
+package dev.lockstep.sql.program;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * One SQLite bytecode instruction, as listed by EXPLAIN. The programs of triggers and foreign key
@@ -20,7 +21,7 @@ import java.util.Map;
  * @param start the index of the first instruction of the same program
  * @param traits what the opcode does, in the letters of {@link #TRAITS}; null for an unknown opcode
  */
-record Instruction(
+public record Instruction(
     int at, int start, String opcode, int p1, int p2, int p3, String p4, int p5, String traits) {
 
   /**
@@ -70,47 +71,57 @@ record Instruction(
     }
   }
 
-  static List<Instruction> explain(Connection connection, String sql) throws SQLException {
-    return explain(connection, sql, List.of());
-  }
-
-  /** Returns the bytecode that SQLite compiles when the patterns are bound to their samples. */
-  static List<Instruction> explain(
-      Connection connection, String sql, List<PatternParameter> sampled) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql)) {
-      for (PatternParameter pattern : sampled) {
-        statement.setString(pattern.number() + 1, pattern.sample());
-      }
-      return read(statement);
-    }
-  }
-
-  private static List<Instruction> read(PreparedStatement explain) throws SQLException {
+  /** Returns the bytecode that SQLite compiles for a statement. */
+  public static List<Instruction> explain(Connection connection, String sql) throws SQLException {
     List<Instruction> code = new ArrayList<>();
-    try (ResultSet row = explain.executeQuery()) {
-      while (row.next()) {
-        String opcode = row.getString(2);
-        code.add(
-            new Instruction(
-                code.size(),
-                code.size() - row.getInt(1),
-                opcode,
-                row.getInt(3),
-                row.getInt(4),
-                row.getInt(5),
-                row.getString(6),
-                row.getInt(7),
-                TRAITS.get(opcode)));
-      }
-    }
+    explain(connection, sql, Map.of(), code::add);
     return code;
   }
 
-  boolean is(String name) {
+  /**
+   * Hands a statement's bytecode to a reader, without keeping it.
+   *
+   * @param bound the texts to compile the statement with, by the 1-based number of their parameter
+   */
+  public static void explain(
+      Connection connection, String sql, Map<Integer, String> bound, Consumer<Instruction> reader)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql)) {
+      for (Map.Entry<Integer, String> parameter : bound.entrySet()) {
+        statement.setString(parameter.getKey(), parameter.getValue());
+      }
+      try (ResultSet row = statement.executeQuery()) {
+        for (int at = 0; row.next(); at++) {
+          reader.accept(read(at, row));
+        }
+      }
+    }
+  }
+
+  private static Instruction read(int at, ResultSet row) throws SQLException {
+    String opcode = row.getString(2);
+    return new Instruction(
+        at,
+        at - row.getInt(1),
+        opcode,
+        row.getInt(3),
+        row.getInt(4),
+        row.getInt(5),
+        row.getString(6),
+        row.getInt(7),
+        TRAITS.get(opcode));
+  }
+
+  /** Returns the instruction's index in its own program. */
+  int address() {
+    return at - start;
+  }
+
+  public boolean is(String name) {
     return opcode.equals(name);
   }
 
-  boolean has(char trait) {
+  public boolean has(char trait) {
     return traits.indexOf(trait) >= 0;
   }
 
@@ -118,11 +129,11 @@ record Instruction(
    * Whether this instruction opens a stored b-tree, with the root page in P2 and the database in
    * P3.
    */
-  boolean opensTree() {
+  public boolean opensTree() {
     return is("OpenRead") || is("OpenWrite") || is("ReopenIdx");
   }
 
-  boolean calls(String function) {
+  public boolean calls(String function) {
     return (opcode.startsWith("Agg") || is("Function"))
         && p4 != null
         && p4.startsWith(function + "(");
@@ -132,12 +143,12 @@ record Instruction(
    * Returns the index of the instruction that this instruction jumps to, counted from the start of
    * the EXPLAIN output.
    */
-  int target() {
+  public int target() {
     return start + p2;
   }
 
   /** Whether this instruction may change the register. */
-  boolean writes(int register) {
+  public boolean writes(int register) {
     return switch (opcode) {
       case "Null" -> register >= p2 && register <= Math.max(p2, p3);
       case "Copy" -> isAmong(register, p2, p3 + 1);
@@ -155,7 +166,7 @@ record Instruction(
    * Whether this instruction may read the register. The answer is reliable only for registers that
    * hold the column values of a row about to be written.
    */
-  boolean reads(int register) {
+  public boolean reads(int register) {
     return switch (opcode) {
       case "Copy" -> isAmong(register, p1, p3 + 1);
       case "Program" -> register >= p1;
@@ -164,7 +175,7 @@ record Instruction(
   }
 
   /** Whether {@link #reads} can be true for any register. */
-  boolean mayRead() {
+  public boolean mayRead() {
     return is("Copy") || is("Program") || has('r');
   }
 

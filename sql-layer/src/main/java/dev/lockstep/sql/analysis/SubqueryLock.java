@@ -1,0 +1,173 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.statement.LockingWrite;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.types.NumberedText;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A {@code FOR UPDATE} subquery inside an UPDATE or DELETE, as job queues use to claim a job.
+ *
+ * @param ordinal the subquery's index among the statement's {@link WrittenQueries}
+ * @param queries the number of those queries
+ */
+record SubqueryLock(LockRequest request, int ordinal, int queries) {
+  /** Refuses a subquery that might not be able to run on its own. */
+  static SubqueryLock of(
+      StatementTree.SearchedChange change, QueryTree subquery, LockRequest request)
+      throws StatementException {
+    List<Span> spans = WrittenQueries.of(change).stream().map(QueryTree::span).toList();
+    int ordinal = spans.indexOf(subquery.span());
+    // After WITH, any but the first query could refer to a common table.
+    if (ordinal < 0
+        || (ordinal > 0 && !change.target().with().isEmpty())
+        || !subquery.with().isEmpty()
+        || spans.subList(0, ordinal).stream()
+            .anyMatch(span -> span.end() > subquery.span().start())) {
+      throw LockRequest.inSubquery();
+    }
+    return new SubqueryLock(request, ordinal, spans.size());
+  }
+
+  /**
+   * Returns a description of the rows that the FOR UPDATE subquery locks.
+   *
+   * @param compiled the SQL of the whole statement as SQLite compiled it, which may be a
+   *     translation of the user's SQL
+   */
+  RowLock lock(String compiled, Connection connection) throws StatementException, SQLException {
+    String sql = NumberedText.of(compiled).text();
+    StatementTree tree = SqlParser.tryParse(sql);
+    List<QueryTree> found = WrittenQueries.of(tree);
+    if (found.size() != queries || !(tree instanceof StatementTree.SearchedChange change)) {
+      throw LockRequest.inSubquery();
+    }
+    Span span = found.get(ordinal).span();
+    String before = sql.substring(0, span.start());
+    String subquery = span.in(sql);
+    String after = sql.substring(span.end());
+    RowLock lock = request.lock(sql, found.get(ordinal), connection);
+    if (Program.explain(connection, subquery).calls(NextValueFunction.NAME)) {
+      throw Refusal.unsupported(
+          "a subquery with FOR UPDATE cannot call nextval(); call it in SET instead");
+    }
+    // On its own, the subquery would take an outer column in double quotes for a text.
+    String strict = withBackticks(subquery);
+    SchemaReader schema = new SchemaReader(connection);
+    if (!strict.equals(subquery)
+        && !schema.compiles(strict)
+        && schema.compiles(before + strict + after)) {
+      throw LockRequest.inSubquery();
+    }
+    try (PreparedStatement alone = connection.prepareStatement(subquery)) {
+      return lock.within(
+          new LockingWrite(
+              before,
+              after,
+              useOf(span, change),
+              alone.getParameterMetaData().getParameterCount(),
+              collations(lock, alone.getMetaData().getColumnCount(), connection)));
+    }
+  }
+
+  private static LockingWrite.Use useOf(Span subquery, StatementTree.SearchedChange change) {
+    Predicate<Expression> equality = node -> comparesColumn(node, "=", subquery);
+    if (change.clauses().stream().anyMatch(clause -> clause.contains(equality))
+        || change.assignments().stream()
+            .anyMatch(
+                each ->
+                    each.value().contains(equality)
+                        || (each.columns().size() == 1 && isAt(each.value(), subquery)))) {
+      return LockingWrite.Use.VALUE;
+    }
+    return change.where() != null && isFilter(change.where(), subquery)
+        ? LockingWrite.Use.LIST
+        : LockingWrite.Use.TABLE;
+  }
+
+  /**
+   * Whether only AND and OR stand above {@code column IN (subquery)}. A subquery without rows can
+   * then become {@code IN (NULL)}, because NULL and FALSE select the same rows.
+   */
+  private static boolean isFilter(Expression condition, Span subquery) {
+    Expression node = condition.ungrouped();
+    if (node.form() == Expression.Form.PREDICATE && Set.of("AND", "OR").contains(node.name())) {
+      return isFilter(node.operand(0), subquery) || isFilter(node.operand(1), subquery);
+    }
+    return comparesColumn(node, "IN", subquery);
+  }
+
+  /** Whether a column is compared with the subquery, and so decides how values compare. */
+  private static boolean comparesColumn(Expression node, String operator, Span subquery) {
+    return node.form() == Expression.Form.COMPARISON
+        && node.name().equals(operator)
+        && node.operands().size() == 2
+        && node.operand(0).form() == Expression.Form.COLUMN
+        && isAt(node.operand(1), subquery)
+        // In "IN ((SELECT …))", a list of values would become a row.
+        && node.operand(1).span().end() == node.span().end();
+  }
+
+  private static boolean isAt(Expression node, Span subquery) {
+    return node.form() == Expression.Form.SUBQUERY && node.query().span().equals(subquery);
+  }
+
+  private static String withBackticks(String sql) {
+    Words words = Words.of(sql);
+    return words.replaceEach(
+        i ->
+            sql.charAt(words.tokens().get(i).start()) == '"'
+                ? Words.name(words.unquoted(i))
+                : null);
+  }
+
+  /** Finds the collation of each column by how it compares a sample. Reads no stored row. */
+  private static List<String> collations(RowLock lock, int count, Connection connection)
+      throws SQLException {
+    List<String> columns = IntStream.range(0, count).mapToObj(i -> "c" + i).toList();
+    String tests =
+        columns.stream()
+            .map(
+                "CASE %s WHEN 'A' THEN 'NOCASE' WHEN 'a ' THEN 'RTRIM' ELSE 'BINARY' END"
+                    ::formatted)
+            .collect(Collectors.joining(", "));
+    String sql =
+        ("WITH lockstep_sample(%s) AS MATERIALIZED (SELECT * FROM (%s %s LIMIT 0)"
+                + " UNION ALL SELECT 'a'%s) SELECT %s FROM lockstep_sample")
+            .formatted(
+                String.join(", ", columns),
+                lock.items(),
+                lock.source(),
+                ", 'a'".repeat(count - 1),
+                tests);
+    try (PreparedStatement query = connection.prepareStatement(sql);
+        ResultSet row = query.executeQuery()) {
+      row.next();
+      List<String> collations = new ArrayList<>();
+      for (int i = 1; i <= count; i++) {
+        collations.add(row.getString(i));
+      }
+      return collations;
+    }
+  }
+}
