@@ -1,7 +1,7 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangeFeed;
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -73,7 +73,7 @@ record FeedSchema(
   }
 
   private static boolean hasPrimaryKey(StoredDefinition table) {
-    return !new TableElements(table.sql()).clauses(TableElements.Kind.PRIMARY_KEY).isEmpty();
+    return !TableModel.of(table.sql()).clauses(TableModel.Kind.PRIMARY_KEY).isEmpty();
   }
 
   private static boolean mayRead(Connection node, String table) throws SQLException {

@@ -1,8 +1,6 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -68,12 +66,8 @@ record ChildKeys(String table, List<String> columns, long checksum) {
 
   /** Whether the named table exists, and holds exactly these keys. */
   boolean areIn(String name, Connection connection) throws SQLException {
-    SchemaReader schema = new SchemaReader(connection);
-    return schema.definition(name) != null
-        && schema.columns(name).stream()
-            .map(column -> SqlNames.lower(column.name()))
-            .toList()
-            .containsAll(columns)
+    return StoredTables.exists(name, connection)
+        && StoredTables.columns(name, connection).containsAll(columns)
         && checksumIn(name, connection) == checksum;
   }
 

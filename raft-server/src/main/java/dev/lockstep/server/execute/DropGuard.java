@@ -1,7 +1,6 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.CascadingDrop;
-import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
@@ -188,7 +187,7 @@ final class DropGuard {
   }
 
   private boolean exists(String table) throws SQLException {
-    return new SchemaReader(connection).definition(table) != null;
+    return StoredTables.exists(table, connection);
   }
 
   /** Returns the name at a token, without its schema. */

@@ -1,14 +1,22 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.mode.ColumnDeclarations;
+import dev.lockstep.sql.translate.ddl.CompoundDefinition;
+import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Analyses definitions and TRUNCATE in the standard mode. */
+/** Analyses definitions and TRUNCATE, by compiling what the {@link DefinitionPlanner} plans. */
 final class DefinitionCompiler {
   private final StatementCompiler compiler;
 
@@ -16,14 +24,92 @@ final class DefinitionCompiler {
     this.compiler = compiler;
   }
 
-  /** Returns the statements that carry out a definition whose expressions have been expanded. */
+  /** Analyses a definition of the standard mode, whose expressions have been expanded. */
   List<AnalyzedStatement> analyze(ParsedStatement definition)
       throws StatementException, SQLException {
-    String sql = ColumnDeclarations.normalized(definition.sql());
-    try {
-      return compiler.compileOrTranslate(StatementShape.of(sql));
-    } catch (StatementException e) {
-      throw sql.equals(definition.sql()) ? e : e.withoutPlace();
+    if (CompoundDefinition.isCompound(definition.tree())) {
+      return inParts(definition);
     }
+    List<String> plan;
+    try {
+      plan = plan(definition);
+    } catch (StatementException e) {
+      if (!SystemStatements.isMeantBy(e.error())) {
+        throw e;
+      }
+      return List.of(
+          SystemStatements.analyze(compiler.connection(), StatementShape.of(definition.sql())));
+    }
+    List<AnalyzedStatement> analyzed = new ArrayList<>();
+    try {
+      analyzed.addAll(compile(StatementShape.of(plan.get(0))));
+    } catch (StatementException e) {
+      throw plan.get(0).equals(definition.sql()) ? e : e.withoutPlace();
+    }
+    plan.stream().skip(1).map(AnalyzedStatement::ofDefinition).forEach(analyzed::add);
+    return definition.tree() instanceof StatementTree.Truncate
+        ? List.of(compiler.sqlite().guard(analyzed.get(0)))
+        : analyzed;
+  }
+
+  private List<String> plan(ParsedStatement definition) throws StatementException, SQLException {
+    try {
+      return planner().plan(definition);
+    } catch (InvalidStatementException e) {
+      throw Refusal.of(e.sqlState(), e.getMessage());
+    } catch (UntranslatableException e) {
+      throw Refusal.unsupported("not supported: " + e.getMessage());
+    } catch (SQLException e) {
+      throw new StatementException(SqliteCompiler.statementError(e));
+    }
+  }
+
+  private List<AnalyzedStatement> compile(StatementShape planned)
+      throws StatementException, SQLException {
+    compiler.sqlite().checkText(planned);
+    return compiler.compileOrTranslate(planned);
+  }
+
+  /**
+   * Analyses a statement that SQLite has refused in its own mode, if it is a {@link
+   * CompoundDefinition}. Returns null otherwise.
+   */
+  List<AnalyzedStatement> ifCompound(StatementShape refused)
+      throws StatementException, SQLException {
+    if (refused.kind() != StatementKind.DDL) {
+      return null;
+    }
+    ParsedStatement definition;
+    try {
+      definition = ParsedStatement.of(refused.sql(), Dialect.EXTENDED);
+    } catch (StatementException e) {
+      return null;
+    }
+    return CompoundDefinition.isCompound(definition.tree()) ? inParts(definition) : null;
+  }
+
+  private List<AnalyzedStatement> inParts(ParsedStatement compound)
+      throws StatementException, SQLException {
+    List<String> parts = CompoundDefinition.split(compound, compiler.mode().catalog());
+    return TextAnalysis.ofParts(parts, compiler.connection(), compiler);
+  }
+
+  /**
+   * Replaces an ALTER TABLE with equivalent statements if SQLite has compiled it but might fail to
+   * execute it. Returns other statements unchanged.
+   */
+  List<AnalyzedStatement> executable(List<AnalyzedStatement> compiled)
+      throws StatementException, SQLException {
+    AnalyzedStatement first = compiled.get(0);
+    boolean alters =
+        first.kind() == StatementKind.DDL && StatementShape.of(first.sql()).word(0).equals("ALTER");
+    List<String> replacement = alters ? planner().planCompiled(first.sql()) : null;
+    return replacement == null
+        ? compiled
+        : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();
+  }
+
+  private DefinitionPlanner planner() {
+    return new DefinitionPlanner(compiler.mode().catalog(), compiler.mode().typing());
   }
 }

@@ -41,6 +41,7 @@ final class ModeCompiler {
 
   private final Connection connection;
   private final SqliteCompiler sqlite;
+  private final SqlCatalog catalog;
   private final boolean standard;
   private final ModeWarnings warnings;
   private final StatementRewriter rewriter;
@@ -54,11 +55,11 @@ final class ModeCompiler {
 
   ModeCompiler(Connection connection, SqliteCompiler sqlite, ModeWarnings warnings)
       throws SQLException {
-    SqlCatalog catalog = new SqlCatalog(connection);
+    this.catalog = new SqlCatalog(connection, SqlMode.isStandard(connection));
     this.connection = connection;
     this.sqlite = sqlite;
     this.warnings = warnings;
-    this.standard = SqlMode.isStandard(connection);
+    this.standard = catalog.convertsValues();
     this.rewriter = new StatementRewriter(catalog);
     this.definitions = new TypedDefinitions(connection, catalog, rewriter);
   }
@@ -69,6 +70,10 @@ final class ModeCompiler {
 
   boolean isStandard() {
     return standard;
+  }
+
+  SqlCatalog catalog() {
+    return catalog;
   }
 
   ColumnTyping typing() {
@@ -122,8 +127,7 @@ final class ModeCompiler {
 
   /**
    * Preprocesses a statement before it is compiled or translated. In the standard SQL mode, this
-   * normalizes column declarations and replaces syntax that SQLite cannot parse, such as {@code
-   * x::date}.
+   * replaces syntax that SQLite cannot parse, such as {@code x::date}.
    */
   StatementShape prepare(StatementShape shape) throws StatementException {
     if (shape.word(1).equals("VIEW")
@@ -136,17 +140,15 @@ final class ModeCompiler {
         || FeedStatement.isMeantBy(shape.sql())) {
       return shape;
     }
-    String sql =
-        shape.kind() == StatementKind.DDL
-            ? ColumnDeclarations.normalized(shape.sql())
-            : shape.sql();
+
     ParsedStatement parsed;
     try {
-      parsed = ParsedStatement.of(sql, Dialect.EXTENDED);
+      parsed = ParsedStatement.of(shape.sql(), Dialect.EXTENDED);
     } catch (StatementException e) {
       return shape;
     }
-    sql = Expander.expand(parsed);
+    String sql = Expander.expand(parsed);
+
     return sql.equals(shape.sql()) ? shape : StatementShape.of(sql);
   }
 
@@ -222,7 +224,7 @@ final class ModeCompiler {
       throws SQLException {
     String warning =
         switch (shape.kind()) {
-          case DDL -> ColumnDeclarations.warning(shape.sql());
+          case DDL -> ColumnDeclarations.warning(shape);
           case QUERY, DML -> quotedNameWarning(shape);
           default -> null;
         };

@@ -131,8 +131,7 @@ public final class StatementCompiler {
   List<AnalyzedStatement> compileOrTranslate(StatementShape shape)
       throws StatementException, SQLException {
     try {
-      List<AnalyzedStatement> compiled = mode.finish(shape, sqlite.compile(shape));
-      return compiled.size() == 1 ? withAlteration(compiled.get(0)) : compiled;
+      return definitions.executable(mode.finish(shape, sqlite.compile(shape)));
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
@@ -160,32 +159,15 @@ public final class StatementCompiler {
   }
 
   /**
-   * Replaces an ALTER TABLE with equivalent statements if SQLite can compile it but might fail to
-   * execute it. Returns any other statement unchanged.
-   */
-  private List<AnalyzedStatement> withAlteration(AnalyzedStatement compiled)
-      throws StatementException, SQLException {
-    boolean alters =
-        compiled.kind() == StatementKind.DDL
-            && StatementShape.of(compiled.sql()).word(0).equals("ALTER");
-    List<String> replacement =
-        alters ? StandardSql.alteration(compiled.sql(), connection, mode.typing()) : null;
-    return replacement == null
-        ? List.of(compiled)
-        : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();
-  }
-
-  /**
    * Tries other ways to analyse a write that SQLite could not compile: splitting DDL into several
    * statements, separating a FOR UPDATE subquery, or turning foreign keys off. Returns null if none
    * applies.
    */
   private List<AnalyzedStatement> recover(StatementShape shape, SqlError error)
       throws StatementException, SQLException {
-    List<String> parts =
-        shape.kind() == StatementKind.DDL ? StandardSql.parts(shape.sql(), connection) : null;
+    List<AnalyzedStatement> parts = definitions.ifCompound(shape);
     if (parts != null) {
-      return TextAnalysis.ofParts(parts, connection, this);
+      return parts;
     }
     LockingSubquery subquery = LockingSubquery.of(shape);
     if (subquery != null) {
@@ -281,7 +263,7 @@ public final class StatementCompiler {
     }
     List<String> translation;
     try {
-      translation = StandardSql.translate(shape.sql(), error, connection, mode.typing());
+      translation = StandardSql.translate(shape.sql(), error, mode.catalog(), mode.typing());
     } catch (StatementException e) {
       if (!hasSystem && SystemStatements.isMeantBy(e.error())) {
         return List.of(SystemStatements.analyze(connection, shape));

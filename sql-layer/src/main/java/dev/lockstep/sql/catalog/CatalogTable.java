@@ -28,6 +28,8 @@ public record CatalogTable(
    * @param rowid whether it is the table's rowid, an INTEGER PRIMARY KEY
    * @param hidden whether {@code *} leaves it out
    * @param generated whether no value can be given to it
+   * @param primaryKey the 1-based position in the primary key, or 0
+   * @param defaultText the default as an expression, or null
    */
   public record Column(
       String name,
@@ -35,7 +37,9 @@ public record CatalogTable(
       boolean notNull,
       boolean rowid,
       boolean hidden,
-      boolean generated) {
+      boolean generated,
+      int primaryKey,
+      String defaultText) {
     public ValueType type() {
       return rowid ? ValueType.BIGINT : ValueType.declared(declaration);
     }

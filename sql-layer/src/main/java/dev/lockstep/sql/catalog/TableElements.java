@@ -11,7 +11,6 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.ddl.CommentOn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -234,7 +233,7 @@ public final class TableElements {
   /** Inserts a text ahead of the token at {@code index}, but after a column's stored comment. */
   public String withInserted(int index, String text) {
     String sql = words.sql();
-    int at = CommentOn.endOfComment(sql, words.tokens().get(index - 1).end());
+    int at = TableEditor.endOfComment(sql, words.tokens().get(index - 1).end());
     return sql.substring(0, at)
         + text
         + (Character.isLetter(sql.charAt(at)) ? " " : "")

@@ -1,21 +1,19 @@
 package dev.lockstep.sql.translate;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.syntax.Alteration;
-import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.ddl.AddedColumn;
 import dev.lockstep.sql.translate.ddl.ColumnTyping;
-import dev.lockstep.sql.translate.ddl.CompoundDefinition;
-import dev.lockstep.sql.translate.ddl.Definitions;
-import dev.lockstep.sql.translate.ddl.DroppedConstraint;
-import dev.lockstep.sql.translate.ddl.Sequences;
+import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
+import dev.lockstep.sql.translate.ddl.ExpressionTranslator;
+import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.ddl.Truncation;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.sql.Connection;
@@ -48,16 +46,15 @@ public final class StandardSql {
    * Translates a statement that SQLite has rejected.
    *
    * @param error the error that SQLite reported
-   * @param connection used only to read the schema
    * @return the SQLite statement, or null if the input is not standard SQL either. DDL may yield
    *     follow-up statements, which must be executed unchanged
    * @throws StatementException if the statement is invalid as standard SQL, or has no translation
    */
   public static List<String> translate(
-      String sql, SqlError error, Connection connection, ColumnTyping typing)
+      String sql, SqlError error, SchemaReader schema, ColumnTyping typing)
       throws StatementException, SQLException {
     try {
-      SchemaReader schema = new SchemaReader(connection, typing);
+
       Words words = Words.of(withoutNationalPrefixes(Words.of(sql)));
       // A long text could overflow SQLite's stack, so the caller checks and compiles it.
       if (!words.sql().equals(sql) && (words.size() > TOKENS_MAX || schema.compiles(words.sql()))) {
@@ -66,15 +63,7 @@ public final class StandardSql {
       if (words.size() > TOKENS_MAX || isNoToken(error)) {
         return null;
       }
-      String next = Sequences.next(words, schema);
-      if (next != null) {
-        return List.of(next);
-      }
-      String called = Sequences.withCalls(words);
-      if (called != null && schema.compiles(called)) {
-        return List.of(called);
-      }
-      return translate(called == null ? words : Words.of(called), schema);
+      return translate(words, error, schema, typing);
     } catch (InvalidStatementException e) {
       throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
     } catch (UntranslatableException e) {
@@ -90,20 +79,56 @@ public final class StandardSql {
   }
 
   /**
-   * Translates like {@link #translate(String, SqlError, Connection, ColumnTyping)}, for a database
-   * in SQLite's mode, which adds no type checks.
+   * Translates like {@link #translate(String, SqlError, SchemaReader, ColumnTyping)}, for a
+   * database in SQLite's mode, which adds no type checks.
    */
   public static List<String> translate(String sql, SqlError error, Connection connection)
       throws StatementException, SQLException {
-    return translate(sql, error, connection, ColumnTyping.NONE);
+    return translate(sql, error, new SchemaReader(connection), ColumnTyping.NONE);
   }
 
-  private static List<String> translate(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    List<String> definition = Definitions.translate(words, schema);
-    if (definition != null) {
-      return definition;
+  private static List<String> translate(
+      Words words, SqlError error, SchemaReader schema, ColumnTyping typing)
+      throws UntranslatableException, StatementException, SQLException {
+    String sql = words.sql();
+    ParsedStatement statement;
+    try {
+      statement = ParsedStatement.of(sql, Dialect.EXTENDED);
+    } catch (StatementException e) {
+      // SQLite stops at valid words such as IF EXISTS, so the parser's error is the real one.
+      if ((words.are(0, "ALTER", "TABLE") || words.are(0, "CREATE", "OR", "REPLACE", "VIEW"))
+          && !e.error().message().equals(error.message())) {
+        throw new StatementException(withAdvice(sql, e.error()), null, e.place());
+      }
+      return query(words, schema);
     }
+    String next = NextValues.asUpdate(sql, statement.tree(), schema);
+    if (next != null) {
+      return List.of(next);
+    }
+    String called = NextValues.withCalls(sql, statement.tree());
+    if (!called.equals(sql) && schema.compiles(called)) {
+      return List.of(called);
+    }
+    if (DefinitionPlanner.plans(statement.tree())) {
+      ExpressionTranslator expressions = (table, value) -> expression(table, value, schema);
+      List<String> plan = new DefinitionPlanner(schema, typing, expressions).plan(statement);
+      if (!plan.equals(List.of(called))) {
+        return plan;
+      }
+    }
+    return query(Words.of(called), schema);
+  }
+
+  private static String expression(String table, String value, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    return schema.compiles("SELECT " + value + " FROM " + Words.name(table))
+        ? value
+        : "(" + QueryTranslation.fragment("DELETE FROM `x` WHERE", value, schema) + ")";
+  }
+
+  private static List<String> query(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
     String query = QueryTranslation.translate(words, schema);
     return query == null ? null : List.of(query);
   }
@@ -125,51 +150,7 @@ public final class StandardSql {
    */
   public static String nextValue(String sql, Connection connection)
       throws StatementException, SQLException {
-    try {
-      return Sequences.next(Words.of(sql), new SchemaReader(connection));
-    } catch (InvalidStatementException e) {
-      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
-    } catch (UntranslatableException e) {
-      return null;
-    }
-  }
-
-  /**
-   * Returns replacement statements for an ALTER TABLE that SQLite compiles but may fail to execute,
-   * such as {@code ADD COLUMN … DEFAULT CURRENT_TIMESTAMP}.
-   *
-   * @return null if the statement is to be left as it is
-   */
-  public static List<String> alteration(String sql, Connection connection, ColumnTyping typing)
-      throws StatementException, SQLException {
-    Definition.AlterTable alter =
-        (Definition.AlterTable) new SqlParser(sql, Dialect.SQLITE).parseStatement();
-    String table = alter.name().name();
-    Alteration action = alter.actions().get(0);
-    SchemaReader schema = new SchemaReader(connection, typing);
-    try {
-      if (action instanceof Alteration.DropConstraint drop) {
-        return DroppedConstraint.translate(table, drop, schema);
-      }
-      return action instanceof Alteration.AddColumn add
-          ? AddedColumn.translate(sql, table, add.column(), schema)
-          : null;
-    } catch (InvalidStatementException e) {
-      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
-    }
-  }
-
-  /**
-   * Splits a DDL statement that makes several schema changes into separate statements, which must
-   * be analysed in order. Returns null if the statement needs no splitting.
-   */
-  public static List<String> parts(String sql, Connection connection)
-      throws StatementException, SQLException {
-    try {
-      return CompoundDefinition.split(Words.of(sql), new SchemaReader(connection));
-    } catch (InvalidStatementException e) {
-      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
-    }
+    return NextValues.asUpdate(sql, SqlParser.tryParse(sql), new Catalog(connection));
   }
 
   /**
@@ -177,7 +158,7 @@ public final class StandardSql {
    * other tables. Returns null if no foreign key could make the DELETE cascade.
    */
   public static String guardedTruncation(String delete, Connection connection) throws SQLException {
-    return Truncation.guarded(Words.of(delete), new SchemaReader(connection));
+    return Truncation.guarded(delete, new Catalog(connection));
   }
 
   /**

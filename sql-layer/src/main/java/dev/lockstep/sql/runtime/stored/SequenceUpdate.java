@@ -2,7 +2,6 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.ddl.Sequences;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,12 +13,14 @@ import java.util.regex.Pattern;
 
 /** Builds and recognizes the UPDATE statements that allocate values from a sequence. */
 public final class SequenceUpdate {
+  /** The column list that ends the definition of every sequence table. */
+  public static final String COLUMNS = "(next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)";
+
   /** The error message for a sequence whose next value would overflow 64 bits. */
   public static final String AT_ITS_END = "the sequence has reached its end";
 
   /** An SQL condition that matches the {@code sqlite_schema} rows of sequence tables. */
-  public static final String IS_SEQUENCE =
-      "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
+  public static final String IS_SEQUENCE = "type = 'table' AND sql GLOB '* " + COLUMNS + "'";
 
   /** A query for the names of the sequences that have triggers. */
   public static final String WITH_TRIGGERS =
@@ -49,7 +50,7 @@ public final class SequenceUpdate {
    * #IS_SEQUENCE}.
    */
   public static boolean isSequence(String createTable) {
-    return createTable.endsWith(" " + Sequences.COLUMNS);
+    return createTable.endsWith(" " + COLUMNS);
   }
 
   /**

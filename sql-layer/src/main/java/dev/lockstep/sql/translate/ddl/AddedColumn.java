@@ -1,8 +1,8 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * compiles such a statement, but fails to run it if the table has rows. Also rebuilds the indexes
  * whose meaning a new column changes.
  */
-public final class AddedColumn {
+final class AddedColumn {
   private AddedColumn() {}
 
   /**
@@ -27,19 +27,19 @@ public final class AddedColumn {
    *
    * @param sql an ALTER TABLE that SQLite has compiled
    */
-  public static List<String> translate(
-      String sql, String table, Definition.Column column, SchemaReader schema)
+  static List<String> translate(
+      String sql, String table, Definition.Column column, Catalog catalog, ColumnTyping typing)
       throws InvalidStatementException, SQLException {
     if (column.constraints().stream()
         .noneMatch(
             each -> each.rule() instanceof Constraint.Default given && isComputed(given.value()))) {
-      return mayBeIndexedAsText(column.name(), table, schema)
+      return mayBeIndexedAsText(column.name(), table, catalog)
           ? List.of(sql, "REINDEX main." + Words.name(table))
           : null;
     }
-    TableDefinition present = schema.requireDefinition(table);
-    String changed = new TableElements(present.sql()).withColumn(column.span().in(sql));
-    return new TableRebuild(present, changed, schema)
+    TableDefinition present = TableDefinition.of(catalog, table);
+    String changed = present.edit().withColumn(column.span().in(sql));
+    return new TableRebuild(present, changed, catalog, typing)
         .checkForeignKeysOf(column.name())
         .statements();
   }
@@ -48,14 +48,14 @@ public final class AddedColumn {
    * Whether a table's indexes or generated columns have this name in double quotes. SQLite takes it
    * for a text only as long as there is no such column.
    */
-  private static boolean mayBeIndexedAsText(String column, String table, SchemaReader schema)
+  private static boolean mayBeIndexedAsText(String column, String table, Catalog catalog)
       throws SQLException {
-    TableDefinition definition = schema.definition(table);
+    StoredDefinition definition = catalog.definition(table);
     String quoted = SqlNames.lower(SqlNames.quoted(column));
     Stream<String> indexes =
-        schema.indexesAndTriggers(table).stream()
+        catalog.indexesAndTriggers(table).stream()
             .filter(object -> object.type().equals("INDEX"))
-            .map(SchemaReader.SchemaObject::sql);
+            .map(Catalog.SchemaObject::sql);
     return definition != null
         && Stream.concat(Stream.of(definition.sql()), indexes)
             .anyMatch(sql -> SqlNames.lower(sql).indexOf(quoted, sql.indexOf('(')) >= 0);

@@ -1,13 +1,16 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,104 +25,83 @@ import java.util.stream.Collectors;
  * values, so that SQLite validates both the key and the rows.
  */
 final class AddedConstraint {
-  private final Words words;
+  private final SourceText text;
+  private final ObjectName table;
   private final Constraint added;
-  private final SchemaReader schema;
+  private final Catalog catalog;
 
-  /** The token index of the unqualified table name. */
-  private final int table;
+  /** The constraint without its name. */
+  private final Span rule;
 
-  /** The token index of UNIQUE, FOREIGN or PRIMARY. */
-  private final int kind;
-
-  AddedConstraint(Words words, ObjectName table, Constraint added, SchemaReader schema) {
-    this.words = words;
-    this.schema = schema;
+  AddedConstraint(SourceText text, ObjectName table, Constraint added, Catalog catalog) {
+    this.text = text;
+    this.table = table;
     this.added = added;
-    this.table = words.range(table.span()).end() - 1;
-    this.kind = words.range(added.span()).begin() + (isNamed() ? 2 : 0);
+    this.catalog = catalog;
+    this.rule = text.token(added.span(), added.name() == null ? 0 : 2).through(added.span());
   }
 
-  /** Returns the equivalent SQLite statements, or null for other constraints and clauses. */
-  List<String> translate() throws UntranslatableException, SQLException {
-    if (added.rule() instanceof Constraint.Unique key && key.onConflict() == null) {
-      return unique();
-    } else if (added.rule() instanceof Constraint.PrimaryKey key && key.onConflict() == null) {
-      return primaryKey();
-    } else if (added.rule() instanceof Constraint.ForeignKey key
-        && key.match() == null
-        && key.reactions().stream().noneMatch(each -> each.event() == Definition.Event.INSERT)) {
-      return foreignKey(key);
+  /** Returns the equivalent SQLite statements. */
+  List<String> translate(ColumnTyping typing) throws UntranslatableException, SQLException {
+    if (added.rule() instanceof Constraint.Unique key) {
+      return List.of(unique(key));
+    } else if (added.rule() instanceof Constraint.PrimaryKey) {
+      TableDefinition present = TableDefinition.of(catalog, table.name());
+      String changed = present.edit().withConstraint(text.of(added.span()));
+      return new TableRebuild(present, changed, catalog, typing).requireKeyValues().statements();
     }
-    return null;
+    return added.rule() instanceof Constraint.ForeignKey key
+        ? foreignKey(key)
+        : List.of(text.sql());
   }
 
-  private boolean isNamed() {
-    return added.name() != null;
-  }
-
-  private TableDefinition definition() throws InvalidStatementException, SQLException {
-    return schema.requireDefinition(words.unquoted(table));
-  }
-
-  private List<String> primaryKey() throws InvalidStatementException, SQLException {
-    TableDefinition present = definition();
-    String changed = present.beginning() + present.with(added.span().in(words.sql()));
-    return new TableRebuild(present, changed, schema).requireKeyValues().statements();
-  }
-
-  private List<String> unique() throws SQLException {
-    int open = kind + 1;
-
+  private String unique(Constraint.Unique key) throws SQLException {
     String name =
-        isNamed()
-            ? words.text(kind - 1, kind)
-            : Words.name(Definitions.unusedName(words, table, open, "key", schema));
-    return List.of(
-        "CREATE UNIQUE INDEX "
-            + name
-            + " ON "
-            + words.text(table, table + 1)
-            + " "
-            + withBackticks(Words.of(words.text(open, words.size()))));
+        added.name() == null
+            ? NewIndex.unusedName(table, key.sortKeys(), "key", catalog)
+            : text.of(text.tokenBefore(rule));
+    EditedText requoted = new EditedText(text.sql());
+    for (Expression sortKey : key.sortKeys()) {
+      // SQLite would take an unknown name in double quotes for a text.
+      Expression value = sortKey.operand(0).bare();
+      if (value.detail() instanceof Detail.Column column && !column.quote().isEmpty()) {
+        requoted.replace(text.lastToken(value.span()), Words.name(value.name()));
+      }
+    }
+    return "CREATE UNIQUE INDEX %s ON %s %s"
+        .formatted(
+            name,
+            text.of(text.lastToken(table.span())),
+            requoted.current(text.token(rule, 1).through(rule)));
   }
 
-  /** Requotes a key's columns. SQLite would take an unknown name in double quotes for a text. */
-  private static String withBackticks(Words key) {
-    List<Integer> columns = key.items(1, key.size() - 1).stream().map(Words.Range::begin).toList();
-    return key.replaceEach(
-        i ->
-            columns.contains(i) && key.is(i, SqlToken.Type.QUOTED)
-                ? Words.name(key.unquoted(i))
-                : null);
-  }
-
-  private List<String> foreignKey(Constraint.ForeignKey rule)
-      throws UntranslatableException, SQLException {
-    Words.Range parent = words.range(rule.parent().span());
-    int deferral =
-        rule.deferral() == null ? words.size() : words.range(rule.deferral().span()).begin();
-    TableDefinition present = definition();
+  private List<String> foreignKey(Constraint.ForeignKey foreignKey)
+      throws InvalidStatementException, SQLException {
+    Span parent = foreignKey.parent().span();
+    Constraint.Deferral deferral = foreignKey.deferral();
+    Span columns = text.token(rule, 2).through(text.token(parent, -2));
     // SQLite allows no schema name after REFERENCES: both tables are in the same schema.
-    String references = " REFERENCES " + words.text(parent.end() - 1, deferral);
-    String key = "FOREIGN KEY " + words.text(kind + 2, parent.begin() - 1) + references;
+    Span target =
+        text.lastToken(parent).through(deferral == null ? rule : text.tokenBefore(deferral.span()));
+    String key = "FOREIGN KEY " + text.of(columns) + " REFERENCES " + text.of(target);
     String constraint =
-        (isNamed() ? words.text(kind - 2, kind) + " " : "")
+        (added.name() == null ? "" : text.of(added.span().through(text.tokenBefore(rule))) + " ")
             + key
-            + (deferral < words.size() ? " " + words.text(deferral, words.size()) : "");
-    return statements(present, key, constraint, rule.columns());
+            + (deferral == null ? "" : " " + text.of(deferral.span()));
+    return statements(
+        TableDefinition.of(catalog, table.name()), key, constraint, foreignKey.columns());
   }
 
   private List<String> statements(
       TableDefinition present, String key, String constraint, List<String> columns)
       throws InvalidStatementException, SQLException {
-    String scratch = schema.scratchName(present.name() + "_foreign_key");
+    String scratch = catalog.scratchName(present.name() + "_foreign_key");
     String check = Words.name(scratch);
     // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
     // as a string literal.
     String list = columns.stream().map(Words::name).collect(Collectors.joining(", "));
-    String changed = present.with(constraint);
-    present.checkSyntax(present.beginning() + changed, schema);
+    String changed = present.edit().withConstraint(constraint);
+    present.checkSyntax(changed, catalog);
     List<String> statements = new ArrayList<>();
     statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");
     statements.add(
@@ -131,7 +113,7 @@ final class AddedConstraint {
             + Words.name(present.name()));
     statements.add(requireParents(scratch));
     statements.add("DROP TABLE " + check);
-    statements.addAll(present.replacedBy(present.beginning() + changed));
+    statements.addAll(present.replacedBy(changed));
     return statements;
   }
 

@@ -1,7 +1,12 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 
@@ -10,42 +15,60 @@ final class AlterConditions {
   private AlterConditions() {}
 
   /**
-   * Evaluates the first IF EXISTS or IF NOT EXISTS of an ALTER statement. Returns the statement
-   * without that clause if the condition holds, and otherwise a statement that does nothing.
-   *
-   * @return null if the statement has no condition
+   * Returns an ALTER statement without its conditions and without ONLY, or a statement that does
+   * nothing if a condition fails. Returns any other statement unchanged.
    */
-  static String decided(Words words, SchemaReader schema) throws SQLException {
-    if (words.isOneOf(1, "TABLE", "SEQUENCE") && words.are(2, "IF", "EXISTS")) {
-      int end = words.afterName(words.are(4, "ONLY") ? 5 : 4);
-      if (end == 4 || end >= words.size()) {
-        return null;
-      }
-      String table = words.unquoted(end - 1);
-      return schema.isUsed(table) ? without(words, 2, 4) : nothing(table);
+  static String decided(SourceText text, StatementTree tree, Catalog catalog)
+      throws InvalidStatementException, SQLException {
+    if (tree instanceof Definition.AlterSequence alter && alter.ifExists()) {
+      String sequence = alter.name().name();
+      return catalog.isUsed(sequence)
+          ? "ALTER SEQUENCE " + text.from(alter.name().span())
+          : nothing(sequence);
     }
-    int action = words.afterName(2);
-    int condition = words.are(action + 1, "COLUMN") ? action + 2 : action + 1;
-    boolean adds = words.are(action, "ADD") && words.are(condition, "IF", "NOT", "EXISTS");
-    boolean drops = words.are(action, "DROP") && words.are(condition, "IF", "EXISTS");
-    int column = condition + (adds ? 3 : 2);
-    if (!words.are(1, "TABLE") || !adds && !drops || column >= words.size()) {
-      return null;
-    }
-    String table = words.unquoted(action - 1);
-    boolean exists =
-        schema.columns(table).stream()
-            .anyMatch(present -> SqlNames.same(present.name(), words.unquoted(column)));
-    // An ALTER TABLE may list several actions. Replace it with a no-op only if it has just this
-    // one, or the other actions would be lost.
-    boolean isAlone = words.items(column, words.size()).size() == 1;
-    return exists == adds && isAlone && schema.isTable(table)
-        ? nothing(table)
-        : without(words, condition, column);
+    return tree instanceof Definition.AlterTable alter ? ofTable(text, alter, catalog) : text.sql();
   }
 
-  private static String without(Words words, int begin, int end) {
-    return words.text(0, begin) + " " + words.text(end, words.size());
+  private static String ofTable(SourceText text, Definition.AlterTable alter, Catalog catalog)
+      throws InvalidStatementException, SQLException {
+    String table = alter.name().name();
+    if (alter.ifExists() && !catalog.isUsed(table)) {
+      return nothing(table);
+    }
+    SchemaNames.check(alter.name());
+    Span name = alter.name().span();
+    String head = head(text, alter);
+    Alteration action = alter.actions().get(0);
+    Span condition;
+    boolean holds;
+    if (action instanceof Alteration.AddColumn add && add.ifNotExists()) {
+      condition =
+          text.token(add.column().span(), -3).through(text.tokenBefore(add.column().span()));
+      holds = !catalog.isTable(table) || catalog.table(table).column(add.column().name()) == null;
+    } else if (action instanceof Alteration.DropColumn drop && drop.ifExists()) {
+      Span last = text.lastToken(alter.actionSpans().get(0));
+      Span column = drop.behavior() == null ? last : text.tokenBefore(last);
+      condition = text.token(column, -2).through(text.tokenBefore(column));
+      holds = !catalog.isTable(table) || catalog.table(table).column(drop.column()) != null;
+    } else {
+      return head + text.sql().substring(name.start());
+    }
+    return holds
+        ? head
+            + text.of(name.through(text.tokenBefore(condition)))
+            + " "
+            + text.from(text.tokenAfter(condition))
+        : nothing(table);
+  }
+
+  /** Returns what stands before the table's name, without IF EXISTS and ONLY. */
+  private static String head(SourceText text, Definition.AlterTable alter) {
+    int name = alter.name().span().start();
+    boolean hasOnly = text.token(alter.ifExists() ? 4 : 2).start() < name;
+    if (hasOnly) {
+      return "ALTER TABLE ";
+    }
+    return alter.ifExists() ? text.through(text.token(1)) + " " : text.sql().substring(0, name);
   }
 
   /**

@@ -1,86 +1,111 @@
 package dev.lockstep.sql.translate.ddl;
 
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import java.util.List;
 import java.util.Set;
 
 /**
  * Translates column defaults written for other databases: function calls and literals with a cast.
  */
-final class ColumnDefaults {
+final class ColumnDefaults extends DefaultsWalker {
   private static final int SECONDS_CHARS = "2026-01-31 10:00:00".length();
   private static final int FRACTION_DIGITS_MAX = 3;
+  private static final Set<Form> LITERALS =
+      Set.of(Form.NULL, Form.NUMBER, Form.STRING, Form.BLOB, Form.NOW);
 
   /**
    * A column default's cast to one of these types, as in {@code 'abc'::text}, can simply be
    * removed. A cast to another type may change the value, as in {@code 'f'::boolean}.
    */
   private static final Set<String> TEXT_TYPES =
-      Set.of("text", "varchar", "character", "bpchar", "json", "jsonb");
+      Set.of("text", "varchar", "character", "character varying", "bpchar", "json", "jsonb");
 
-  private ColumnDefaults() {}
+  private final boolean standard;
 
-  /**
-   * A column's default value, translated for SQLite.
-   *
-   * @param sql the translated expression
-   * @param end the index of the token that follows the default in the original statement
-   */
-  private record Value(String sql, int end) {}
+  private ColumnDefaults(String sql, boolean standard) {
+    super(sql);
+    this.standard = standard;
+  }
 
-  /** Returns the DDL with its defaults translated, or null if no default needs translating. */
-  static String inSqlite(Words words) {
-    StringBuilder out = new StringBuilder();
-    int written = 0;
-    for (int i = 1; i < words.size(); i++) {
-      Value value = words.are(i - 1, "DEFAULT") ? value(words, i) : null;
-      if (value != null && value.end <= words.size()) {
-        out.append(words.sql(), written, words.tokens().get(i).start()).append(value.sql);
-        written = words.tokens().get(value.end - 1).end();
-        i = value.end - 1;
+  /** Returns the statement with its defaults in SQLite's dialect. */
+  static String translate(String sql, StatementTree tree, boolean standard) {
+    return new ColumnDefaults(sql, standard).edit(tree);
+  }
+
+  /** Whether SQLite accepts the expression after DEFAULT only in parentheses. */
+  static boolean needsParentheses(Expression value) {
+    return switch (value.form()) {
+      case NULL, NUMBER, STRING, BLOB, NOW, GROUP, ROW, SUBQUERY -> false;
+      case COLUMN -> value.qualifier() != null;
+      case SIGN -> !LITERALS.contains(value.operand(0).form()) || isNegative(value.operand(0));
+      default -> true;
+    };
+  }
+
+  private static boolean isNegative(Expression literal) {
+    return literal.form() == Form.NUMBER && literal.name().startsWith("-");
+  }
+
+  @Override
+  protected void constraint(Constraint constraint) {
+    super.constraint(constraint);
+    // In SQLite's mode, a default such as now() + 1 would compute nonsense, so it stays an error.
+    if (standard
+        && constraint.rule() instanceof Constraint.Default given
+        && needsParentheses(given.value())
+        && translated(given.value()) == null) {
+      edited.replace(given.value().span(), "(" + edited.current(given.value().span()) + ")");
+    }
+  }
+
+  @Override
+  public void expression(Expression node) {
+    if (beginsDefault(node)) {
+      String translated = translated(node);
+      if (translated == null) {
+        super.expression(node);
+      } else {
+        edited.replace(node.span(), translated);
       }
     }
-    return written == 0 ? null : out.append(words.sql().substring(written)).toString();
   }
 
-  private static Value value(Words words, int begin) {
-    if (words.isOneOf(begin, "NOW", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP")) {
-      return present(words, begin);
+  /** Returns SQLite's form of a value, or null if the value needs none or has none. */
+  private String translated(Expression value) {
+    if (value.form() == Form.POSTFIX_CAST) {
+      Expression operand = value.operand(0);
+      boolean keepsValue =
+          (operand.form() == Form.STRING
+                  || operand.form() == Form.BLOB
+                  || operand.form() == Form.NULL)
+              && TEXT_TYPES.contains(SqlNames.lower(value.name()).replaceAll("\\s+", " "));
+      return keepsValue ? edited.original(operand.span()) : null;
+    } else if (value.form() != Form.CALL || !value.clauses().isEmpty()) {
+      return value.operands().isEmpty()
+              && SqlNames.same("LOCALTIMESTAMP", edited.original(value.span()))
+          ? "CURRENT_TIMESTAMP"
+          : null;
     }
-    if (words.are(begin, "GEN_RANDOM_UUID")
-        && words.isSymbol(begin + 1, '(')
-        && words.isSymbol(begin + 2, ')')) {
-      return new Value("(gen_random_uuid())", begin + 3);
-    }
-    boolean isLiteral = words.is(begin, SqlToken.Type.STRING) || words.are(begin, "NULL");
-    int type = begin + 3;
-    if (!isLiteral || !words.isSymbol(begin + 1, ':') || type >= words.size()) {
-      return null;
-    }
-    return TEXT_TYPES.contains(SqlNames.lower(words.text(type, type + 1)))
-        ? new Value(words.text(begin, begin + 1), type + (words.are(type + 1, "VARYING") ? 2 : 1))
-        : null;
+    return switch (value.name()) {
+      case "now", "current_timestamp", "localtimestamp" -> clock(value.operands());
+      case "gen_random_uuid" -> value.operands().isEmpty() ? "(gen_random_uuid())" : null;
+      default -> null;
+    };
   }
 
-  /**
-   * Translates a column default such as {@code CURRENT_TIMESTAMP(3)} or {@code LOCALTIMESTAMP},
-   * keeping as many fractional digits as the same function has in a query. Returns null if there is
-   * no translation.
-   */
-  private static Value present(Words words, int begin) {
-    if (!words.isSymbol(begin + 1, '(')) {
-      return words.are(begin, "LOCALTIMESTAMP") ? new Value("CURRENT_TIMESTAMP", begin + 1) : null;
-    }
-    int close = words.close(begin + 1);
-    String digits = words.text(begin + 2, close);
-    if (digits.isEmpty() || digits.equals("0")) {
-      return new Value("CURRENT_TIMESTAMP", close + 1);
-    }
-    if (!digits.matches("[1-9]")) {
+  /** Keeps as many fractional digits as {@code CURRENT_TIMESTAMP(n)} has in a query. */
+  private String clock(List<Expression> arguments) {
+    String digits = arguments.isEmpty() ? "0" : edited.original(arguments.get(0).span());
+    if (arguments.size() > 1 || !digits.matches("[0-9]")) {
       return null;
+    } else if (digits.equals("0")) {
+      return "CURRENT_TIMESTAMP";
     }
     int chars = SECONDS_CHARS + 1 + Math.min(Integer.parseInt(digits), FRACTION_DIGITS_MAX);
-    return new Value("(substr(strftime('%Y-%m-%d %H:%M:%f', 'now'), 1, " + chars + "))", close + 1);
+    return "(substr(strftime('%Y-%m-%d %H:%M:%f', 'now'), 1, " + chars + "))";
   }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import java.sql.SQLException;
 
@@ -24,6 +24,6 @@ public interface ColumnTyping {
   }
 
   /** Refuses to change a column's type if other parts of the schema depend on that type. */
-  default void checkTypeChange(TableElements table, String column)
+  default void checkTypeChange(TableModel table, String column)
       throws InvalidStatementException, SQLException {}
 }

@@ -1,8 +1,14 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,55 +28,46 @@ public final class CompoundDefinition {
 
   private CompoundDefinition() {}
 
-  /** Splits a compound statement into simple statements. Returns null if it is not compound. */
-  public static List<String> split(Words words, SchemaReader schema)
-      throws InvalidStatementException, SQLException {
-    if (words.are(0, "CREATE", "OR", "REPLACE", "VIEW")) {
-      return replacedView(words, schema);
-    }
-    return words.are(0, "ALTER", "TABLE") ? actions(words) : null;
+  /** Whether the statement must be {@linkplain #split split} before it is planned. */
+  public static boolean isCompound(StatementTree tree) {
+    return (tree instanceof Definition.AlterTable alter && alter.actions().size() > 1)
+        || (tree instanceof Definition.CreateView view
+            && view.head().orReplace()
+            && !view.head().ifNotExists());
   }
 
-  private static List<String> replacedView(Words words, SchemaReader schema) throws SQLException {
-    int end = words.afterName(4);
-    if (end == 4 || words.are(4, "IF", "NOT")) {
-      return null;
-    }
-    String view = words.text(4, end);
-    String probe = Words.name(schema.scratchName(words.unquoted(end - 1) + "_check"));
+  /** Splits a compound statement into simple statements. */
+  public static List<String> split(ParsedStatement compound, Catalog catalog)
+      throws StatementException, SQLException {
+    SourceText text = new SourceText(compound.sql());
+    return compound.tree() instanceof Definition.CreateView view
+        ? replacedView(text, view.head().name(), catalog)
+        : actions(text, (Definition.AlterTable) compound.tree());
+  }
+
+  private static List<String> replacedView(SourceText text, ObjectName name, Catalog catalog)
+      throws SQLException {
+    String view = text.of(name.span());
+    String probe = Words.name(catalog.scratchName(name.name() + "_check"));
     List<String> parts = new ArrayList<>();
     parts.add("DROP VIEW IF EXISTS " + view);
-    parts.add("CREATE " + words.text(3, words.size()));
+    parts.add("CREATE " + text.from(text.tokenBefore(name.span())));
     // Query the new view to validate it. Otherwise SQLite would let a view with unknown names
     // replace a working view.
     parts.add("CREATE TABLE " + probe + " AS SELECT 1 FROM " + view + " LIMIT 0");
     parts.add("DROP TABLE " + probe);
-    schema.triggers(words.unquoted(end - 1)).forEach(trigger -> parts.add(trigger.sql()));
+    catalog.triggers(name.name()).forEach(trigger -> parts.add(trigger.sql()));
     return parts;
   }
 
-  /**
-   * Splits {@code ALTER TABLE t ADD a INT, DROP b} into one statement per action. Returns null
-   * unless there are several actions.
-   */
-  private static List<String> actions(Words words) throws InvalidStatementException {
-    int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
-    int first =
-        words.afterName(words.are(name, "ONLY") && !isAction(words, name + 1) ? name + 1 : name);
-    List<Words.Range> actions = words.items(first, words.size());
-    if (actions.size() < 2
-        || !actions.stream().allMatch(action -> isAction(words, action.begin()))) {
-      return null;
+  /** Splits {@code ALTER TABLE t ADD a INT, DROP b} into one statement per action. */
+  private static List<String> actions(SourceText text, Definition.AlterTable alter)
+      throws StatementException {
+    if (alter.actions().size() > ACTIONS_MAX) {
+      throw Refusal.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
     }
-    if (actions.size() > ACTIONS_MAX) {
-      throw new InvalidStatementException(
-          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
-          "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
-    }
-    return actions.stream().map(action -> words.text(0, first) + " " + words.text(action)).toList();
-  }
-
-  static boolean isAction(Words words, int index) {
-    return words.isOneOf(index, "ADD", "DROP", "ALTER", "RENAME");
+    String head = text.through(alter.name().span());
+    return alter.actionSpans().stream().map(action -> head + " " + text.of(action)).toList();
   }
 }

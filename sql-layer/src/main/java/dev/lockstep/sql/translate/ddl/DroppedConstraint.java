@@ -1,9 +1,10 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.catalog.TableElements;
-import dev.lockstep.sql.catalog.TableElements.Clause;
-import dev.lockstep.sql.catalog.TableElements.Kind;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableEditor;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Clause;
+import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.syntax.Alteration;
@@ -12,28 +13,30 @@ import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Translates {@code ALTER TABLE … DROP CONSTRAINT}, {@code DROP FOREIGN KEY} and {@code DROP
  * PRIMARY KEY}. SQLite itself can drop only CHECK and NOT NULL constraints.
  */
-public final class DroppedConstraint {
+final class DroppedConstraint {
   private final TableDefinition present;
-  private final TableElements table;
-  private final SchemaReader schema;
+  private final TableModel table;
+  private final Catalog catalog;
+  private final ColumnTyping typing;
 
-  private DroppedConstraint(TableDefinition present, SchemaReader schema) {
+  private DroppedConstraint(TableDefinition present, Catalog catalog, ColumnTyping typing) {
     this.present = present;
-    this.table = new TableElements(present.sql());
-    this.schema = schema;
+    this.table = TableModel.of(present.sql());
+    this.catalog = catalog;
+    this.typing = typing;
   }
 
   /** Returns the equivalent SQLite statements. */
-  public static List<String> translate(
-      String table, Alteration.DropConstraint drop, SchemaReader schema)
+  static List<String> translate(
+      String table, Alteration.DropConstraint drop, Catalog catalog, ColumnTyping typing)
       throws InvalidStatementException, SQLException {
-    DroppedConstraint dropped = new DroppedConstraint(schema.requireDefinition(table), schema);
+    DroppedConstraint dropped =
+        new DroppedConstraint(TableDefinition.of(catalog, table), catalog, typing);
     return drop.name() == null ? dropped.primaryKey() : dropped.named(drop.name(), drop.ifExists());
   }
 
@@ -48,51 +51,30 @@ public final class DroppedConstraint {
 
   private List<String> named(String name, boolean ifExists)
       throws InvalidStatementException, SQLException {
-    for (Clause clause : table.clauses()) {
-      if (SqlNames.same(name, clause.name())) {
-        return drop(clause);
-      }
+    Clause declared = table.constraint(name);
+    if (declared != null) {
+      return drop(declared);
     }
-    List<String> indexed = schema.uniqueIndexes(present.name()).get(name);
+    List<String> indexed = catalog.uniqueIndexes(present.name()).get(name);
     if (indexed != null) {
       requireUnreferenced(indexed, false);
       return List.of("DROP INDEX " + Words.name(name));
     }
-    for (Clause clause : table.clauses()) {
-      if (clause.name() == null
-          && impliedNames(clause).anyMatch(implied -> SqlNames.same(name, implied))) {
-        return drop(clause);
-      }
+    Clause unnamed = table.unnamedKey(name);
+    if (unnamed != null) {
+      return drop(unnamed);
     }
     return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
   }
 
-  /**
-   * Returns the names by which a user may refer to an unnamed key constraint. These are the names
-   * that PostgreSQL and the JDBC driver's metadata generate, such as {@code orders_pkey} and {@code
-   * PK_orders}.
-   */
-  private Stream<String> impliedNames(Clause key) {
-    String name = present.name();
-    String withColumns = name + "_" + String.join("_", key.columns());
-    List<Clause> foreignKeys = table.clauses(Kind.FOREIGN_KEY);
-    return switch (key.kind()) {
-      case PRIMARY_KEY -> Stream.of(name + "_pkey", "PK_" + name);
-      case UNIQUE -> Stream.of(withColumns + "_key");
-      case FOREIGN_KEY ->
-          Stream.of(
-              withColumns + "_fkey",
-              "FK_" + name + "_" + (foreignKeys.size() - 1 - foreignKeys.indexOf(key)));
-      case DEFAULT, GENERATED, OTHER -> Stream.empty();
-    };
-  }
-
   private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {
     return switch (clause.kind()) {
-      case FOREIGN_KEY -> present.checkedAndReplacedBy(table.without(clause), schema);
+      case FOREIGN_KEY ->
+          present.checkedAndReplacedBy(new TableEditor(table).without(clause), catalog);
       case PRIMARY_KEY, UNIQUE -> {
         requireUnreferenced(clause.columns(), clause.kind() == Kind.PRIMARY_KEY);
-        yield new TableRebuild(present, table.without(clause), schema).statements();
+        yield new TableRebuild(present, new TableEditor(table).without(clause), catalog, typing)
+            .statements();
       }
       case DEFAULT, GENERATED, OTHER -> leftToSqlite(clause.name());
     };
@@ -109,11 +91,11 @@ public final class DroppedConstraint {
    */
   private void requireUnreferenced(List<String> key, boolean primary)
       throws InvalidStatementException, SQLException {
-    List<List<String>> keys = new ArrayList<>(schema.uniqueIndexes(present.name()).values());
+    List<List<String>> keys = new ArrayList<>(catalog.uniqueIndexes(present.name()).values());
     table.clauses(Kind.PRIMARY_KEY).forEach(clause -> keys.add(clause.columns()));
     table.clauses(Kind.UNIQUE).forEach(clause -> keys.add(clause.columns()));
     boolean isLast = keys.stream().filter(other -> sameColumns(key, other)).count() == 1;
-    for (SchemaReader.Reference reference : schema.referencesTo(present.name())) {
+    for (Catalog.Reference reference : catalog.referencesTo(present.name())) {
       if (reference.parentColumns().isEmpty()
           ? primary
           : isLast && sameColumns(key, reference.parentColumns())) {

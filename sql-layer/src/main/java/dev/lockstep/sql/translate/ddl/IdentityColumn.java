@@ -1,112 +1,113 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.SequenceOption;
+import dev.lockstep.sql.syntax.TypeName;
+import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Translates {@code GENERATED … AS IDENTITY} in CREATE TABLE to {@code INTEGER PRIMARY KEY
  * AUTOINCREMENT}. AUTOINCREMENT cannot start below 1, so a column with a lower START WITH takes its
- * default from a sequence instead. The rest of the statement is unchanged.
+ * default from a sequence instead. The standard mode treats SERIAL, AUTO_INCREMENT and IDENTITY
+ * alike; in SQLite's mode they are words of a type.
  */
 final class IdentityColumn {
-  private static final String[] CONSTRAINTS = {
-    "CONSTRAINT",
-    "PRIMARY",
-    "NOT",
-    "NULL",
-    "UNIQUE",
-    "CHECK",
-    "DEFAULT",
-    "COLLATE",
-    "REFERENCES",
-    "GENERATED"
-  };
+  private static final Set<String> SERIAL_TYPES =
+      Set.of("SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL2", "SERIAL4", "SERIAL8");
 
-  private final Words words;
-  private final Words.Range column;
+  private final TableModel table;
+  private final SourceText text;
+  private final Definition.Column column;
+  private final EditedText edited;
 
-  /** The tokens between the column's name and its constraints. */
-  private final Words.Range type;
-
-  private final Words.Range identity;
-
-  private IdentityColumn(Words words, Words.Range column, Words.Range identity) {
-    this.words = words;
+  private IdentityColumn(TableModel table, Definition.Column column) {
+    this.table = table;
+    this.text = table.source();
     this.column = column;
-    this.identity = identity;
-    int end = column.begin() + 1;
-    while (end < column.end() && !words.isOneOf(end, CONSTRAINTS)) {
-      end = words.isSymbol(end, '(') ? words.close(end) + 1 : end + 1;
-    }
-    this.type = new Words.Range(column.begin() + 1, end);
+    this.edited = new EditedText(table.sql());
   }
 
-  /** Returns the equivalent SQLite statements, or null if the table has no identity column. */
-  static List<String> translate(Words words, SchemaReader schema)
+  /** Returns the statements that create the table, which need not have an identity column. */
+  static List<String> translate(TableModel table, Catalog catalog)
       throws UntranslatableException, SQLException {
-    int name = words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2;
-    int open = words.afterName(name);
-    if (open == name || !words.isSymbol(open, '(')) {
-      return null;
+    List<Definition.Column> numbered =
+        table.columns().stream()
+            .filter(column -> isIdentity(table.source(), column, catalog.convertsValues()))
+            .toList();
+    if (numbered.isEmpty()) {
+      return List.of(table.sql());
+    } else if (numbered.size() > 1) {
+      throw new UntranslatableException("a second identity column; use a sequence as its default");
     }
-    List<Words.Range> items = words.items(open + 1, words.close(open));
-    for (Words.Range item : items) {
-      Words.Range identity = identity(words, item);
-      if (identity != null) {
-        String table = words.unquoted(open - 1);
-        List<String> statements =
-            new IdentityColumn(words, item, identity).translate(items, table, schema);
-        // If CREATE TABLE IF NOT EXISTS finds an existing table, skip the follow-up statements.
-        // They must not change that table's identity counter.
-        return statements != null && name > 2 && schema.isUsed(table)
-            ? statements.subList(0, 1)
-            : statements;
-      }
-    }
-    return null;
+    List<String> statements = new IdentityColumn(table, numbered.get(0)).statements(catalog);
+    // If IF NOT EXISTS finds a table, the later statements must not change that table's counter.
+    return table.tree().head().ifNotExists() && catalog.isUsed(table.name())
+        ? statements.subList(0, 1)
+        : statements;
   }
 
-  /**
-   * Returns the token range of a column's {@code GENERATED {ALWAYS | BY DEFAULT [ON NULL]} AS
-   * IDENTITY [(…)]} clause, or null.
-   */
-  private static Words.Range identity(Words words, Words.Range item) {
-    for (int i = item.begin() + 1; i < item.end(); i++) {
-      if (words.are(i, "GENERATED")) {
-        int as = words.are(i + 1, "BY", "DEFAULT") ? i + 3 : i + 2;
-        as += words.are(as, "ON", "NULL") ? 2 : 0;
-        boolean known = as > i + 2 || words.are(i + 1, "ALWAYS");
-        if (known && words.are(as, "AS", "IDENTITY")) {
-          int end = words.isSymbol(as + 2, '(') ? words.close(as + 2) + 1 : as + 2;
-          return end <= item.end() ? new Words.Range(i, end) : null;
-        }
-      }
-    }
-    return null;
+  static boolean isIdentity(SourceText text, Definition.Column column, boolean standard) {
+    return (standard && isSerial(text, column.type()))
+        || column.constraints().stream()
+            .filter(each -> each.rule() instanceof Constraint.Identity)
+            .anyMatch(each -> standard || !isTypeWord(text, each));
   }
 
-  private List<String> translate(List<Words.Range> items, String table, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    SequenceOptions options = SequenceOptions.parse(words.text(optionsBegin(), identity.end() - 1));
-    if (options == null) {
-      return null;
-    }
+  /** Whether this is AUTO_INCREMENT or IDENTITY, which SQLite reads as a part of the type. */
+  static boolean isTypeWord(SourceText text, Constraint constraint) {
+    return constraint.rule() instanceof Constraint.Identity
+        && constraint.name() == null
+        && !SqlNames.same("GENERATED", text.of(text.firstToken(constraint.span())));
+  }
+
+  private static boolean isSerial(SourceText text, TypeName type) {
+    return SERIAL_TYPES.contains(SqlNames.upper(text.of(text.firstToken(type.span()))));
+  }
+
+  private List<String> statements(Catalog catalog) throws UntranslatableException, SQLException {
+    SequenceOptions options = SequenceOptions.of(removeIdentityClause());
     if (options.increment() != 1) {
       throw new UntranslatableException("an identity column that does not count by one");
     }
-    int key = keyEnd(items);
+    Clause key = primaryKey();
     if (options.start() < 1) {
-      return withSequence(options, key, table, schema);
+      return withSequence(options, key == null ? " PRIMARY KEY" : "", catalog);
     }
-    String sql =
-        rewritten(
-            key < 0 ? " INTEGER PRIMARY KEY AUTOINCREMENT" : " INTEGER", key, " AUTOINCREMENT");
-    return options.start() == 1 ? List.of(sql) : List.of(sql, beginsWith(options.start(), table));
+    declare(key == null ? "INTEGER PRIMARY KEY AUTOINCREMENT" : "INTEGER");
+    if (key != null && !table.hasAutoincrement()) {
+      List<Expression> sortKeys = ((Constraint.PrimaryKey) key.rule()).sortKeys();
+      Span end = text.lastToken(sortKeys.isEmpty() ? key.span() : sortKeys.get(0).span());
+      edited.replace(end, text.of(end) + " AUTOINCREMENT");
+    }
+    return options.start() == 1
+        ? List.of(edited.current())
+        : List.of(edited.current(), beginsWith(options.start(), table.name()));
+  }
+
+  /** Removes the column's identity clause, if it has one, and returns the clause's options. */
+  private List<SequenceOption> removeIdentityClause() {
+    List<SequenceOption> options = new ArrayList<>();
+    for (Clause clause : table.clauses()) {
+      if (clause.rule() instanceof Constraint.Identity identity && clause.covers(column.name())) {
+        edited.replace(text.withLeadingSpace(table.ruleSpan(clause)), "");
+        options.addAll(identity.options());
+      }
+    }
+    return options;
   }
 
   /**
@@ -114,51 +115,37 @@ final class IdentityColumn {
    * default. The column is declared BIGINT, because SQLite ignores the default of an INTEGER
    * PRIMARY KEY.
    */
-  private List<String> withSequence(
-      SequenceOptions options, int key, String table, SchemaReader schema) throws SQLException {
-    String sequence =
-        Words.name(schema.unusedName(table + "_" + words.unquoted(column.begin()) + "_seq"));
-    String declaration =
-        " BIGINT NOT NULL DEFAULT (nextval(%s))%s"
-            .formatted(Words.string(sequence), key < 0 ? " PRIMARY KEY" : "");
-    List<String> statements = new ArrayList<>(List.of(rewritten(declaration, key, "")));
+  private List<String> withSequence(SequenceOptions options, String key, Catalog catalog)
+      throws UntranslatableException, SQLException {
+    String sequence = Words.name(catalog.unusedName(table.name() + "_" + column.name() + "_seq"));
+    declare("BIGINT NOT NULL DEFAULT (nextval(" + Words.string(sequence) + "))" + key);
+    List<String> statements = new ArrayList<>(List.of(edited.current()));
     statements.addAll(Sequences.statements(sequence, true, options));
     return statements;
   }
 
-  /**
-   * Returns the CREATE TABLE statement without the identity clause.
-   *
-   * @param newType replaces the column's type
-   * @param key the index of the token that ends the primary key declaration, or -1
-   * @param behindKey SQL to insert after that token
-   */
-  private String rewritten(String newType, int key, String behindKey) {
-    StringBuilder out = new StringBuilder();
-    int written = 0;
-    for (int i = 0; i < words.size(); i++) {
-      if (i == type.begin()) {
-        out.append(newType);
-      }
-      int end = words.tokens().get(i).end();
-      if (!type.contains(i) && !identity.contains(i)) {
-        out.append(words.sql(), written, end);
-      }
-      written = end;
-      if (i == key) {
-        out.append(behindKey);
-      }
+  /** Puts a declaration in place of the column's type. */
+  private void declare(String declaration) throws UntranslatableException {
+    TypeName type = column.type();
+    if (isSerial(text, type) && !SERIAL_TYPES.contains(SqlNames.upper(type.text()))) {
+      throw new UntranslatableException("the type " + type.text());
     }
-    return out.toString();
+    Span name = text.firstToken(column.span());
+    edited.replace(
+        type.text().isEmpty() ? name : name.through(type.span()),
+        text.of(name) + " " + declaration);
   }
 
-  private int optionsBegin() {
-    for (int i = identity.begin(); i < identity.end(); i++) {
-      if (words.isSymbol(i, '(')) {
-        return i + 1;
-      }
+  /** Returns the table's primary key, which must consist of the column, or null if it has none. */
+  private Clause primaryKey() throws UntranslatableException {
+    List<Clause> keys = table.clauses(TableModel.Kind.PRIMARY_KEY);
+    if (keys.isEmpty()) {
+      return null;
+    } else if (keys.get(0).columns().size() > 1 || !keys.get(0).covers(column.name())) {
+      throw new UntranslatableException(
+          "an identity column in a table with another primary key; use a sequence as its default");
     }
-    return identity.end();
+    return keys.get(0);
   }
 
   /** Returns the statement that initializes the table's AUTOINCREMENT counter. */
@@ -171,44 +158,5 @@ final class IdentityColumn {
         + " WHERE NOT EXISTS (SELECT 1 FROM sqlite_sequence WHERE name = "
         + name
         + ")";
-  }
-
-  /**
-   * Returns the index of the last token that declares this column the primary key, or -1 if the
-   * table has no primary key.
-   */
-  private int keyEnd(List<Words.Range> items) throws UntranslatableException {
-    for (Words.Range item : items) {
-      int first = words.are(item.begin(), "CONSTRAINT") ? item.begin() + 2 : item.begin();
-      boolean ofTable = words.are(first, "PRIMARY", "KEY");
-      for (int i = ofTable ? first : item.begin() + 1; i < item.end(); i++) {
-        if (words.are(i, "PRIMARY", "KEY")) {
-          return ofTable ? keyColumn(i + 2) : ofColumn(item, i + 1);
-        }
-      }
-    }
-    return -1;
-  }
-
-  private int ofColumn(Words.Range item, int key) throws UntranslatableException {
-    if (!item.equals(column)) {
-      throw anotherKey();
-    }
-    return words.are(key + 1, "ASC") ? key + 1 : key;
-  }
-
-  private int keyColumn(int open) throws UntranslatableException {
-    boolean alone =
-        words.close(open) == open + 2
-            && SqlNames.same(words.unquoted(open + 1), words.unquoted(column.begin()));
-    if (!alone) {
-      throw anotherKey();
-    }
-    return open + 1;
-  }
-
-  private static UntranslatableException anotherKey() {
-    return new UntranslatableException(
-        "an identity column in a table with another primary key; use a sequence as its default");
   }
 }

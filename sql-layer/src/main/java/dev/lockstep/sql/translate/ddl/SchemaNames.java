@@ -4,7 +4,6 @@ import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 
 /**
  * Checks the schema name of a translated statement's target. Translations drop that name, so {@code
@@ -24,13 +23,6 @@ public final class SchemaNames {
   static void check(ObjectName table) throws InvalidStatementException {
     if (table.schema() != null) {
       check(table.schema(), table.name());
-    }
-  }
-
-  /** Checks the schema before the table name at a token index, if it has one. */
-  static void check(Words words, int table) throws InvalidStatementException {
-    if (words.isSymbol(table - 1, '.')) {
-      check(words.unquoted(table - 2), words.unquoted(table));
     }
   }
 }

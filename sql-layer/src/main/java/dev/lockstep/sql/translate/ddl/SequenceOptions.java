@@ -2,12 +2,9 @@ package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.syntax.SequenceOption.Kind;
-import dev.lockstep.sql.syntax.SqlParser;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -22,27 +19,18 @@ import java.util.Map;
 record SequenceOptions(long start, long increment) {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
-  /** Like {@link #of}, for the text in the parentheses of an identity column. */
-  static SequenceOptions parse(String text) throws UntranslatableException {
-    try {
-      return of(new SqlParser(text, Dialect.EXTENDED).parseSequenceOptions());
-    } catch (StatementException e) {
-      return null;
-    }
-  }
-
-  /** Evaluates the options. Returns null if they are not those of a new sequence. */
+  /** Evaluates the options of a new sequence. */
   static SequenceOptions of(List<SequenceOption> options) throws UntranslatableException {
     Map<Kind, BigInteger> numbers = new HashMap<>();
     for (SequenceOption option : options) {
       switch (option.kind()) {
         case CYCLE -> throw new UntranslatableException("a sequence that begins again at its end");
-        case RESTART -> {
-          return null;
-        }
+        case RESTART ->
+            throw new UntranslatableException("RESTART for a new sequence; use START WITH");
         case START, INCREMENT, MINVALUE, MAXVALUE, CACHE -> {
           if (option.value() == null || !option.value().matches("-?[0-9]+")) {
-            return null;
+            throw new InvalidStatementException(
+                SqlState.SYNTAX_ERROR.code(), option.kind() + " needs a whole number");
           }
           numbers.put(option.kind(), new BigInteger(option.value()));
         }

@@ -1,10 +1,14 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableEditor;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,32 +22,22 @@ import java.util.stream.Stream;
  * @param sql the table's current CREATE TABLE statement
  */
 public record TableDefinition(String name, String sql) {
-  /** Returns the text before the column list. */
-  String beginning() {
-    Words words = Words.of(sql);
-    return sql.substring(0, words.tokens().get(open(words)).start());
-  }
-
-  /**
-   * Returns the CREATE TABLE statement from its opening parenthesis on, with a constraint added.
-   */
-  String with(String constraint) {
-    Words words = Words.of(sql);
-    int open = open(words);
-    int close = words.tokens().get(words.close(open)).start();
-    return sql.substring(words.tokens().get(open).start(), close)
-        + ", "
-        + constraint
-        + sql.substring(close);
-  }
-
-  /** Returns the token index of the parenthesis that opens the column list of a CREATE TABLE. */
-  static int open(Words words) {
-    int open = 0;
-    while (!words.isSymbol(open, '(')) {
-      open++;
+  /** Returns the definition of an ordinary table, and throws if there is none of this name. */
+  static TableDefinition of(Catalog catalog, String table)
+      throws InvalidStatementException, SQLException {
+    StoredDefinition stored = catalog.definition(table);
+    if (stored == null) {
+      throw catalog.isUsed(table)
+          ? new InvalidStatementException(
+              SqlState.WRONG_OBJECT_TYPE.code(), table + " is not an ordinary table")
+          : new InvalidStatementException(
+              SqlState.UNDEFINED_TABLE.code(), "no such table: " + table);
     }
-    return open;
+    return new TableDefinition(stored.name(), stored.sql());
+  }
+
+  TableEditor edit() {
+    return new TableEditor(TableModel.of(sql));
   }
 
   /**
@@ -76,14 +70,14 @@ public record TableDefinition(String name, String sql) {
    * and drop a helper table, which increments the schema version and so makes other connections
    * notice the change made by {@link #replacedBy}.
    */
-  List<String> requireUnchanged(SchemaReader schema) throws SQLException {
+  List<String> requireUnchanged(Catalog catalog) throws SQLException {
     String known =
         Stream.concat(
                 Stream.of(sql),
-                schema.indexesAndTriggers(name).stream().map(SchemaReader.SchemaObject::sql))
+                catalog.indexesAndTriggers(name).stream().map(Catalog.SchemaObject::sql))
             .map(Words::string)
             .collect(Collectors.joining(", "));
-    String check = Words.name(schema.scratchName(name + "_check"));
+    String check = Words.name(catalog.scratchName(name + "_check"));
     return List.of(
         "CREATE TABLE " + check + " (found)",
         "INSERT INTO %s SELECT %s FROM sqlite_schema WHERE tbl_name = %s COLLATE NOCASE AND sql NOT IN (%s)"
@@ -96,35 +90,29 @@ public record TableDefinition(String name, String sql) {
    * that fail if the table was altered concurrently. Checks first that SQLite can compile {@code
    * changed}.
    */
-  List<String> checkedAndReplacedBy(String changed, SchemaReader schema)
+  List<String> checkedAndReplacedBy(String changed, Catalog catalog)
       throws InvalidStatementException, SQLException {
-    checkSyntax(changed, schema);
-    return Stream.concat(requireUnchanged(schema).stream(), replacedBy(changed).stream()).toList();
+    checkSyntax(changed, catalog);
+    return Stream.concat(requireUnchanged(catalog).stream(), replacedBy(changed).stream()).toList();
   }
 
   /**
    * Checks that SQLite can compile and load the changed CREATE TABLE statement. Storing an invalid
    * statement would make the database unreadable.
    */
-  public void checkSyntax(String changed, SchemaReader schema)
+  public void checkSyntax(String changed, Catalog catalog)
       throws InvalidStatementException, SQLException {
-    schema.check(new TableDefinition(name, changed).renamed(schema.scratchName(name + "_new")));
+    catalog.check(renamed(changed, catalog.scratchName(name + "_new")));
     TableLayout.of(name, changed);
   }
 
-  /**
-   * Returns the CREATE TABLE statement with the table renamed, also in qualified column references.
-   */
-  String renamed(String newName) {
-    Words body = Words.of(sql.substring(beginning().length()));
-    return "CREATE TABLE "
-        + Words.name(newName)
-        + " "
-        + body.replaceEach(
-            i ->
-                body.isSymbol(i + 1, '.') && SqlNames.same(body.unquoted(i), name)
-                    ? Words.name(newName)
-                    : null);
+  /** Returns a CREATE TABLE statement under another name. */
+  static String renamed(String createTable, String newName) throws InvalidStatementException {
+    try {
+      return new TableEditor(TableModel.parse(createTable, Dialect.SQLITE)).renamed(newName);
+    } catch (StatementException e) {
+      throw new InvalidStatementException(e.error().sqlState(), e.error().message());
+    }
   }
 
   /** Returns an SQL expression that raises the error for a concurrently altered table. */

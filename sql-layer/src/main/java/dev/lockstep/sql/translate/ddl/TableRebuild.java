@@ -1,7 +1,9 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.TableEditor;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
@@ -27,8 +29,8 @@ import java.util.stream.Collectors;
 final class TableRebuild {
   private final TableDefinition present;
   private final String changedSql;
-  private final TableElements changed;
-  private final SchemaReader schema;
+  private final TableModel changed;
+  private final Catalog catalog;
 
   /**
    * Maps each column of the rebuilt table to the SQL expression that computes its value from the
@@ -42,14 +44,14 @@ final class TableRebuild {
    */
   private final Set<String> children = new TreeSet<>(SqlNames.ORDER);
 
-  TableRebuild(TableDefinition present, String changedSql, SchemaReader schema)
+  TableRebuild(TableDefinition present, String changedSql, Catalog catalog, ColumnTyping typing)
       throws InvalidStatementException, SQLException {
-    present.checkSyntax(changedSql, schema);
+    present.checkSyntax(changedSql, catalog);
     this.present = present;
-    this.changedSql = schema.typing().typed(changedSql);
-    this.changed = new TableElements(this.changedSql);
-    this.schema = schema;
-    for (SchemaReader.TableColumn column : schema.columns(present.name())) {
+    this.changedSql = typing.typed(changedSql);
+    this.changed = TableModel.of(this.changedSql);
+    this.catalog = catalog;
+    for (CatalogTable.Column column : catalog.columnsOf(present.name())) {
       if (!column.generated()) {
         values.put(column.name(), Words.name(column.name()));
       }
@@ -67,12 +69,12 @@ final class TableRebuild {
 
   /** Makes the rebuild fail if the column's new values violate a foreign key. */
   TableRebuild checkForeignKeysOf(String column) throws SQLException {
-    if (changed.clause(TableElements.Kind.FOREIGN_KEY, column) != null) {
+    if (changed.clause(TableModel.Kind.FOREIGN_KEY, column) != null) {
       children.add(present.name());
     }
-    for (SchemaReader.Reference reference : schema.referencesTo(present.name())) {
+    for (Catalog.Reference reference : catalog.referencesTo(present.name())) {
       if (reference.parentColumns().isEmpty()
-          ? changed.clause(TableElements.Kind.PRIMARY_KEY, column) != null
+          ? changed.clause(TableModel.Kind.PRIMARY_KEY, column) != null
           : reference.parentColumns().stream().anyMatch(name -> SqlNames.same(name, column))) {
         children.add(reference.child());
       }
@@ -85,7 +87,7 @@ final class TableRebuild {
    * with a new rowid.
    */
   TableRebuild requireKeyValues() {
-    for (TableElements.Clause key : changed.clauses(TableElements.Kind.PRIMARY_KEY)) {
+    for (TableModel.Clause key : changed.clauses(TableModel.Kind.PRIMARY_KEY)) {
       for (String column : key.columns()) {
         String error =
             TableDefinition.error(
@@ -98,14 +100,14 @@ final class TableRebuild {
   }
 
   List<String> statements() throws InvalidStatementException, SQLException {
-    List<String> statements = new ArrayList<>(present.requireUnchanged(schema));
+    List<String> statements = new ArrayList<>(present.requireUnchanged(catalog));
     if (children.isEmpty()) {
       statements.addAll(rebuild());
       return statements;
     }
     // Fail only if the number of violations grows: rows written while foreign keys were off may
     // violate them already.
-    String before = Words.name(schema.scratchName(present.name() + "_violations"));
+    String before = Words.name(catalog.scratchName(present.name() + "_violations"));
     String violations =
         children.stream()
             .map(
@@ -125,9 +127,9 @@ final class TableRebuild {
 
   private List<String> rebuild() throws InvalidStatementException, SQLException {
     String table = present.name();
-    String newTable = schema.scratchName(table + "_new");
-    String oldTable = schema.scratchName(table + "_old");
-    List<SchemaReader.SchemaObject> attached = schema.indexesAndTriggers(table);
+    String newTable = catalog.scratchName(table + "_new");
+    String oldTable = catalog.scratchName(table + "_old");
+    List<Catalog.SchemaObject> attached = catalog.indexesAndTriggers(table);
     List<String> statements = new ArrayList<>();
     statements.add(withoutForeignKeys(changedSql, newTable));
     statements.addAll(copyTo(Words.name(newTable)));
@@ -144,14 +146,14 @@ final class TableRebuild {
 
   private String withoutForeignKeys(String definition, String name)
       throws InvalidStatementException, SQLException {
-    TableElements table =
-        new TableElements(new TableDefinition(present.name(), definition).renamed(name));
-    while (!table.clauses(TableElements.Kind.FOREIGN_KEY).isEmpty()) {
+    TableModel table = TableModel.of(TableDefinition.renamed(definition, name));
+    while (!table.clauses(TableModel.Kind.FOREIGN_KEY).isEmpty()) {
       table =
-          new TableElements(table.without(table.clauses(TableElements.Kind.FOREIGN_KEY).get(0)));
+          TableModel.of(
+              new TableEditor(table).without(table.clauses(TableModel.Kind.FOREIGN_KEY).get(0)));
     }
-    schema.check(table.words().sql());
-    return table.words().sql();
+    catalog.check(table.sql());
+    return table.sql();
   }
 
   private List<String> copyTo(String target) throws InvalidStatementException {
@@ -199,11 +201,11 @@ final class TableRebuild {
                   + " AND NOT EXISTS (SELECT 1 FROM sqlite_sequence WHERE name = %1$s)")
               .formatted(table, Words.string(newTable)));
       statements.add("DELETE FROM sqlite_sequence WHERE name = " + Words.string(newTable));
-    } else if (new TableElements(present.sql()).hasAutoincrement()) {
+    } else if (TableModel.of(present.sql()).hasAutoincrement()) {
       statements.add("DELETE FROM sqlite_sequence WHERE name = " + table);
     }
     for (String statistics : List.of("sqlite_stat1", "sqlite_stat4")) {
-      if (schema.isUsed(statistics)) {
+      if (catalog.isUsed(statistics)) {
         statements.add("DELETE FROM main." + statistics + " WHERE tbl = " + table);
       }
     }

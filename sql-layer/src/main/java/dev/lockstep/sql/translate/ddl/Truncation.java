@@ -1,8 +1,9 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -21,10 +22,10 @@ public final class Truncation {
    * Returns the DELETE with a WHERE clause that raises an error if a foreign key action, such as ON
    * DELETE CASCADE, would change another table. Returns null if no foreign key has such an action.
    */
-  public static String guarded(Words delete, SchemaReader schema) throws SQLException {
-    String table = delete.unquoted(delete.size() - 1);
+  public static String guarded(String delete, Catalog catalog) throws SQLException {
+    String table = ((StatementTree.Delete) SqlParser.tryParse(delete)).target().table();
     StringBuilder cases = new StringBuilder();
-    for (SchemaReader.Reference reference : schema.referencesTo(table)) {
+    for (Catalog.Reference reference : catalog.referencesTo(table)) {
       String child = reference.child();
       if (!SqlNames.same(child, table)
           && !Set.of("NO ACTION", "RESTRICT").contains(reference.onDelete())) {
@@ -43,7 +44,7 @@ public final class Truncation {
                     TableDefinition.error(SqlState.FOREIGN_KEY_VIOLATION.code(), message)));
       }
     }
-    return cases.isEmpty() ? null : delete.sql() + GUARD_START + cases + GUARD_END;
+    return cases.isEmpty() ? null : delete + GUARD_START + cases + GUARD_END;
   }
 
   public static String withoutGuard(String sql) {

@@ -56,7 +56,7 @@ enum ModeDifference {
         found.add(difference);
       }
     }
-    found.addAll(ColumnDeclarations.differences(words));
+    found.addAll(ColumnDeclarations.differences(shape));
     return found;
   }
 

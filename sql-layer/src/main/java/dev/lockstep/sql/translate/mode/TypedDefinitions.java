@@ -1,8 +1,9 @@
 package dev.lockstep.sql.translate.mode;
 
-import dev.lockstep.sql.catalog.SchemaReader;
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -14,6 +15,8 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.ColumnTyping;
@@ -29,13 +32,12 @@ import java.util.List;
  * one version of the schema.
  */
 public final class TypedDefinitions implements ColumnTyping {
-  private final SchemaReader schema;
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final StatementRewriter rewriter;
   private final Dependents dependents;
 
-  public TypedDefinitions(Connection connection, SqlCatalog catalog, StatementRewriter rewriter) {
-    this.schema = new SchemaReader(connection);
+  public TypedDefinitions(Connection connection, Catalog catalog, StatementRewriter rewriter) {
+
     this.catalog = catalog;
     this.rewriter = rewriter;
     this.dependents = new Dependents(connection);
@@ -48,10 +50,11 @@ public final class TypedDefinitions implements ColumnTyping {
    * @param newName the name that the statement gives to a table or view, or an empty string
    */
   public void checkDependents(String sql, String newName) throws StatementException, SQLException {
-    Words words = Words.of(sql);
-    if (words.are(0, "DROP", "TABLE") && schema.isTable(words.unquoted(words.size() - 1))) {
-      dependents.checkDrop(words.unquoted(words.size() - 1));
-    } else if (!newName.isEmpty() && !schema.isUsed(newName)) {
+    if (SqlParser.tryParse(sql) instanceof Definition.Drop drop
+        && drop.kind() == Definition.ObjectKind.TABLE
+        && catalog.isTable(drop.name().name())) {
+      dependents.checkDrop(drop.name().name());
+    } else if (!newName.isEmpty() && !catalog.isUsed(newName)) {
       dependents.checkNewName(newName);
     }
   }
@@ -64,34 +67,34 @@ public final class TypedDefinitions implements ColumnTyping {
   public List<String> rewrite(String sql) throws StatementException, SQLException {
     StatementTree tree = new SqlParser(sql, Dialect.SQLITE).parseStatement();
     if (tree instanceof Definition.AlterTable alter) {
-      return List.of(alteration(Words.of(sql), alter.name().name(), alter.actions().get(0)));
+      return List.of(alteration(new SourceText(sql), alter.name().name(), alter.actions().get(0)));
     } else if (tree instanceof Definition.CreateTable table) {
       return List.of(
-          schema.isUsed(table.head().name().name()) ? sql : new TypedTable(sql, rewriter).sql());
+          catalog.isUsed(table.head().name().name()) ? sql : new TypedTable(sql, rewriter).sql());
     } else if (tree instanceof Definition.CreateTableAs table) {
-      return schema.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
+      return catalog.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
     }
     return null;
   }
 
-  private String alteration(Words words, String table, Alteration action)
+  private String alteration(SourceText text, String table, Alteration action)
       throws StatementException, SQLException {
     if (action instanceof Alteration.AddConstraint add
         && add.constraint().rule() instanceof Constraint.Check check) {
-      Words.Range condition = words.range(check.condition().span());
-      return words.replace(
+      Span condition = check.condition().span();
+      return text.replace(
           condition,
-          new TypedTable(schema.definition(table).sql(), rewriter)
-              .condition(words.text(condition)));
+          new TypedTable(catalog.definition(table).sql(), rewriter).condition(text.of(condition)));
     } else if (action instanceof Alteration.AddColumn add) {
-      Words.Range column = words.range(add.column().span());
+      Span column = add.column().span();
       String extended =
-          new TableElements(schema.definition(table).sql()).withColumn(words.text(column));
-      TableElements typed = new TableElements(new TypedTable(extended, rewriter).sql());
-      return words.replace(
-          column, typed.words().text(typed.columns().get(typed.columns().size() - 1).tokens()));
+          new TableEditor(TableModel.of(catalog.definition(table).sql()))
+              .withColumn(text.of(column));
+      TableModel typed = TableModel.of(new TypedTable(extended, rewriter).sql());
+      return text.replace(
+          column, typed.text(typed.columns().get(typed.columns().size() - 1).span()));
     }
-    return words.sql();
+    return text.sql();
   }
 
   /**
@@ -104,7 +107,7 @@ public final class TypedDefinitions implements ColumnTyping {
     ObjectName name = table.head().name();
     List<String> labels;
     try {
-      labels = schema.labels("SELECT * FROM (" + query.sql() + ")");
+      labels = catalog.labels("SELECT * FROM (" + query.sql() + ")");
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
@@ -143,10 +146,10 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   @Override
-  public void checkTypeChange(TableElements table, String column)
+  public void checkTypeChange(TableModel table, String column)
       throws InvalidStatementException, SQLException {
     try {
-      dependents.checkTypeChange(table, column);
+      dependents.checkTypeChange(new TableElements(table.sql()), column);
     } catch (StatementException e) {
       throw invalid(e);
     }

@@ -1,17 +1,20 @@
 package dev.lockstep.sql.translate.mode;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.TableElements;
-import dev.lockstep.sql.catalog.TableElements.Kind;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -31,8 +34,8 @@ import java.util.stream.IntStream;
  */
 final class TypedTable {
   private final String name;
-  private final TableElements table;
-  private final Words words;
+  private final TableModel table;
+  private final SourceText text;
   private final StatementRewriter rewriter;
   private final CatalogTable catalogTable;
 
@@ -49,15 +52,15 @@ final class TypedTable {
    */
   TypedTable(String createTable, StatementRewriter rewriter)
       throws StatementException, SQLException {
-    this.table = TableElements.parse(createTable);
-    this.words = table.words();
+    this.table = TableModel.parse(createTable, Dialect.SQLITE);
+    this.text = table.source();
     this.name = table.name();
     this.rewriter = rewriter;
     this.edited = new EditedText(createTable);
     this.catalogTable = catalogTable();
     // Leave the table of a sequence unchanged: it is recognised by the exact SQL of its columns.
     if (!SequenceUpdate.isSequence(createTable)) {
-      for (TableElements.Clause clause : table.clauses()) {
+      for (TableModel.Clause clause : table.clauses()) {
         rewrite(clause);
       }
       table.columns().forEach(this::constrain);
@@ -88,21 +91,24 @@ final class TypedTable {
     String rowid = table.rowidAlias();
     boolean strict = table.isStrict();
     List<CatalogTable.Column> columns = new ArrayList<>();
-    for (TableElements.Column column : table.columns()) {
-      Words.Range type = column.type();
-      String declaration = type.size() == 1 ? words.unquoted(type.begin()) : words.text(type);
+    for (Definition.Column column : table.columns()) {
+      String declaration = text.unquoted(column.type().span());
+      TableModel.Clause key = table.clause(Kind.PRIMARY_KEY, column.name());
+      TableModel.Clause given = table.clause(Kind.DEFAULT, column.name());
       boolean isRowid = column.name().equals(rowid);
       ColumnType known = ColumnType.ofColumn(declaration, isRowid || strict);
       columns.add(
           new CatalogTable.Column(
               column.name(),
               known.equals(ColumnType.ANY) ? declaration : known.sql(),
-              table.clause(Kind.PRIMARY_KEY, column.name()) != null,
+              key != null,
               isRowid,
               false,
-              table.clause(Kind.GENERATED, column.name()) != null));
+              table.clause(Kind.GENERATED, column.name()) != null,
+              key == null ? 0 : key.position(column.name()),
+              given == null ? null : defaultText(((Constraint.Default) given.rule()).value())));
     }
-    return new CatalogTable(name, columns, null, words.sql(), strict, false);
+    return new CatalogTable(name, columns, null, text.sql(), strict, false);
   }
 
   /**
@@ -110,17 +116,14 @@ final class TypedTable {
    * Both are inserted directly after the type. If they followed a named constraint, SQLite would
    * give them its name too.
    */
-  private void constrain(TableElements.Column column) {
+  private void constrain(Definition.Column column) {
     CatalogTable.Column facts = catalogTable.column(column.name());
     if (facts.rowid()) {
       return;
     }
     String check = TypeCheck.constraint(column.name(), ColumnType.of(facts.declaration()));
-    boolean lacksNotNull =
-        facts.notNull()
-            && table.clauses().stream()
-                .noneMatch(clause -> clause.covers(column.name()) && clause.isNotNull());
-    Span last = span(column.type().end() - 1, column.type().end());
+    boolean lacksNotNull = facts.notNull() && !table.isNotNull(column.name());
+    Span last = text.lastToken(column.span().through(column.type().span()));
     edited.replace(
         last,
         edited.original(last)
@@ -128,12 +131,9 @@ final class TypedTable {
             + (lacksNotNull ? " NOT NULL" : ""));
   }
 
-  private void rewrite(TableElements.Clause clause) throws StatementException, SQLException {
-    Words.Range tokens = clause.tokens();
-
-    if (TypeCheck.isTypeCheck(words.text(tokens))) {
-      int start = words.tokens().get(tokens.begin() - 1).end();
-      edited.replace(new Span(start, span(tokens.begin(), tokens.end()).end()), "");
+  private void rewrite(TableModel.Clause clause) throws StatementException, SQLException {
+    if (TypeCheck.isTypeCheck(text.of(clause.span()))) {
+      edited.replace(text.withLeadingSpace(clause.span()), "");
     } else if (clause.rule() instanceof Constraint.Check check) {
       rewriteCheck(check.condition().span());
     } else if (clause.rule() instanceof Constraint.Default given) {
@@ -164,14 +164,18 @@ final class TypedTable {
       throws StatementException, SQLException {
     boolean parenthesized = given.form() == Form.GROUP;
     Span span = (parenthesized ? given.operand(0) : given).span();
-    String written = edited.original(span);
-    // SQLite treats an identifier after DEFAULT as a string literal.
-    boolean isName =
-        given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
-    String original = isName ? Words.string(given.name()) : written;
+    String original = defaultText(given);
     String value = rewriter.rewriteExpression(original, catalogTable, column).sql();
     boolean standsAlone = parenthesized || value.equals(original) || Words.of(value).size() == 1;
     edited.replace(span, standsAlone ? value : "(" + value + ")");
+  }
+
+  /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */
+  private String defaultText(Expression given) {
+    String written = text.of((given.form() == Form.GROUP ? given.operand(0) : given).span());
+    boolean isName =
+        given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
+    return isName ? Words.string(given.name()) : written;
   }
 
   private void rewriteGenerated(Span expression, boolean stored, String column)
@@ -211,9 +215,5 @@ final class TypedTable {
             + what
             + " needs a function that only Lockstep has, so other programs could not use the file; "
             + advice);
-  }
-
-  private Span span(int begin, int end) {
-    return new Span(words.tokens().get(begin).start(), words.tokens().get(end - 1).end());
   }
 }

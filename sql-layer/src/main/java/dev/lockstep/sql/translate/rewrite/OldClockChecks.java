@@ -1,15 +1,15 @@
 package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Finds the CHECK constraints of version 0.2.0 that could refuse a {@code now()} with a fraction.
@@ -23,17 +23,18 @@ final class OldClockChecks {
     if (table.createTable() == null || !mayReadClock(table.createTable())) {
       return false;
     }
-    TableElements elements = new TableElements(table.createTable());
-    Words words = elements.words();
-    List<String> coarse = columnsWithOldDefault(elements, table);
-    for (int i = 0; i < words.size(); i++) {
-      if (words.are(i, "CHECK") && words.isSymbol(i + 1, '(')) {
-        int close = words.close(i + 1);
-        String check = words.text(i + 2, close);
+    TableModel model = TableModel.of(table.createTable());
+    List<String> coarse = columnsWithOldDefault(model, table);
+    for (TableModel.Clause clause : model.clauses()) {
+      if (clause.rule() instanceof Constraint.Check rule) {
+        String check = model.text(rule.condition().span());
         boolean readsDefault =
-            !TypeCheck.isTypeCheck(words.text(i, close))
-                && IntStream.range(i, close)
-                    .anyMatch(k -> coarse.contains(SqlNames.lower(words.unquoted(k))));
+            !TypeCheck.isTypeCheck(model.text(model.ruleSpan(clause)))
+                && rule.condition()
+                    .contains(
+                        node ->
+                            node.form() == Form.COLUMN
+                                && coarse.contains(SqlNames.lower(node.name())));
         if (readsDefault
             || (mayReadClock(check) && !rewriter.rewriteCheck(check, table).sql().equals(check))) {
           return true;
@@ -43,9 +44,9 @@ final class OldClockChecks {
     return false;
   }
 
-  private static List<String> columnsWithOldDefault(TableElements elements, CatalogTable table) {
-    return elements.clauses(TableElements.Kind.DEFAULT).stream()
-        .filter(clause -> mayReadClock(elements.words().text(clause.tokens())))
+  private static List<String> columnsWithOldDefault(TableModel model, CatalogTable table) {
+    return model.clauses(TableModel.Kind.DEFAULT).stream()
+        .filter(clause -> mayReadClock(model.text(clause.span())))
         .map(clause -> table.column(clause.columns().get(0)))
         .filter(column -> ColumnType.of(column.declaration()).kind() == ColumnType.Kind.TIMESTAMP)
         .map(column -> SqlNames.lower(column.name()))

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -25,10 +25,10 @@ import java.util.Set;
  * schema changes.
  */
 final class SchemaTypes {
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final Map<String, Relation> relations = new HashMap<>();
 
-  SchemaTypes(SqlCatalog catalog) {
+  SchemaTypes(Catalog catalog) {
     this.catalog = catalog;
   }
 
@@ -67,10 +67,10 @@ final class SchemaTypes {
     Map<String, String> collations = Map.of();
     List<String> primaryKey = new ArrayList<>();
     if (table.createTable() != null) {
-      TableElements elements = new TableElements(table.createTable());
+      TableModel elements = TableModel.of(table.createTable());
       collations = elements.collations();
       elements
-          .clauses(TableElements.Kind.PRIMARY_KEY)
+          .clauses(TableModel.Kind.PRIMARY_KEY)
           .forEach(key -> primaryKey.addAll(key.columns()));
     }
     List<Relation.Column> columns = new ArrayList<>();
