@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.rows.KeyDigests;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -182,8 +183,16 @@ public record StatementCommand(
         : this;
   }
 
+  /** Whether the leader has added this statement to a client's DDL. It has no result of its own. */
+  public boolean updatesWrittenTexts() {
+    return kind == Kind.DEFINITION && WrittenTexts.isUpdate(call.sql());
+  }
+
   /** Returns the oldest log format in which replicas can run this statement. */
   int format() {
+    if (updatesWrittenTexts()) {
+      return WrittenTexts.FORMAT;
+    }
     if (schemaDigest != 0) {
       return SqlMode.FORMAT;
     }

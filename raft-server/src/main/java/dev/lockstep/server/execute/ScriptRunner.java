@@ -28,6 +28,7 @@ import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -413,7 +414,12 @@ public final class ScriptRunner {
       if (connection.writer().isStopRequested()) {
         throw new Interrupted();
       }
-      results.add(run(statement, run));
+      if (statement.updatesWrittenTexts()) {
+        connection.writer().checkTransaction();
+        WrittenTexts.update(connection.writer(), statement.call().sql());
+      } else {
+        results.add(run(statement, run));
+      }
     }
     return results;
   }

@@ -294,7 +294,8 @@ public final class Permissions {
             .toList(),
         analysis.schemaVersion(),
         analysis.schemaDigest(),
-        analysis.tableDigests());
+        analysis.tableDigests(),
+        analysis.textUpdates());
   }
 
   private boolean setsOwnPassword(AnalyzedStatement statement) {

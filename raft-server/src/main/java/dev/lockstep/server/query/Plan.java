@@ -2,6 +2,7 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
@@ -21,6 +22,7 @@ import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -67,8 +69,10 @@ public record Plan(
    *
    * @param call the SQL of this statement only, with its parameter rows
    * @param tableDigest see {@link Analysis#tableDigests}; 0 for none
+   * @param textUpdates see {@link Analysis#textUpdates}
    */
-  public record Statement(StatementCall call, AnalyzedStatement analyzed, int tableDigest) {
+  public record Statement(
+      StatementCall call, AnalyzedStatement analyzed, int tableDigest, List<String> textUpdates) {
     private Statement withPortableCasts() {
       // DDL would store the replacement, and a row lock has SQL of its own.
       if (analyzed.kind() == StatementKind.DDL || analyzed.lock() != null) {
@@ -78,7 +82,10 @@ public record Plan(
       return sql.equals(call.sql())
           ? this
           : new Statement(
-              new StatementCall(sql, call.parameterRows()), analyzed.withSql(sql), tableDigest);
+              new StatementCall(sql, call.parameterRows()),
+              analyzed.withSql(sql),
+              tableDigest,
+              textUpdates);
     }
   }
 
@@ -109,6 +116,8 @@ public record Plan(
         throw refused(
             SqlState.SYNTAX_ERROR.code(), "parameters for a text of several statements", i);
       }
+      // The index in the analysis also counts a BEGIN that was left out.
+      int index = analyzed.size() < analyses.get(i).statements().size() ? 1 : 0;
       for (AnalyzedStatement each : analyzed) {
         AnalyzedStatement statement =
             each.explanation() == null
@@ -121,7 +130,8 @@ public record Plan(
             new Statement(
                 BoundValues.converted(single(call, statement), statement, i),
                 statement,
-                analyses.get(i).tableDigests().getOrDefault(each.sql(), 0)));
+                analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
+                analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
       }
     }
     if (statements.size() > 1) {
@@ -551,6 +561,8 @@ public record Plan(
   List<StatementCommand> commands(
       long maxRows, ZoneOffsets zone, int agreedFormat, boolean guardsDefinitions) {
     List<StatementCommand> commands = new ArrayList<>(statements.size());
+    int roomForTexts =
+        agreedFormat < WrittenTexts.FORMAT ? 0 : Limits.STATEMENTS_MAX - statements.size();
     for (Statement statement : statements) {
       StatementCommand command =
           new StatementCommand(
@@ -564,6 +576,12 @@ public record Plan(
               .withPlain(statement.analyzed().plain() || agreedFormat < Mark.FORMAT);
       boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
       commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
+      for (String update : statement.textUpdates()) {
+        if (roomForTexts-- > 0) {
+          commands.add(
+              new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
+        }
+      }
     }
     if (schemaDigest != 0 && writes) {
       commands.set(0, commands.get(0).withSchemaDigest(schemaDigest));

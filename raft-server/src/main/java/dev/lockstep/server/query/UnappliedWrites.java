@@ -147,6 +147,10 @@ final class UnappliedWrites {
         atBarrier = false;
         return false;
       }
+      if (statement.updatesWrittenTexts()) {
+        // Only queries of the schema read the texts, and those always wait.
+        continue;
+      }
       TableUse use = useOf(statement.call().sql());
       if (use.writes() == null || (hasNewUniqueKey && !use.writes().isEmpty())) {
         return false;

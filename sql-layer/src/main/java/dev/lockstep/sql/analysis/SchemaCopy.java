@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -96,6 +97,11 @@ final class SchemaCopy implements AutoCloseable {
    */
   static SchemaCopy ofTablesForSqlite(Connection source) throws SQLException {
     return of(source, "type IN ('table', 'index')", List.of(), false);
+  }
+
+  /** Copies only the tables, except one. */
+  static SchemaCopy ofOtherTables(Connection source, String except) throws SQLException {
+    return of(source, "type = 'table' AND name <> " + Words.string(except), List.of(), true);
   }
 
   private static SchemaCopy of(

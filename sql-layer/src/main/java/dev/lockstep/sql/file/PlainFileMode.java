@@ -8,11 +8,13 @@ import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.mode.ModeSwitch;
+import dev.lockstep.sql.translate.written.ExportedTexts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Preserves the standard SQL mode when a database is exported to a plain SQLite file, which lacks
@@ -30,7 +32,11 @@ public final class PlainFileMode {
    */
   static void mark(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute("CREATE VIEW " + SqlMode.MARKER_VIEW + " AS SELECT 'standard' AS sql_mode");
+      statement.execute(
+          "CREATE VIEW "
+              + SqlMode.MARKER_VIEW
+              + " AS SELECT 'standard' AS sql_mode"
+              + ExportedTexts.column(connection));
       for (StoredDefinition index : StoredDefinition.ofTypes(connection, "index")) {
         Words words = Words.of(index.sql());
         String plain =
@@ -93,6 +99,7 @@ public final class PlainFileMode {
       writer.offerSequences();
       writer.offerValueFunctions();
       writer.execute("BEGIN");
+      Map<String, String> texts = ExportedTexts.read(writer.connection());
       writer.execute("DROP VIEW " + SqlMode.MARKER_VIEW);
       Connection connection = writer.connection();
       List<String> statements =
@@ -102,6 +109,7 @@ public final class PlainFileMode {
       for (String sql : statements) {
         writer.execute(sql);
       }
+      ExportedTexts.restore(texts, writer);
       writer.execute("COMMIT");
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);

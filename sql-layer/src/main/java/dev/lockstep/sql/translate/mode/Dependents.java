@@ -5,22 +5,18 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.BitSet;
-import java.util.stream.IntStream;
 
 /**
- * Rejects schema changes that would break views, triggers, CHECK constraints or indexes. In the
- * standard SQL mode, their SQL is rewritten for the types of the columns that it uses, and is
- * stored in that form. Those types must therefore not change, either through ALTER TABLE or by
- * replacing the table with another of the same name.
+ * Finds the views, triggers and indexes that rely on the types of columns, and rejects schema
+ * changes that would break them. In the standard SQL mode, their SQL is stored in a form that was
+ * rewritten for those types. The types must therefore not change while the objects exist, either
+ * through ALTER TABLE or by replacing the table with another of the same name.
  */
-final class Dependents {
-
+public final class Dependents {
   private final Connection connection;
 
   Dependents(Connection connection) {
@@ -50,119 +46,49 @@ final class Dependents {
     }
   }
 
-  /**
-   * Refuses to change a column's type if a stored expression, such as one in a view, trigger or
-   * index, was rewritten to rely on the current type.
-   */
   void checkTypeChange(TableElements table, String column) throws StatementException, SQLException {
-    String change = "change the type of " + table.name() + "." + column;
+    checkTypeChange(table.name(), column);
+  }
+
+  /** Refuses to change a column's type while a view, trigger or index relies on it. */
+  void checkTypeChange(String table, String column) throws StatementException, SQLException {
     for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger", "index")) {
-      boolean related = SqlNames.same(user.table(), table.name()) || uses(user, table.name());
-      if (related && dependsOn(user, column)) {
-        throw refusal(change, user.label());
-      }
-    }
-    for (TableElements.Clause clause : table.clauses()) {
-      Words words = Words.of(table.words().text(clause.tokens()));
-      boolean generated = clause.kind() == TableElements.Kind.GENERATED;
-      boolean computes = !TypeCheck.isTypeCheck(words.sql()) && isRewritten(words);
-      if (computes && (names(words, column) || (generated && clause.covers(column)))) {
-        throw refusal(
-            change,
-            generated
-                ? "the generated column " + clause.columns().get(0)
-                : "the constraint " + (clause.name() == null ? words.sql() : clause.name()));
+      if (reliesOn(user, table, column)) {
+        throw refusal("change the type of " + table + "." + column, user.label());
       }
     }
   }
 
-  private static boolean dependsOn(StoredDefinition user, String column) {
-    Words words = Words.of(user.sql());
-    if (user.type().equals("index")) {
-      return names(words, column) && (isRewritten(words) || hasArithmetic(words));
+  /** Whether the stored form of a view, trigger or index may be wrong for another column type. */
+  public static boolean reliesOn(StoredDefinition user, String table, String column)
+      throws StatementException {
+    if (!SqlNames.same(user.table(), table) && !uses(user, table)) {
+      return false;
     }
-    return names(words, column)
-        || IntStream.range(1, words.size()).anyMatch(i -> takesAllColumns(words, i));
+    References references = References.of(user);
+    // Arithmetic on integers is stored as written, but needs rewriting for a decimal.
+    return references.mayUseColumn(column)
+        && (!user.type().equals("index")
+            || references.hasArithmetic()
+            || mayBeRewritten(user.sql()));
   }
 
-  /**
-   * Returns whether the SQL contains an arithmetic operator. Such SQL depends on its columns' types
-   * even if it was never rewritten: arithmetic on integers needs no rewriting, but would need it if
-   * a column became a decimal.
-   */
-  private static boolean hasArithmetic(Words words) {
-    return IntStream.range(0, words.size())
-        .anyMatch(i -> "+-*/%".chars().anyMatch(operator -> words.isSymbol(i, (char) operator)));
+  /** Whether a view or trigger reads or writes a table or view of this name. */
+  public static boolean uses(StoredDefinition user, String table) throws StatementException {
+    // Searching the text first saves parsing most of a large schema.
+    return Words.of(user.sql()).tokens().stream()
+            .anyMatch(token -> SqlNames.same(table, token.unquoted(user.sql())))
+        && References.of(user).usesTable(table);
   }
 
-  /**
-   * Returns whether the token is the star of {@code SELECT *}, or the INTO of an INSERT without a
-   * column list.
-   */
-  private static boolean takesAllColumns(Words words, int index) {
-    return (words.isSymbol(index, '*')
-            && (words.are(index + 1, "FROM") || words.isSymbol(index + 1, ',')))
-        || (words.are(index, "INTO") && !words.isSymbol(index + 2, '('));
+  /** Whether stored SQL has a cast or a Lockstep function. */
+  public static boolean mayBeRewritten(String sql) {
+    return SqlNames.lower(sql).contains("lockstep_")
+        || Words.of(sql).tokens().stream().anyMatch(token -> token.isWord(sql, "CAST"));
   }
 
-  private static boolean names(Words words, String name) {
-    return IntStream.range(0, words.size())
-        .filter(i -> !isTablePosition(words, i))
-        .anyMatch(i -> words.tokens().get(i).isName() && SqlNames.same(words.unquoted(i), name));
-  }
-
-  private static boolean isTablePosition(Words words, int index) {
-    return words.isSymbol(index + 1, '.')
-        || (index > 1 && words.are(index - 1, "FROM") && !words.are(index - 2, "DISTINCT"))
-        || (index > 0 && words.isOneOf(index - 1, "JOIN", "INTO", "UPDATE"))
-        || (index > 0
-            && words.are(index - 1, "ON")
-            && (words.isOneOf(index + 1, "BEGIN", "FOR", "WHEN")
-                || words.isSymbol(index + 1, '(')));
-  }
-
-  /**
-   * Returns whether the SQL may have been rewritten, that is, has a cast or a Lockstep function.
-   */
-  private static boolean isRewritten(Words words) {
-    return names(words, "CAST") || SqlNames.lower(words.sql()).contains("lockstep_");
-  }
-
-  /**
-   * Whether the SQL of a view or trigger ({@code user}) reads or writes a table with the given
-   * name. Only the SQL text is examined, so the table need not exist.
-   */
-  private static boolean uses(StoredDefinition user, String table) {
-    Words words = Words.of(user.sql());
-    BitSet inFromAtDepth = new BitSet();
-    int depth = 0;
-    boolean expectsTable = false;
-    boolean used = false;
-    for (int i = 0; i < words.size(); i++) {
-      int nameEnd = Math.max(words.afterName(i), i + 1);
-      used |= expectsTable && SqlNames.same(words.unquoted(nameEnd - 1), table);
-      if (words.isSymbol(i, '(')) {
-        inFromAtDepth.set(++depth, expectsTable);
-        continue;
-      }
-      boolean from = words.are(i, "FROM") && !words.are(i - 1, "DISTINCT");
-      if (words.isSymbol(i, ')')) {
-        depth--;
-      } else if (from
-          || words.isSymbol(i, ';')
-          || words.isOneOf(i, "SELECT", "VALUES", "WHERE", "GROUP", "ORDER", "LIMIT")) {
-        inFromAtDepth.set(depth, from);
-      }
-      expectsTable =
-          from
-              || words.isOneOf(i, "JOIN", "INTO", "UPDATE")
-              || (i >= 2 && words.are(i - 2, "UPDATE", "OR"))
-              || (words.isSymbol(i, ',') && inFromAtDepth.get(depth));
-    }
-    return used;
-  }
-
-  private static StatementException refusal(String change, String dependent) {
+  /** Returns the error for a change, such as "drop table t", that a dependent object prevents. */
+  public static StatementException refusal(String change, String dependent) {
     return Refusal.of(
         SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
         "cannot "

@@ -27,9 +27,10 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
   }
 
   @Test
-  void typeStaysWhileAViewReliesOnIt() throws Exception {
+  void viewFollowsTheTypeOfItsColumn() throws Exception {
     sql.run("CREATE VIEW fees AS SELECT fee FROM artist");
-    sql.assertRefused("ALTER TABLE artist ALTER fee TYPE REAL", "2BP01", "fees");
+    sql.run("ALTER TABLE artist ALTER fee TYPE REAL");
+    assertThat(sql.query("SELECT type FROM pragma_table_info('fees')")).isEqualTo("REAL");
   }
 
   @Test

@@ -205,7 +205,7 @@ final class ModeSwitchIT {
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();
       String definitions =
-          "SELECT sql FROM sqlite_schema WHERE tbl_name IN ('account', 'tripled',"
+          "SELECT sql FROM sqlite_schema AS stored_schema WHERE tbl_name IN ('account', 'tripled',"
               + " 'lockstep_standard_mode') AND type <> 'trigger' ORDER BY name";
       assertThat(state.run(definitions)).isEqualTo(sql.run(definitions));
     }

@@ -172,7 +172,7 @@ final class StandardModeIT {
     sql.run("CREATE TABLE copy AS SELECT due, balance * 3 AS triple FROM account WHERE id = 1");
     assertThat(sql.run("SELECT due + 1, triple FROM copy")).containsExactly("2026-03-16 0.90");
 
-    String query = "SELECT sql FROM sqlite_schema WHERE name = 'account'";
+    String query = "SELECT sql FROM sqlite_schema AS stored_schema WHERE name = 'account'";
     String definition = sql.run(query).get(0);
     sql.run("DROP TABLE account; " + definition);
     assertThat(sql.run(query)).containsExactly(definition);
@@ -196,7 +196,7 @@ final class StandardModeIT {
   }
 
   @Test
-  void typeChangeIsRefusedOnlyByExpressionsOnItsColumn() throws SQLException {
+  void typeChangeRecompilesTheExpressionsOnItsColumn() throws SQLException {
     sql.run(
         """
         CREATE TABLE item (item INT, name TEXT, pieces INT);
@@ -206,7 +206,9 @@ final class StandardModeIT {
         """);
     sql.run("ALTER TABLE item ALTER item TYPE BIGINT");
 
-    sql.assertRefused("2BP01", "ALTER TABLE item ALTER pieces TYPE DECIMAL(10,2)")
+    sql.run("ALTER TABLE item ALTER pieces TYPE DECIMAL(10,2)");
+    sql.run("INSERT INTO item (pieces) VALUES (2), (3)");
+    sql.assertRefused("23505", "INSERT INTO item (pieces) VALUES (3)")
         .hasMessageContaining("pairs");
   }
 

@@ -1,0 +1,108 @@
+package dev.lockstep.calcite.written;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.text.Words;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A database without a node. It runs each text atomically, as a replica would. */
+final class Database implements AutoCloseable {
+  private final SqliteWriter writer;
+  private final StatementAnalyzer analyzer;
+
+  Database(Path file) throws SQLException {
+    writer = SqliteWriter.open(file);
+    writer.offerSequences();
+    writer.offerValueFunctions();
+    analyzer = StatementAnalyzer.open(file);
+  }
+
+  static Database inStandardMode(Path file) throws Exception {
+    Database database = new Database(file);
+    database.run(SqlMode.SWITCH);
+    return database;
+  }
+
+  Analysis analyze(String sql) throws StatementException, SQLException {
+    return analyzer.analyze(sql);
+  }
+
+  void run(String sql) throws StatementException, SQLException {
+    apply(analyze(sql));
+  }
+
+  /** Runs a text as a cluster of log format 3 does. */
+  void runWithoutTexts(String sql) throws StatementException, SQLException {
+    apply(new Analysis(analyze(sql).statements()));
+  }
+
+  void apply(Analysis analysis) throws SQLException {
+    writer.control("BEGIN");
+    try {
+      for (int i = 0; i < analysis.statements().size(); i++) {
+        if (analysis.statements().get(i).access() == null) {
+          writer.beginStatement(0, 0, 0);
+          try (Statement statement = writer.connection().createStatement()) {
+            statement.execute(analysis.statements().get(i).sql());
+          }
+        }
+        for (String update : analysis.textUpdates().getOrDefault(i, List.of())) {
+          WrittenTexts.update(writer, update);
+        }
+      }
+      writer.control("COMMIT");
+    } catch (SQLException e) {
+      writer.control("ROLLBACK");
+      writer.forgetSchema();
+      throw e;
+    }
+    analyzer.schemaChanged(writer.schemaVersion());
+  }
+
+  /** Returns the rows of a client's query, with spaces between their values. */
+  List<String> query(String sql) throws StatementException, SQLException {
+    return queryFile(analyze(sql).statements().get(0).sql());
+  }
+
+  List<String> queryFile(String sql) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      while (row.next()) {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+          values.add(row.getString(i));
+        }
+        rows.add(String.join(" ", values));
+      }
+    }
+    return rows;
+  }
+
+  String text(String name) throws StatementException, SQLException {
+    return query("SELECT sql FROM sqlite_schema WHERE name = " + Words.string(name)).get(0);
+  }
+
+  /** Returns the texts of all objects, tables first. */
+  List<String> texts() throws StatementException, SQLException {
+    return query(
+        "SELECT sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' ORDER BY type <> 'table',"
+            + " rowid");
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try (writer) {
+      analyzer.close();
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.written.Workspace;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The schema that the next statement of a request will see. DDL is executed on a {@link
+ * SchemaCopy}, but only once somebody asks for its effect.
+ */
+final class ScriptSchema implements Workspace, AutoCloseable {
+  private final Connection connection;
+  private final StatementCompiler present;
+  private final Cancellation cancellation;
+  private final List<AnalyzedStatement> statements = new ArrayList<>();
+
+  /** The DDL that has not run on the copy yet. */
+  private final List<AnalyzedStatement> pending = new ArrayList<>();
+
+  /** Null until the effect of DDL is needed. */
+  private SchemaCopy copy;
+
+  /** The compiler for the copy, or else for the database. */
+  private StatementCompiler compiler;
+
+  /** The error that has left the copy half changed, or null. */
+  private StatementException failure;
+
+  ScriptSchema(Connection connection, StatementCompiler present, Cancellation cancellation) {
+    this.connection = connection;
+    this.present = present;
+    this.cancellation = cancellation;
+    this.compiler = present;
+  }
+
+  boolean isCopied() {
+    return copy != null;
+  }
+
+  boolean isStandard() {
+    return compiler.mode().isStandard();
+  }
+
+  /** Returns the statements added since the last call. */
+  List<AnalyzedStatement> takeStatements() {
+    List<AnalyzedStatement> taken = List.copyOf(statements);
+    statements.clear();
+    return taken;
+  }
+
+  @Override
+  public void add(List<AnalyzedStatement> translation) {
+    statements.addAll(translation);
+    if (translation.get(0).kind() == StatementKind.DDL) {
+      pending.addAll(translation);
+    }
+  }
+
+  @Override
+  public Connection schema() throws StatementException, SQLException {
+    catchUp();
+    if (copy == null) {
+      return connection;
+    }
+    copy.list();
+    return copy.connection();
+  }
+
+  @Override
+  public List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException {
+    if (cancellation.isOver()) {
+      throw Refusal.cancelled();
+    }
+    catchUp();
+    return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
+  }
+
+  @Override
+  public String compileAnew(String table, String createTable)
+      throws StatementException, SQLException {
+    try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
+      return others.compiler().analyze(createTable).get(0).sql();
+    }
+  }
+
+  /** Executes the added DDL on the copy. */
+  void catchUp() throws StatementException, SQLException {
+    if (failure == null && !pending.isEmpty()) {
+      try {
+        define(pending);
+      } catch (StatementException e) {
+        failure = e;
+      }
+      pending.clear();
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Executes DDL on the copy of the schema, and replaces the compiler if that outdates it. */
+  private void define(List<AnalyzedStatement> definition) throws StatementException, SQLException {
+    if (copy == null) {
+      copy = SchemaCopy.of(connection, cancellation);
+      compiler = copy.compiler(present.mode().warnings());
+    }
+    boolean known = true;
+    for (AnalyzedStatement statement : definition) {
+      StatementShape shape = StatementShape.of(statement.sql());
+      if (statement.access() == null) {
+        execute(shape);
+        compiler.sqlite().noteExecuted(shape);
+      }
+      known &= compiler.sqlite().knows(shape);
+    }
+    if (!known) {
+      compiler = copy.compiler(compiler.mode().warnings());
+    }
+  }
+
+  /**
+   * Analyses a statement against the copy of the schema.
+   *
+   * <p>An analysis error normally includes a "probe", an EXPLAIN statement that reproduces the
+   * error. Errors from this method have none, because the real schema differs from the copy.
+   */
+  private List<AnalyzedStatement> analyzeOnCopy(String piece)
+      throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(piece);
+    boolean ordinary =
+        switch (shape.kind()) {
+          case QUERY, DML -> true;
+          case DDL ->
+              TextRules.onlyAdds(shape)
+                  && !shape.word(1).equals("OR")
+                  && !AccessStatements.isMeantBy(shape);
+          default -> false;
+        };
+    // For speed, the schema copy removes rows from its sqlite_schema table. Put them back unless
+    // this is an ordinary statement that can do without them. The standard SQL mode always needs
+    // them, to read view definitions.
+    if (!ordinary || compiler.mode().isStandard()) {
+      copy.list();
+    }
+    try {
+      return compiler.analyze(piece);
+    } catch (StatementException e) {
+      if (copy.list()) {
+        return analyzeOnCopy(piece);
+      }
+      throw e.withoutProbe();
+    }
+  }
+
+  private void execute(StatementShape definition) throws StatementException, SQLException {
+    try {
+      if (TextRules.onlyAdds(definition)) {
+        copy.create(withoutRows(definition));
+      } else if (FeedStatement.isMeantBy(definition.sql())) {
+        copy.list();
+        FeedStatement.parse(definition.sql()).define(copy.connection());
+      } else {
+        copy.list();
+        // Run DROP with foreign keys off. The client may have turned them off, and must then be
+        // able to drop a parent table.
+        copy.execute("PRAGMA foreign_keys = " + !definition.word(0).equals("DROP"));
+        copy.execute(definition.sql());
+        copy.execute("PRAGMA foreign_keys = ON");
+      }
+    } catch (SQLException e) {
+      SqlFailure classified = SqlErrors.classify(e);
+      if (classified.isStatementError()) {
+        throw new StatementException(classified.error());
+      }
+      throw e;
+    }
+  }
+
+  /** Keeps CREATE TABLE … AS from running its query, which could fail on the empty copy. */
+  private static String withoutRows(StatementShape create) {
+    if (!(SqlParser.tryParse(create.sql()) instanceof Definition.CreateTableAs table)) {
+      return create.sql();
+    }
+    QueryTree query = table.query();
+    // VALUES takes no LIMIT, and a subquery would name its columns differently.
+    if (query.selects().get(query.selects().size() - 1).isValues()) {
+      return create.sql();
+    }
+    return query.limits().isEmpty()
+        ? create.sql().substring(0, query.span().end()) + " LIMIT 0"
+        : create.sql().substring(0, query.limits().get(0).span().start()) + " 0";
+  }
+
+  @Override
+  public void close() throws SQLException {
+    if (copy != null) {
+      copy.close();
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package dev.lockstep.sql.translate.written;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Has the DDL of one request translated, and works out how it changes the written texts. CREATE
+ * records its own text. After any other change, the stored forms before and after it show which
+ * texts must follow.
+ */
+public final class WrittenSchema {
+  private final Workspace workspace;
+  private final TextChanges texts;
+
+  /**
+   * Begins a request.
+   *
+   * @param database has the schema and the texts from before the request
+   */
+  public WrittenSchema(Connection database, Workspace workspace) {
+    this.workspace = workspace;
+    this.texts = new TextChanges(database);
+  }
+
+  /** Returns the {@link WrittenTexts} updates for the statements since the last call. */
+  public List<String> takeUpdates() {
+    return texts.takeUpdates();
+  }
+
+  /** Adds the translation of a DDL statement of the standard mode to the workspace. */
+  public void define(String sql) throws StatementException, SQLException {
+    StatementTree tree = SqlTexts.tryParse(sql, Dialect.EXTENDED);
+    CreateText created = CreateText.of(sql, tree);
+    if (tree instanceof Definition) {
+      texts.addOlderTables();
+    }
+    if (created != null && created.head().orReplace()) {
+      replaceView(sql, created);
+    } else if (created != null) {
+      create(sql, created, tree instanceof Definition.CreateTableAs);
+    } else if (tree instanceof Definition.AlterTable alter) {
+      alter(sql, alter);
+    } else if (tree instanceof Definition.Comment) {
+      change(sql, null, null);
+    } else {
+      workspace.add(workspace.compile(sql));
+      if (tree instanceof Definition.Drop) {
+        texts.prune();
+      }
+    }
+  }
+
+  /** Adds the switch to the standard mode. The definitions from before it become the texts. */
+  public void switchMode(List<AnalyzedStatement> statements)
+      throws StatementException, SQLException {
+    Map<String, StoredDefinition> before = objects();
+    workspace.add(statements);
+    objectsUnlessFailed()
+        .forEach(
+            (key, now) -> {
+              StoredDefinition old = before.get(key);
+              if (old != null
+                  && SqlTexts.hasOneReading(old.sql())
+                  && CreateText.of(old.sql(), Dialect.SQLITE) != null
+                  && !Feed.isView(old.sql())) {
+                texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
+              } else {
+                texts.recordDerived(now.sql());
+              }
+            });
+  }
+
+  private void create(String sql, CreateText written, boolean fromQuery)
+      throws StatementException, SQLException {
+    List<AnalyzedStatement> translation = workspace.compile(sql);
+    if (!written.head().ifNotExists() || written.name().isEmpty() || !exists(written)) {
+      CreateText text = fromQuery ? written.translationIn(translation) : written;
+      if (text != null) {
+        texts.record(text, translation);
+      }
+    }
+    workspace.add(translation);
+  }
+
+  private void replaceView(String sql, CreateText written) throws StatementException, SQLException {
+    String view = written.head().name().name();
+    Recompilation triggers = new Recompilation("replace view " + view, texts, workspace);
+    triggers.dropTriggersOf(view);
+    create(sql, written, false);
+    triggers.create();
+    texts.prune();
+  }
+
+  private boolean exists(CreateText object) throws StatementException, SQLException {
+    try (PreparedStatement lookup =
+        workspace
+            .schema()
+            .prepareStatement(
+                "SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE AND (type = 'trigger') ="
+                    + " ?")) {
+      lookup.setString(1, object.head().name().name());
+      lookup.setBoolean(2, object.kind().equals("TRIGGER"));
+      try (ResultSet row = lookup.executeQuery()) {
+        return row.next();
+      }
+    }
+  }
+
+  private void alter(String sql, Definition.AlterTable alter)
+      throws StatementException, SQLException {
+    Alteration action = alter.actions().get(0);
+    if (alter.actions().size() > 1) {
+      alterInSteps(sql, alter);
+    } else if (action instanceof Alteration.SetType type) {
+      changeType(sql, alter.name().name(), type);
+    } else {
+      change(sql, action, Rename.of(alter, sql));
+    }
+  }
+
+  private void alterInSteps(String sql, Definition.AlterTable alter)
+      throws StatementException, SQLException {
+    if (alter.actions().size() > ACTIONS_MAX) {
+      throw Refusal.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
+    }
+    Words words = Words.of(sql);
+    int first = words.range(alter.name().span()).end();
+    try {
+      for (Words.Range action : words.items(first, words.size())) {
+        define(words.text(0, first) + " " + words.text(action));
+        workspace.schema();
+      }
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  private static final int ACTIONS_MAX = 200;
+
+  private void changeType(String sql, String table, Alteration.SetType action)
+      throws StatementException, SQLException {
+    StoredDefinition old = objects().get(key("table", table));
+    if (old == null || !TypeChange.isNeeded(old, action)) {
+      change(sql, action, null);
+      return;
+    }
+    String text = new TypeChange(old, action, texts, workspace).run(sql);
+    StoredDefinition now = objectsUnlessFailed().get(key("table", table));
+    texts.supersede(old.sql());
+    if (now != null) {
+      texts.record(now.sql(), new TableMerge(old.sql(), text, now.sql()).text());
+    }
+  }
+
+  /** Adds a statement that changes stored forms. The action and the rename may be null. */
+  private void change(String sql, Alteration action, Rename rename)
+      throws StatementException, SQLException {
+    Map<String, StoredDefinition> before = objects();
+    workspace.add(workspace.compile(sql));
+    Map<String, StoredDefinition> after = objectsUnlessFailed();
+    if (rename != null && rename.column() == null && !SqlNames.same("excluded", rename.table())) {
+      UpsertRepair.statements(before, after).forEach(workspace::addVerbatim);
+      after = objectsUnlessFailed();
+    }
+    texts.prune();
+    for (StoredDefinition old : before.values()) {
+      StoredDefinition now =
+          after.get(key(old.type(), rename == null ? old.name() : rename.nameOf(old)));
+      if (now == null || now.sql().equals(old.sql())) {
+        continue;
+      }
+      String text = texts.find(old);
+      if (rename == null && SqlParser.tryParse(now.sql()) instanceof Definition.CreateTable) {
+        text = new TableMerge(old.sql(), text, now.sql()).with(action, sql).text();
+      } else if (text != null) {
+        text = rename == null ? withNewHead(text, old, now) : rename.applyTo(text, now, workspace);
+      }
+      texts.supersede(old.sql());
+      if (text == null) {
+        texts.recordDerived(now.sql());
+      } else {
+        texts.record(now.sql(), text);
+      }
+    }
+  }
+
+  /** Follows a new comment after an object's name. Returns null after any other change. */
+  private static String withNewHead(String text, StoredDefinition old, StoredDefinition now) {
+    return SqlTexts.areAlike(old.sql(), now.sql())
+        ? CreateText.of(now.sql(), Dialect.SQLITE)
+            .withBody(CreateText.of(text, Dialect.EXTENDED).body())
+        : null;
+  }
+
+  /** Returns no objects if the added statements fail. Running them will report the error. */
+  private Map<String, StoredDefinition> objectsUnlessFailed() throws SQLException {
+    try {
+      return objects();
+    } catch (StatementException e) {
+      return Map.of();
+    }
+  }
+
+  private Map<String, StoredDefinition> objects() throws StatementException, SQLException {
+    Map<String, StoredDefinition> objects = new LinkedHashMap<>();
+    for (StoredDefinition each :
+        StoredDefinition.ofTypes(workspace.schema(), "table", "view", "trigger", "index")) {
+      objects.put(key(each.type(), each.name()), each);
+    }
+    return objects;
+  }
+
+  private static String key(String type, String name) {
+    return type + " " + SqlNames.lower(name);
+  }
+}
