@@ -23,10 +23,6 @@
       <groupId>org.apache.calcite</groupId>
       <artifactId>calcite-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.apache.calcite</groupId>
-      <artifactId>calcite-babel</artifactId>
-    </dependency>
     <!-- In the versions that are tested here, also where this is a dependency: the ones that Calcite declares are older. -->
     <dependency>
       <groupId>com.google.guava</groupId>

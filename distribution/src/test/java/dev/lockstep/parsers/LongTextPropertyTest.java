@@ -108,10 +108,9 @@ final class LongTextPropertyTest {
     check(text, sql -> CLASSES.call("jdbc.Escapes", "replacedIn", sql, context));
   }
 
-  /** What a node reads of a statement to translate standard SQL, and to find types. */
+  /** What a node reads of a statement to find types. */
   @Property(tries = TRIES)
   void otherReadersOfStatements(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("calcite.standard.ParserText", "of", sql));
     check(text, sql -> CLASSES.call("sql.types.NumberedText", "of", sql));
   }
 

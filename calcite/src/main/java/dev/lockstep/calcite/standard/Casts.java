@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.calcite.bridge.Operators;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -8,7 +9,6 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -23,7 +23,9 @@ final class Casts {
 
   /** Returns the target type in upper case if the node is an {@code x::type} cast, or else null. */
   static String typeOf(SqlNode node) {
-    return node.getKind() == SqlKind.ITEM ? ParserText.castType(((SqlCall) node).operand(1)) : null;
+    return Operators.isCallOf(node, Operators.POSTFIX_CAST)
+        ? textOf(((SqlCall) node).operand(1))
+        : null;
   }
 
   /**

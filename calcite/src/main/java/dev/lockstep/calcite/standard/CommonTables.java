@@ -36,6 +36,11 @@ final class CommonTables {
     return query;
   }
 
+  /** Brings a rewritten table of an INSERT, UPDATE, DELETE or MERGE into scope. */
+  void declare(SqlWithItem table) {
+    scope.add(table);
+  }
+
   /** Puts the tables in scope before a query, so that SQLite can compile it alone. */
   SqlNode standalone(SqlNode query) {
     Map<String, SqlNode> visible = new TreeMap<>(SqlNames.ORDER);

@@ -176,9 +176,7 @@ final class DateTimes {
   }
 
   private static SqlNode minus(SqlCall call) throws UntranslatableException {
-    if (call.operandCount() == 3) {
-      return difference(call.operand(0), call.operand(1), call.operand(2));
-    }
+
     Intervals right = Intervals.in(call.operand(1));
     return right == null ? call : right.addTo(call.operand(0), true);
   }
@@ -195,7 +193,7 @@ final class DateTimes {
       return node;
     }
     SqlNode operand = ((SqlCall) node).operand(0);
-    return switch (SqlNames.upper(type.getTypeName().getSimple())) {
+    return switch (SqlNames.upper(type.getTypeName().getSimple().replaceFirst(" ?\\(.*\\)$", ""))) {
       case "DATE" -> Template.fill("date(?1)", operand);
       case "TIME" -> Template.fill("time(?1)", operand);
       case "TIMESTAMP", "DATETIME" ->
@@ -246,8 +244,7 @@ final class DateTimes {
 
   /** Translates {@code EXTRACT(field FROM from)}. */
   static SqlNode extract(SqlIntervalQualifier field, SqlNode from) throws UntranslatableException {
-    String frame = field.timeFrameName;
-    return extract(frame == null ? field.getStartUnit().name() : frame, from);
+    return extract(field.getStartUnit().name(), from);
   }
 
   /** Translates EXTRACT, given the field's name in upper case. */

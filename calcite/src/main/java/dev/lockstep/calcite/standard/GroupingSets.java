@@ -40,7 +40,8 @@ final class GroupingSets {
   }
 
   static boolean areIn(SqlNodeList group) {
-    return group != null && group.stream().anyMatch(GroupingSets::isSet);
+    return group != null
+        && group.stream().anyMatch(item -> isSet(item) || item.getKind() == SqlKind.ROW);
   }
 
   private static boolean isSet(SqlNode item) {
@@ -142,9 +143,7 @@ final class GroupingSets {
    * the select item at that position for a number.
    */
   private List<SqlNode> members(SqlNode item) throws UntranslatableException {
-    if (item instanceof SqlNodeList list) {
-      return members(list.getList());
-    }
+
     if (item.getKind() == SqlKind.ROW) {
       return members(((SqlCall) item).getOperandList());
     }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
 import org.apache.calcite.runtime.CalciteContextException;
@@ -85,7 +86,8 @@ record Intervals(List<Amount> amounts) {
     SqlIntervalLiteral.IntervalValue value = (SqlIntervalLiteral.IntervalValue) literal.getValue();
     SqlIntervalQualifier qualifier = value.getIntervalQualifier();
     TimeUnit unit = qualifier.getStartUnit();
-    if (unit == TimeUnit.WEEK || unit == TimeUnit.QUARTER) {
+    if (Set.of(TimeUnit.WEEK, TimeUnit.QUARTER, TimeUnit.MILLISECOND, TimeUnit.MICROSECOND)
+        .contains(unit)) {
       try {
         long count = Long.parseLong(value.getIntervalLiteral().trim()) * value.getSign();
         return of(Nodes.number(count), qualifier);

@@ -98,9 +98,7 @@ final class Laterals {
     SqlNode query = lateral(from);
     if (query == null) {
       SqlNode rewritten = rewriter.rewrite(from);
-      sources.put(
-          nameOf(rewritten),
-          rewriter.columns(Nodes.select(Nodes.list(Nodes.star()), rewritten, null)));
+      sources.put(nameOf(rewritten), rewriter.labels(Nodes.all(rewritten)));
       return rewritten;
     }
     if (from.getKind() != SqlKind.AS) {
@@ -143,7 +141,7 @@ final class Laterals {
     if (!(select instanceof SqlSelect plain)
         || plain.getSelectList().stream().anyMatch(Rewriter::isStar)) {
       try {
-        return rewriter.columns(query);
+        return rewriter.labels(query);
       } catch (InvalidStatementException e) {
         throw new UntranslatableException("LATERAL of a query whose columns have no names");
       }
@@ -161,7 +159,7 @@ final class Laterals {
       elements.add(Template.fill("typeof(?1) = 'blob'", Nodes.name(column)));
       elements.add(
           Template.fill(
-              "CASE typeof(?1) WHEN 'blob' THEN hex(?1) ELSE ?1 END", Nodes.name(column)));
+              "CASE WHEN typeof(?1) = 'blob' THEN hex(?1) ELSE ?1 END", Nodes.name(column)));
     }
     SqlNode array =
         Nodes.select(
@@ -304,7 +302,7 @@ final class Laterals {
     String blob = "json_extract(?1, '$[" + 2 * place + "]')";
     String value = "json_extract(?1, '$[" + (2 * place + 1) + "]')";
     return Template.fill(
-        "CASE " + blob + " WHEN 1 THEN unhex(" + value + ") ELSE " + value + " END",
+        "CASE WHEN " + blob + " = 1 THEN unhex(" + value + ") ELSE " + value + " END",
         Nodes.name(lateral, "value"));
   }
 }

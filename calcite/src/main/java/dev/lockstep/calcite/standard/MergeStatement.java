@@ -1,10 +1,18 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.calcite.bridge.Bridge;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.ddl.SchemaNames;
 import java.sql.SQLException;
@@ -12,14 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlInsert;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlMerge;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlUpdate;
 
 /**
  * Translates MERGE to a single INSERT … ON CONFLICT DO UPDATE. To update a matched row, the
@@ -32,23 +32,32 @@ final class MergeStatement {
   private static final String TARGET = "lockstep_target";
 
   private final Rewriter rewriter;
-  private final SqlMerge merge;
+  private final Bridge bridge;
+  private final StatementTree.Merge merge;
+  private final String source;
+  private final String condition;
   private final String table;
   private final String alias;
   private final List<SchemaReader.TableColumn> columns = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
   private boolean withoutRowid;
 
-  MergeStatement(Rewriter rewriter, SqlMerge merge) throws UntranslatableException, SQLException {
+  MergeStatement(Rewriter rewriter, Bridge bridge, StatementTree.Merge merge)
+      throws UntranslatableException, SQLException {
     this.rewriter = rewriter;
     this.merge = merge;
-    SqlIdentifier target = (SqlIdentifier) merge.getTargetTable();
-    this.table = target.names.get(target.names.size() - 1);
-    this.alias = merge.getAlias() == null ? table : merge.getAlias().getSimple();
-    if (!target.isSimple()) {
-      SchemaNames.check(target.names.get(target.names.size() - 2), table);
+    this.bridge = bridge;
+    this.table = merge.target().table();
+    this.alias = merge.target().alias();
+    if (merge.target().name().schema() != null) {
+      SchemaNames.check(merge.target().name().schema(), table);
+    }
+    if (merge.target().hint() != null) {
+      throw new UntranslatableException("MERGE with INDEXED BY");
     }
     readTable();
+    this.condition = translated(merge.source().on());
+    this.source = rewriter.writeFrom(rewriter.rewrite(bridge.source(merge.source())));
   }
 
   private void readTable() throws UntranslatableException, SQLException {
@@ -91,8 +100,7 @@ final class MergeStatement {
   }
 
   String translate() throws UntranslatableException, SQLException {
-    merge.setOperand(1, rewriter.rewrite(merge.getCondition()));
-    merge.setOperand(2, rewriter.rewrite(merge.getSourceTableRef()));
+
     Map<String, String> updated = updated();
     Map<String, String> inserted = inserted();
     return updated == null ? insertOnly(inserted) : upsert(updated, inserted);
@@ -103,18 +111,19 @@ final class MergeStatement {
    * clause.
    */
   private Map<String, String> updated() throws UntranslatableException, SQLException {
-    SqlUpdate update = merge.getUpdateCall();
-    if (update == null) {
+    if (merge.assignments().isEmpty()) {
       return null;
     }
     Map<String, String> values = new LinkedHashMap<>();
-    for (int i = 0; i < update.getTargetColumnList().size(); i++) {
-      SchemaReader.TableColumn column = column(update.getTargetColumnList().get(i));
+    for (Assignment assignment : merge.assignments()) {
+      if (assignment.columns().size() > 1) {
+        throw new UntranslatableException("MERGE that sets a list of columns");
+      }
+      SchemaReader.TableColumn column = column(assignment.columns().get(0));
       if (keys.contains(column.name())) {
         throw new UntranslatableException("MERGE that sets the key " + column.name());
       }
-      SqlNode value = rewriter.rewrite(update.getSourceExpressionList().get(i));
-      values.put(column.name(), value(value, column));
+      values.put(column.name(), value(assignment.value(), column));
     }
     if (rewriter.schema().hasInsertTrigger(table)) {
       throw new UntranslatableException(
@@ -128,43 +137,38 @@ final class MergeStatement {
    * clause.
    */
   private Map<String, String> inserted() throws UntranslatableException, SQLException {
-    SqlInsert insert = merge.getInsertCall();
-    if (insert == null) {
+    if (merge.values() == null) {
       return null;
     }
     List<SchemaReader.TableColumn> targets = new ArrayList<>();
-    if (insert.getTargetColumnList() == null) {
+    if (merge.columns().isEmpty()) {
       targets.addAll(columns);
     } else {
-      for (SqlNode name : insert.getTargetColumnList()) {
+      for (String name : merge.columns()) {
         targets.add(column(name));
       }
     }
-    List<SqlNode> row = row(insert.getSource());
+    List<Output> row = row(merge.values());
     if (row.size() != targets.size()) {
       throw new InvalidStatementException(
           SqlState.SYNTAX_ERROR.code(), row.size() + " values for " + targets.size() + " columns");
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (int i = 0; i < row.size(); i++) {
-      values.put(targets.get(i).name(), value(rewriter.rewrite(row.get(i)), targets.get(i)));
+      values.put(targets.get(i).name(), value(row.get(i).expression(), targets.get(i)));
     }
     return values;
   }
 
-  private static List<SqlNode> row(SqlNode source) throws UntranslatableException {
-    if (source.getKind() == SqlKind.VALUES && ((SqlCall) source).operandCount() == 1) {
-      return ((SqlCall) ((SqlCall) source).operand(0)).getOperandList();
-    }
-    if (source instanceof SqlSelect select && select.getFrom() == null) {
-      return select.getSelectList().getList();
+  private static List<Output> row(QueryTree values) throws UntranslatableException {
+    Select first = values.selects().get(0);
+    if (first.isValues() && first.span().equals(values.span())) {
+      return first.outputs();
     }
     throw new UntranslatableException("MERGE that inserts a query");
   }
 
-  private SchemaReader.TableColumn column(SqlNode identifier) throws UntranslatableException {
-    SqlIdentifier name = (SqlIdentifier) identifier;
-    String simple = name.names.get(name.names.size() - 1);
+  private SchemaReader.TableColumn column(String simple) throws UntranslatableException {
     for (SchemaReader.TableColumn column : columns) {
       if (SqlNames.same(column.name(), simple)) {
         return column;
@@ -174,8 +178,13 @@ final class MergeStatement {
         SqlState.UNDEFINED_COLUMN.code(), "table " + table + " has no column named " + simple);
   }
 
-  private String value(SqlNode value, SchemaReader.TableColumn column) {
-    return value.getKind() == SqlKind.DEFAULT ? defaultOf(column) : rewriter.write(value);
+  private String value(Expression value, SchemaReader.TableColumn column)
+      throws UntranslatableException, SQLException {
+    return value.form() == Form.KEYWORD ? defaultOf(column) : translated(value);
+  }
+
+  private String translated(Expression value) throws UntranslatableException, SQLException {
+    return rewriter.write(rewriter.rewrite(bridge.expression(value)));
   }
 
   private static String defaultOf(SchemaReader.TableColumn column) {
@@ -190,11 +199,11 @@ final class MergeStatement {
         + ") SELECT "
         + String.join(", ", inserted.values())
         + " FROM "
-        + source()
+        + source
         + " WHERE NOT EXISTS (SELECT 1 FROM "
         + target()
         + " WHERE "
-        + condition()
+        + condition
         + ")";
   }
 
@@ -229,7 +238,7 @@ final class MergeStatement {
       set.append(quoted(name)).append(" = excluded.").append(quoted(name));
     }
     String join =
-        source() + (inserted == null ? " JOIN " : " LEFT JOIN ") + target() + " ON " + condition();
+        source + (inserted == null ? " JOIN " : " LEFT JOIN ") + target() + " ON " + condition;
     return "WITH %s(%s, %s) AS MATERIALIZED (SELECT %s%s FROM %s)"
             .formatted(ROWS, MATCHED, columnList, matched(), rows, join)
         + " INSERT INTO %s AS %s (%s) SELECT %s FROM %s WHERE true"
@@ -345,16 +354,6 @@ final class MergeStatement {
 
   private String alias() {
     return quoted(alias);
-  }
-
-  private String source() {
-    return rewriter
-        .write(Nodes.all(merge.getSourceTableRef()))
-        .substring("SELECT * FROM ".length());
-  }
-
-  private String condition() {
-    return rewriter.write(merge.getCondition());
   }
 
   private static String quoted(String name) {

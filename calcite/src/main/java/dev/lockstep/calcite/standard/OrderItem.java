@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.calcite.bridge.Operators;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
@@ -19,7 +20,7 @@ final class OrderItem {
 
   /** Returns the sort expression with its COLLATE, if it has one. */
   static SqlNode collated(SqlNode item) {
-    return isModifier(item) && item.getKind() != SqlKind.ITEM
+    return isModifier(item) && item.getKind() != Operators.COLLATE
         ? collated(((SqlBasicCall) item).operand(0))
         : item;
   }
@@ -58,8 +59,7 @@ final class OrderItem {
   private static boolean isModifier(SqlNode item) {
     return switch (item.getKind()) {
       case DESCENDING, NULLS_FIRST, NULLS_LAST -> true;
-      case ITEM -> Casts.typeOf(item) == null;
-      default -> false;
+      default -> item.getKind() == Operators.COLLATE;
     };
   }
 }

@@ -68,7 +68,7 @@ final class Pivots {
     without.addAll(used);
     List<SqlNode> columns = new ArrayList<>();
     for (String column :
-        rewriter.columns(Nodes.select(Nodes.list(Nodes.star()), source(query), null))) {
+        rewriter.labels(Nodes.select(Nodes.list(Nodes.star()), source(query), null))) {
       if (!without.contains(column)) {
         columns.add(Nodes.name(column));
       }

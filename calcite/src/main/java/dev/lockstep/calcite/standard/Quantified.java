@@ -1,7 +1,6 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
@@ -11,9 +10,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
-import org.apache.calcite.sql.SqlPostfixOperator;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlUpdate;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -28,16 +25,6 @@ import org.apache.calcite.util.Util;
 final class Quantified {
   private static final String ROWS = "lockstep_compared";
   private static final String VALUE = "lockstep_value";
-
-  /** Calcite's UPDATE has no FROM clause, so this operator prints one after the last value. */
-  private static final SqlOperator FROM_ONE_ROW =
-      new SqlPostfixOperator(
-          TwoPhaseUpdate.FROM,
-          SqlKind.OTHER,
-          SqlStdOperatorTable.AS.getLeftPrec(),
-          null,
-          null,
-          null);
 
   private final SqlKind comparison;
   private final boolean all;
@@ -58,20 +45,8 @@ final class Quantified {
     return select.getFrom() instanceof SqlIdentifier table && table.names.equals(List.of(ROWS));
   }
 
-  /** Keeps the translated comparisons in a SET clause from seeing the UPDATE's own changes. */
-  static void isolate(SqlUpdate update) {
-    SqlNodeList values = update.getSourceExpressionList();
-    // The SET clause of an upsert, which allows no FROM, is translated for this table.
-    boolean isUpsert = "lockstep_row".equals(Rewriter.alias(update.getTargetTable()));
-
-    if (!isUpsert && comparesWithQuery(values)) {
-      int last = values.size() - 1;
-      values.set(last, FROM_ONE_ROW.createCall(Nodes.POS, values.get(last)));
-    }
-  }
-
-  /** Whether a comparison reads any table or view, which may show the changed table. */
-  private static boolean comparesWithQuery(SqlNode values) {
+  /** Whether a translated comparison in the expression reads any table or view. */
+  static boolean comparesWithQuery(SqlNode values) {
     return contains(
         values,
         node ->

@@ -74,7 +74,7 @@ final class QueryRewriter {
 
   private SqlNode overQualify() throws SQLException, UntranslatableException {
     SqlNode qualify = withoutAliases(select.getQualify());
-    List<String> labels = rewriter.columns(Queries.copy(select, select.getSelectList()));
+    List<String> labels = rewriter.labels(Queries.copy(select, select.getSelectList()));
     List<String> columns = Queries.names("c", labels.size());
     List<SqlNode> hidden = orderBy(labels, columns);
     List<SqlNode> items = new ArrayList<>(select.getSelectList());

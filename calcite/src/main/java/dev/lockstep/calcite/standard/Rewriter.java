@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.calcite.bridge.Operators;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
@@ -12,20 +13,19 @@ import java.util.TreeSet;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlInsert;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlPivot;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnpivot;
-import org.apache.calcite.sql.SqlUpdate;
-import org.apache.calcite.sql.SqlWindow;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlCase;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Rewrites a syntax tree bottom-up, replacing constructs that SQLite lacks. Constructs that SQLite
@@ -37,14 +37,21 @@ final class Rewriter {
   /** Bounds the time of a translation. SQLite itself allows expressions half as deep. */
   private static final int DEPTH_MAX = 2_000;
 
-  private final SqliteDialect dialect;
+  private final SqliteDialect dialect = new SqliteDialect();
+  private final boolean translatesScalars;
   private final SchemaReader schema;
   private final ExpansionBudget budget = new ExpansionBudget();
   private final CommonTables commonTables = new CommonTables(this);
   private int depth;
 
-  Rewriter(SqliteDialect dialect, SchemaReader schema) {
-    this.dialect = dialect;
+  /**
+   * Creates a rewriter.
+   *
+   * @param translatesScalars whether functions and date arithmetic are translated too. The standard
+   *     mode has rules of its own for them
+   */
+  Rewriter(SchemaReader schema, boolean translatesScalars) {
+    this.translatesScalars = translatesScalars;
     this.schema = schema;
   }
 
@@ -56,7 +63,7 @@ final class Rewriter {
       return DateTimes.literal(literal);
     }
     if (node instanceof SqlIdentifier identifier) {
-      return Functions.identifier(identifier);
+      return translatesScalars ? Functions.identifier(identifier) : identifier;
     }
     if (node instanceof SqlOrderBy ordered) {
       return ordered.query instanceof SqlWith with
@@ -75,9 +82,7 @@ final class Rewriter {
       unpivot.query = rewrite(unpivot.query);
       return new Pivots(this).columns(unpivot);
     }
-    if (node instanceof SqlInsert insert) {
-      new Defaults(this).replaceIn(insert);
-    }
+
     return node instanceof SqlCall call ? rewriteCall(call) : node;
   }
 
@@ -114,18 +119,13 @@ final class Rewriter {
     if (call instanceof SqlWith with) {
       return commonTables.rewrite(with, with.body);
     }
-    SqlNode regrouped = BitOperators.regroup(call);
-    if (regrouped != call) {
-      return rewrite(regrouped);
-    }
 
     SqlNode duration = DateTimes.asTwoEpochs(call);
     if (duration != null) {
       return rewrite(duration);
     }
-    DateTimes.checkArithmetic(call);
-    if (call instanceof SqlCase choice) {
-      VolatileCases.restoreOperand(choice);
+    if (translatesScalars) {
+      DateTimes.checkArithmetic(call);
     }
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
@@ -136,9 +136,7 @@ final class Rewriter {
         }
       }
     }
-    if (call instanceof SqlUpdate update) {
-      Quantified.isolate(update);
-    }
+
     if (call instanceof SqlJoin) {
       return call;
     }
@@ -155,12 +153,38 @@ final class Rewriter {
     return switch (call.getKind()) {
       case AS -> DerivedColumns.rewrite(call);
       case UNION, EXCEPT, INTERSECT -> new SetOperations(this).rewrite(call);
-      case ITEM -> Casts.typeOf(call) == null ? call : Casts.translate(call);
       case SOME, ALL -> new Quantified(call).rewrite();
-      case PLUS, MINUS, TIMESTAMP_ADD, TIMESTAMP_DIFF, EXTRACT, FLOOR, CEIL, MINUS_PREFIX ->
-          DateTimes.call(call);
+      case CASE -> withoutLists((SqlCase) call);
+      case BETWEEN -> Functions.call(call);
+      default -> translatesScalars ? translateScalar(call) : call;
+    };
+  }
+
+  private static SqlNode translateScalar(SqlCall call) throws UntranslatableException {
+    if (Operators.isCallOf(call, Operators.POSTFIX_CAST)) {
+      return Casts.translate(call);
+    } else if (Operators.isCallOf(call, Operators.ORDERED_CALL)) {
+      return call;
+    }
+    return switch (call.getKind()) {
+      case PLUS, MINUS, TIMESTAMP_ADD, TIMESTAMP_DIFF, EXTRACT, FLOOR, CEIL -> DateTimes.call(call);
       default -> Functions.call(call);
     };
+  }
+
+  /** Translates {@code CASE x WHEN 1, 2} to {@code CASE WHEN x IN (1, 2)}. */
+  private static SqlNode withoutLists(SqlCase choice) {
+    if (choice.getWhenOperands().stream().noneMatch(SqlNodeList.class::isInstance)) {
+      return choice;
+    }
+    SqlNodeList conditions = Nodes.list();
+    for (SqlNode when : choice.getWhenOperands()) {
+      SqlOperator test =
+          when instanceof SqlNodeList ? SqlStdOperatorTable.IN : SqlStdOperatorTable.EQUALS;
+      conditions.add(test.createCall(Nodes.POS, choice.getValueOperand(), when));
+    }
+    return new SqlCase(
+        Nodes.POS, null, conditions, choice.getThenOperands(), choice.getElseOperand());
   }
 
   /** Whether the operand is an alias rather than an expression. */
@@ -178,26 +202,27 @@ final class Rewriter {
       query = rewriter.query();
       order = rewriter.order();
     } else {
-      query = rewrite(query);
+      query = rewrite(query.getKind() == SqlKind.VALUES ? Nodes.all(query) : query);
     }
-    SqlNode fetch = ordered.fetch;
-    if (isTies(fetch)) {
+    SqlNode offset = rewriteOptional(ordered.offset);
+    SqlNode fetch = rewriteOptional(ordered.fetch);
+    if (Operators.isCallOf(fetch, Operators.WITH_TIES)) {
       if (rewriter == null || !rewriter.isPlain() || order.isEmpty()) {
         throw new UntranslatableException("WITH TIES of a query that is not one ordered SELECT");
       }
-      fetch = Ties.count((SqlSelect) query, order, ordered.offset, fetch);
+      fetch = Ties.count((SqlSelect) query, order, offset, ((SqlCall) fetch).operand(0));
     }
-    if (fetch == null && ordered.offset != null) {
+    if (fetch == null && offset != null) {
       fetch = Nodes.number(-1);
     }
     return order.isEmpty() && fetch == null
         ? query
-        : new SqlOrderBy(ordered.getParserPosition(), query, order, ordered.offset, fetch);
-  }
-
-  private boolean isTies(SqlNode fetch) {
-    return fetch instanceof org.apache.calcite.sql.SqlDynamicParam parameter
-        && dialect.isTies(parameter.getIndex());
+        : new SqlOrderBy(
+            ordered.getParserPosition(),
+            query,
+            order.isEmpty() ? SqlNodeList.EMPTY : order,
+            offset,
+            fetch);
   }
 
   /**
@@ -230,11 +255,7 @@ final class Rewriter {
     }
     select.setHaving(laterals.in(select.getHaving()));
     select.setQualify(laterals.in(select.getQualify()));
-    for (SqlNode named : select.getWindowList()) {
-      SqlWindow window = (SqlWindow) named;
-      window.setPartitionList(laterals.in(window.getPartitionList()));
-      window.setOrderList(laterals.in(window.getOrderList()));
-    }
+    select.getWindowList().replaceAll(laterals::in);
     return laterals.order(order, select.getSelectList());
   }
 
@@ -257,12 +278,26 @@ final class Rewriter {
       return names;
     }
     try {
-      names.addAll(columns(Nodes.select(Nodes.list(Nodes.star()), select.getFrom(), null)));
+      names.addAll(labels(Nodes.all(select.getFrom())));
     } catch (UntranslatableException e) {
       // The FROM clause depends on an enclosing query and cannot be compiled alone.
       return names;
     }
     return names;
+  }
+
+  /** Returns the column labels of a rewritten query, which may refer to columns outside itself. */
+  List<String> labels(SqlNode query) throws UntranslatableException, SQLException {
+    return new QueryLabels(this).of(query);
+  }
+
+  CommonTables commonTables() {
+    return commonTables;
+  }
+
+  /** Returns the text of a FROM clause, without the keyword. */
+  String writeFrom(SqlNode from) {
+    return write(Nodes.all(from)).substring("SELECT * FROM ".length());
   }
 
   String write(SqlNode node) {

@@ -51,7 +51,7 @@ final class SetOperations {
   }
 
   private SqlNode overNumbers(SqlCall call) throws UntranslatableException, SQLException {
-    List<String> labels = rewriter.columns(call.operand(0));
+    List<String> labels = rewriter.labels(call.operand(0));
     List<String> columns = Queries.names("c", labels.size());
     SqlNode numbered =
         (call.getKind() == SqlKind.EXCEPT

@@ -1,6 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import java.util.List;
+import dev.lockstep.calcite.bridge.Opaque;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDialect;
@@ -24,16 +25,8 @@ final class SqliteDialect extends SqliteSqlDialect {
   private static final SqlDialect.Context CONTEXT =
       SqliteSqlDialect.DEFAULT_CONTEXT.withIdentifierQuoteString("`");
 
-  private final List<ParserText.Slot> slots;
-
-  /**
-   * Creates the dialect for one statement.
-   *
-   * @param slots the meaning of each {@code ?} placeholder in the statement
-   */
-  SqliteDialect(List<ParserText.Slot> slots) {
+  SqliteDialect() {
     super(CONTEXT);
-    this.slots = slots;
   }
 
   /** Returns the node's text in SQLite's dialect. */
@@ -41,13 +34,6 @@ final class SqliteDialect extends SqliteSqlDialect {
     Writer writer = new Writer();
     node.unparse(writer, 0, 0);
     return writer.toString();
-  }
-
-  /**
-   * Returns whether the placeholder at this index stands for the row count of FETCH … WITH TIES.
-   */
-  boolean isTies(int slot) {
-    return slots.get(slot) instanceof ParserText.Ties;
   }
 
   /**
@@ -60,6 +46,10 @@ final class SqliteDialect extends SqliteSqlDialect {
 
   @Override
   public void unparseCall(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
+    if (call.getOperator() instanceof Opaque opaque) {
+      opaque.unparse(writer, call, leftPrecedence, rightPrecedence);
+      return;
+    }
     switch (call.getKind()) {
       case ROW -> {
         SqlWriter.Frame list = writer.startList("(", ")");
@@ -73,6 +63,9 @@ final class SqliteDialect extends SqliteSqlDialect {
         SqlCall aggregate = call.operand(0);
         writer.print(aggregate.getOperator().getName());
         SqlWriter.Frame list = writer.startList(SqlWriter.FrameTypeEnum.FUN_CALL, "(", ")");
+        if (aggregate.getFunctionQuantifier() != null) {
+          writer.keyword("DISTINCT");
+        }
         for (SqlNode operand : aggregate.getOperandList()) {
           writer.sep(",");
           operand.unparse(writer, 0, 0);
@@ -87,10 +80,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.endList(list);
       }
       case COLLECTION_TABLE -> call.operand(0).unparse(writer, 0, 0);
-      case EXPLICIT_TABLE -> {
-        writer.keyword("SELECT * FROM");
-        call.operand(0).unparse(writer, leftPrecedence, rightPrecedence);
-      }
+
       case BETWEEN -> {
         // Calcite would print BETWEEN ASYMMETRIC, which SQLite rejects.
         SqlOperator between = call.getOperator();
@@ -102,11 +92,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         call.operand(2).unparse(writer, between.getRightPrec(), between.getRightPrec());
         writer.endList(frame);
       }
-      case ITEM -> {
-        call.operand(0).unparse(writer, 100, 100);
-        writer.keyword("COLLATE");
-        writer.identifier(ParserText.collation(call.operand(1)), true);
-      }
+
       // Without a frame, Calcite omits the parentheses of their subquery right after HAVING.
       case EXISTS, NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE -> {
         SqlWriter.Frame frame = writer.startList(SqlWriter.FrameTypeEnum.SIMPLE);
@@ -114,8 +100,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.endList(frame);
       }
       case CAST -> writeCast(writer, call);
-      case RLIKE -> writeMatch(writer, call, "GLOB");
-      case SIMILAR -> writeMatch(writer, call, "REGEXP");
+
       case LIKE, IN, NOT_IN, IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM ->
           writePredicate(writer, call, Math.max(leftPrecedence, rightPrecedence));
       default -> writeOther(writer, call, leftPrecedence, rightPrecedence);
@@ -134,13 +119,15 @@ final class SqliteDialect extends SqliteSqlDialect {
   }
 
   /**
-   * Keeps the parentheses of {@code (a * b) || c}: unlike Calcite, SQLite binds {@code ||} first.
+   * Keeps the parentheses of {@code (a * b) || c}: unlike Calcite, SQLite binds {@code ||} and the
+   * JSON operators first.
    */
   private void writeOther(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
     SqlOperator operator = call.getOperator();
-    if (operator.getName().equals("||") && call.operand(0).isA(SqlKind.BINARY_ARITHMETIC)) {
+    if (Set.of("||", "->", "->>").contains(operator.getName())
+        && call.operand(0).isA(SqlKind.BINARY_ARITHMETIC)) {
       call.operand(0).unparse(writer, 100, 100);
-      writer.keyword("||");
+      writer.keyword(operator.getName());
       call.operand(1).unparse(writer, operator.getRightPrec(), rightPrecedence);
     } else {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
@@ -153,28 +140,15 @@ final class SqliteDialect extends SqliteSqlDialect {
    */
   private void writeCast(SqlWriter writer, SqlCall call) {
     if (!(call.operand(1) instanceof SqlDataTypeSpec type)
-        || !(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)
-        || !type.getTypeName().toString().matches("\\w+")) {
+        || !(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)) {
       super.unparseCall(writer, call, 0, 0);
       return;
     }
     SqlWriter.Frame frame = writer.startFunCall("CAST");
     call.operand(0).unparse(writer, 0, 0);
     writer.sep("AS");
-    writer.keyword(type.getTypeName().toString());
+    writer.literal(type.getTypeName().getSimple());
     writer.endFunCall(frame);
-  }
-
-  private static void writeMatch(SqlWriter writer, SqlCall call, String operator) {
-    SqlOperator like =
-        call.getOperator().getName().startsWith("NOT")
-            ? SqlStdOperatorTable.NOT_LIKE
-            : SqlStdOperatorTable.LIKE;
-    SqlWriter.Frame frame = writer.startList("(", ")");
-    call.operand(0).unparse(writer, like.getLeftPrec(), like.getLeftPrec());
-    writer.keyword(like.getName().replace("LIKE", operator));
-    call.operand(1).unparse(writer, like.getRightPrec(), like.getRightPrec());
-    writer.endList(frame);
   }
 
   @Override
@@ -209,10 +183,7 @@ final class SqliteDialect extends SqliteSqlDialect {
 
     @Override
     public void dynamicParam(int index) {
-      print(
-          slots.get(index) instanceof ParserText.Parameter parameter
-              ? "?" + parameter.number()
-              : ((ParserText.Ties) slots.get(index)).count());
+      print("?" + index);
       setNeedWhitespace(true);
     }
   }

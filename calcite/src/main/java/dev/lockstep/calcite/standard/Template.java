@@ -1,9 +1,12 @@
 package dev.lockstep.calcite.standard;
 
-import java.util.List;
+import dev.lockstep.calcite.bridge.Bridge;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParseException;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /** Builds expressions from SQL templates with numbered placeholders, which may repeat. */
@@ -13,22 +16,21 @@ final class Template {
   /**
    * Fills a template.
    *
-   * @param expression SQL with {@code ?1}, {@code ?2} and so on as placeholders for the operands
+   * @param expression SQL in SQLite's dialect, with {@code ?1}, {@code ?2} and so on as
+   *     placeholders for the operands
    */
   static SqlNode fill(String expression, SqlNode... operands) {
-    ParserText text = ParserText.of(expression);
-    List<ParserText.Slot> slots = text.slots();
     try {
-      return StandardParser.parseExpression(text)
+      return new Bridge(expression)
+          .expression(new SqlParser(expression, Dialect.SQLITE).parseExpression())
           .accept(
               new SqlShuttle() {
                 @Override
                 public SqlNode visit(SqlDynamicParam place) {
-                  int number = ((ParserText.Parameter) slots.get(place.getIndex())).number();
-                  return operands[number - 1];
+                  return operands[place.getIndex() - 1];
                 }
               });
-    } catch (SqlParseException e) {
+    } catch (StatementException | UntranslatableException e) {
       throw new IllegalArgumentException("not an expression: " + expression, e);
     }
   }

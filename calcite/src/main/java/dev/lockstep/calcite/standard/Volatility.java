@@ -63,7 +63,7 @@ final class Volatility {
   static void refuseRepetition(SqlCall call, SqlNode translation) throws InvalidStatementException {
     Set<SqlNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     if (!volatileParts(translation).allMatch(seen::add)) {
-      throw refusal(call.getKind() == SqlKind.ITEM ? "::" : name(call));
+      throw refusal(name(call));
     }
   }
 

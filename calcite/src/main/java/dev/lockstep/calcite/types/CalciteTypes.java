@@ -1,18 +1,23 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.calcite.standard.ParserText;
-import dev.lockstep.calcite.standard.StandardParser;
+import dev.lockstep.calcite.bridge.Bridge;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.types.AffinityTypes;
 import dev.lockstep.sql.types.ExpressionTypes;
 import dev.lockstep.sql.types.Nullability;
-import dev.lockstep.sql.types.NumberedText;
 import dev.lockstep.sql.types.ParameterTypes;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.UntypedException;
-import dev.lockstep.sql.types.ValueType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +39,6 @@ import org.apache.calcite.schema.impl.AbstractSchema;
 import org.apache.calcite.schema.impl.AbstractTable;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParseException;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
@@ -47,10 +51,10 @@ final class CalciteTypes implements ExpressionTypes {
   /**
    * The longest query to validate. Longer queries are mostly value lists and would take seconds.
    */
-  static final int CHARACTERS_MAX = 64 << 10;
+  private static final int TOKENS_MAX = 32_768;
 
   /** Queries up to this length cannot nest deeply and are validated on the caller's stack. */
-  private static final int SHALLOW_CHARACTERS_MAX = 2 << 10;
+  private static final int SHALLOW_TOKENS_MAX = 512;
 
   private static final SqlValidator.Config CONFIG =
       SqlValidator.Config.DEFAULT
@@ -76,7 +80,7 @@ final class CalciteTypes implements ExpressionTypes {
   }
 
   /**
-   * Infers the result columns of a query in SQLite's dialect.
+   * Infers the result columns of a query or of a CREATE VIEW statement, in SQLite's dialect.
    *
    * @param parameters collects the inferred parameter types
    * @param targets the columns in which the result is stored
@@ -86,16 +90,12 @@ final class CalciteTypes implements ExpressionTypes {
   public List<ResultColumn> columns(
       String query, ParameterTypes parameters, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {
-    CalciteText text = CalciteText.of(NumberedText.of(query));
-    int length = text.text().text().length();
-    if (length > CHARACTERS_MAX) {
-      throw new UntypedException("a text of " + length + " characters");
+    int tokens = SqlTokens.of(query).size();
+    if (tokens > TOKENS_MAX) {
+      throw new UntypedException("a text of " + tokens + " tokens");
     }
-    for (int limit : text.limits()) {
-      parameters.meets(limit, ValueType.BIGINT, Nullability.UNKNOWN);
-    }
-    Attempt attempt = new Attempt(text.text(), parameters, targets);
-    if (length > SHALLOW_CHARACTERS_MAX) {
+    Attempt attempt = new Attempt(query, parameters, targets);
+    if (tokens > SHALLOW_TOKENS_MAX) {
       DeepStack.run(attempt);
     } else {
       attempt.run();
@@ -108,14 +108,14 @@ final class CalciteTypes implements ExpressionTypes {
    * conditions such as WHERE, which may use names that only SQLite can resolve.
    */
   private final class Attempt implements Runnable {
-    private final ParserText text;
+    private final String text;
     private final ParameterTypes parameters;
     private final List<CatalogTable.Column> targets;
     private List<ResultColumn> columns;
     private SQLException fault;
     private Throwable reason;
 
-    Attempt(ParserText text, ParameterTypes parameters, List<CatalogTable.Column> targets) {
+    Attempt(String text, ParameterTypes parameters, List<CatalogTable.Column> targets) {
       this.text = text;
       this.parameters = parameters;
       this.targets = targets;
@@ -136,7 +136,8 @@ final class CalciteTypes implements ExpressionTypes {
       } catch (SQLException e) {
         fault = e;
       } catch (UntypedException
-          | SqlParseException
+          | StatementException
+          | UntranslatableException
           | RuntimeException
           | AssertionError
           | StackOverflowError e) {
@@ -156,13 +157,19 @@ final class CalciteTypes implements ExpressionTypes {
   }
 
   private List<ResultColumn> validated(
-      ParserText parserText,
+      String text,
       ParameterTypes parameters,
       List<CatalogTable.Column> targets,
       boolean conditioned)
-      throws UntypedException, SqlParseException, SQLException {
+      throws UntypedException, StatementException, UntranslatableException, SQLException {
+    StatementTree statement = ParsedStatement.of(text, Dialect.SQLITE).tree();
+    QueryTree query =
+        statement instanceof Definition.CreateView view
+            ? view.query()
+            : ((StatementTree.Read) statement).query();
+    new LimitParameters(parameters).query(query);
     TypedTree tree = new TypedTree(catalog, parameters, conditioned);
-    SqlNode converted = tree.convert(StandardParser.parse(parserText), parserText.slots(), targets);
+    SqlNode converted = tree.convert(new Bridge(text).query(query), targets);
     ValueRelTypes types = new ValueRelTypes();
     SqlValidator validator = validator(types, schema(tree.tables()));
     SqlNode valid = validator.validate(converted);
@@ -262,8 +269,7 @@ final class CalciteTypes implements ExpressionTypes {
       return byAffinity;
     }
     try {
-      List<ResultColumn> found =
-          columns(ViewText.query(view.view()), new ParameterTypes(), List.of());
+      List<ResultColumn> found = columns(view.view(), new ParameterTypes(), List.of());
       return found.size() == byAffinity.size() ? found : byAffinity;
     } catch (UntypedException e) {
       return byAffinity;

@@ -15,6 +15,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -52,7 +53,10 @@ final class OperatorRules {
       case AND, OR, NOT -> OperatorRules::truth;
       case IS_NULL, IS_NOT_NULL, IS_TRUE, IS_FALSE, IS_NOT_TRUE, IS_NOT_FALSE ->
           OperatorRules::test;
-      default -> symbol(name);
+      default ->
+          name.equals("~") && call.operand(0) instanceof SqlNumericLiteral
+              ? OperatorRules::first
+              : symbol(name);
     };
   }
 
@@ -60,9 +64,9 @@ final class OperatorRules {
     return switch (name) {
       case "||" -> this::join;
       case "%" -> this::arithmetic;
-      case "&", "<<" -> this::bits;
-      case "ITEM" -> function("->>", null);
-      case "OFFSET" -> function("->", null);
+      case "~" -> this::negative;
+      case "&", "|", "<<", ">>" -> this::bits;
+      case "->", "->>" -> function(name, null);
       case "NOT LIKE" -> this::like;
       case "NOT BETWEEN", "BETWEEN" -> this::compare;
       default -> arguments -> new Result(ValueType.ANY, true);

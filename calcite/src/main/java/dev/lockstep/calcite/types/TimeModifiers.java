@@ -1,7 +1,9 @@
 package dev.lockstep.calcite.types;
 
+import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 
@@ -18,9 +20,8 @@ final class TimeModifiers {
     for (int i = 0; i < arguments.size(); i++) {
       boolean literal = arguments.get(i) instanceof SqlLiteral;
       boolean asked =
-          literal
-              && CalciteText.SUBSECOND.equals(
-                  ((SqlLiteral) arguments.get(i)).getValueAs(String.class));
+          arguments.get(i) instanceof SqlCharStringLiteral text
+              && SqlNames.lower(text.getValueAs(String.class)).startsWith("subsec");
       if (asked || !literal && i > 0) {
         return true;
       }

@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.calcite.standard.ParserText;
+import dev.lockstep.calcite.bridge.Operators;
 import dev.lockstep.calcite.types.TypedOperator.Arguments;
 import dev.lockstep.calcite.types.TypedOperator.Result;
 import dev.lockstep.calcite.types.TypedOperator.Rule;
@@ -13,6 +13,7 @@ import dev.lockstep.sql.types.ValueType;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlBasicCall;
-import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
@@ -57,7 +57,6 @@ final class TypedTree {
   /** The lower-case names of common table expressions, which shadow tables of the same name. */
   private final Set<String> commonNames = new HashSet<>();
 
-  private List<ParserText.Slot> slots = List.of();
   private Map<String, SqlNode> aliases = Map.of();
   private boolean bareColumns;
 
@@ -91,9 +90,9 @@ final class TypedTree {
    *
    * @param targets the table columns that receive the query's result, as in {@code INSERT … SELECT}
    */
-  SqlNode convert(SqlNode query, List<ParserText.Slot> itsSlots, List<CatalogTable.Column> targets)
+  SqlNode convert(SqlNode query, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {
-    slots = itsSlots;
+
     return query(query, targets);
   }
 
@@ -104,6 +103,9 @@ final class TypedTree {
     switch (node.getKind()) {
       case SELECT -> {
         return select((SqlSelect) node, targets);
+      }
+      case ORDER_BY, HINT, SCALAR_QUERY -> {
+        return query(((SqlCall) node).operand(0), targets);
       }
       case UNION, EXCEPT, INTERSECT -> {
         SqlCall call = (SqlCall) node;
@@ -127,6 +129,8 @@ final class TypedTree {
         for (SqlNode item : with.withList) {
           SqlWithItem named = (SqlWithItem) item;
           commonNames.add(SqlNames.lower(named.name.getSimple()));
+          // In SQLite, a common table may read itself without the word RECURSIVE.
+          named.recursive = SqlLiteral.createBoolean(true, SqlParserPos.ZERO);
           named.query = query(named.query, List.of());
         }
         with.body = query(with.body, targets);
@@ -157,6 +161,7 @@ final class TypedTree {
     }
     select.setGroupBy(null);
     select.setHaving(null);
+    select.getWindowList().clear();
     SqlNodeList items = new SqlNodeList(SqlParserPos.ZERO);
     for (SqlNode item : select.getSelectList()) {
       if (item instanceof SqlIdentifier star
@@ -179,7 +184,7 @@ final class TypedTree {
     for (SqlNode item : items) {
       if (item.getKind() == SqlKind.AS) {
         SqlCall as = (SqlCall) item;
-        if (!as.operand(0).getKind().belongsTo(SqlKind.QUERY)) {
+        if (as.operand(0).getKind() != SqlKind.SCALAR_QUERY) {
           aliases.put(((SqlIdentifier) as.operand(1)).getSimple(), as.operand(0));
         }
       }
@@ -251,7 +256,8 @@ final class TypedTree {
     if (FunctionType.aggregates(call.getOperator().getName(), call.operandCount())) {
       return false;
     }
-    if (call.getKind() == SqlKind.AS || call.getKind() == SqlKind.FILTER) {
+    if (call.isA(
+        Set.of(SqlKind.AS, SqlKind.FILTER, SqlKind.OVER, SqlKind.WITHIN_GROUP, SqlKind.ORDER_BY))) {
       return namesColumns(call.operand(0));
     }
     return call.getOperandList().stream().anyMatch(TypedTree::namesColumns);
@@ -272,19 +278,12 @@ final class TypedTree {
       case IDENTIFIER -> {
         return table((SqlIdentifier) node);
       }
-      case TABLE_REF -> {
-        return from(((SqlCall) node).operand(0));
-      }
-      case COLLECTION_TABLE, LATERAL -> {
-        SqlNode call = ((SqlCall) node).operand(0);
-        if (call instanceof SqlCall function && !call.getKind().belongsTo(SqlKind.QUERY)) {
-          for (SqlNode argument : function.getOperandList()) {
-            Operands.meets(parameters, expression(argument), ValueType.TEXT);
-          }
-          return table(
-              new SqlIdentifier(function.getOperator().getName(), node.getParserPosition()));
+      case COLLECTION_TABLE -> {
+        SqlCall function = ((SqlCall) node).operand(0);
+        for (SqlNode argument : function.getOperandList()) {
+          Operands.meets(parameters, expression(argument), ValueType.TEXT);
         }
-        return query(call, List.of());
+        return table(function.getOperator().getNameAsId());
       }
       default -> {
         return query(node, List.of());
@@ -343,7 +342,8 @@ final class TypedTree {
 
   private SqlNode expression(SqlNode node) throws UntypedException, SQLException {
     if (node instanceof SqlDynamicParam parameter) {
-      return parameter(parameter);
+      return new TypedOperator.ParameterOperator(parameter.getIndex(), parameters)
+          .createCall(SqlParserPos.ZERO);
     }
     if (node instanceof SqlLiteral literal) {
       return literal(literal);
@@ -360,14 +360,6 @@ final class TypedTree {
     throw new UntypedException("an expression of kind " + node.getKind());
   }
 
-  private SqlNode parameter(SqlDynamicParam parameter) throws UntypedException {
-    if (slots.get(parameter.getIndex()) instanceof ParserText.Parameter slot) {
-      return new TypedOperator.ParameterOperator(slot.number(), parameters)
-          .createCall(SqlParserPos.ZERO);
-    }
-    throw new UntypedException("a count of ties");
-  }
-
   private static SqlNode literal(SqlLiteral literal) {
     SqlTypeName type = literal.getTypeName();
     if (type == SqlTypeName.NULL || literal.getValue() == null) {
@@ -378,13 +370,17 @@ final class TypedTree {
           case CHAR -> ValueType.TEXT;
           case BINARY -> ValueType.BLOB;
           case DOUBLE -> ValueType.REAL;
-          case DECIMAL ->
-              literal.bigDecimalValue().abs().compareTo(INTEGER_END) < 0
-                  ? ValueType.INTEGER
-                  : ValueType.BIGINT;
+          case DECIMAL -> exactType(literal.bigDecimalValue().abs());
           default -> ValueType.INTEGER;
         };
     return TypedOperator.constant(value, false);
+  }
+
+  private static ValueType exactType(BigDecimal magnitude) {
+    if (magnitude.scale() > 0 || magnitude.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+      return ValueType.REAL;
+    }
+    return magnitude.compareTo(INTEGER_END) < 0 ? ValueType.INTEGER : ValueType.BIGINT;
   }
 
   /**
@@ -421,15 +417,26 @@ final class TypedTree {
     if (!declared && !tables.isEmpty() && ROWIDS.contains(SqlNames.upper(name))) {
       return TypedOperator.constant(ValueType.BIGINT, false);
     }
-    return identifier;
+    // Drop the schema, and quote the name, so that Calcite takes no column for a function.
+    int size = identifier.names.size();
+    List<String> names = identifier.names.subList(Math.max(0, size - 2), size);
+    return new SqlIdentifier(
+        names,
+        null,
+        SqlParserPos.QUOTED_ZERO,
+        Collections.nCopies(names.size(), SqlParserPos.QUOTED_ZERO));
   }
 
   private SqlNode call(SqlCall call) throws UntypedException, SQLException {
     SqlKind kind = call.getKind();
+    if (kind == Operators.COLLATE || kind == SqlKind.WITHIN_GROUP || kind == SqlKind.SCALAR_QUERY) {
+      return expression(call.operand(0));
+    }
     switch (kind) {
       case CAST -> {
         SqlNode value = expression(call.operand(0));
-        ValueType type = OperatorRules.cast(declaration(call.operand(1)));
+        ValueType type =
+            OperatorRules.cast(((SqlDataTypeSpec) call.operand(1)).getTypeName().getSimple());
         Operands.meets(parameters, value, type);
         return make("cast", arguments -> new Result(type, arguments.nullable(0)), List.of(value));
       }
@@ -499,15 +506,6 @@ final class TypedTree {
       }
     }
     return operands;
-  }
-
-  /** Returns the type name of a CAST. */
-  private static String declaration(SqlNode type) throws UntypedException {
-    if (type instanceof SqlDataTypeSpec spec
-        && !(spec.getTypeNameSpec() instanceof SqlBasicTypeNameSpec)) {
-      return String.join(".", spec.getTypeNameSpec().getTypeName().names);
-    }
-    throw new UntypedException("a cast to " + type);
   }
 
   /** A callback through which {@link OperatorRules} converts subexpressions. */

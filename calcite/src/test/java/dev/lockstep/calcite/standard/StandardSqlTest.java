@@ -67,13 +67,13 @@ final class StandardSqlTest {
         "TRUNCATE TABLE t | DELETE FROM t",
         "TRUNCATE main.t CONTINUE IDENTITY | DELETE FROM main.t",
         "DELETE FROM t WHERE d < DATE '2024-01-01' RETURNING id"
-            + " | DELETE FROM `t` WHERE `d` < '2024-01-01' RETURNING id",
+            + " | DELETE FROM t WHERE `d` < '2024-01-01' RETURNING id",
         "SELECT 'ü' FROM t FETCH FIRST ROW ONLY | SELECT 'ü' AS `'ü'` FROM `t` LIMIT 1",
         "SELECT a == 1, a ISNULL, b::text FROM t"
             + " | SELECT `a` = 1 AS `a == 1`, `a` IS NULL AS `a ISNULL`,"
             + " CAST(`b` AS TEXT) AS `b::text` FROM `t`",
         "INSERT INTO t (id, a, b) VALUES (1, 'x', DEFAULT)"
-            + " | INSERT INTO `t` (`id`, `a`) VALUES (1, 'x')",
+            + " | INSERT INTO t (`id`, `a`) VALUES (1, 'x')",
         "DROP TABLE t IF EXISTS | DROP TABLE IF EXISTS t",
         "drop view main.\"no such\" if exists | DROP view IF EXISTS main.\"no such\"",
         "CREATE INDEX ON t (a, b DESC) | CREATE INDEX `t_a_b_idx` ON t (a, b DESC)",

@@ -10,16 +10,22 @@ import java.util.List;
 /** Parses calls of functions, and windows (sqlite.org/windowfunctions.html). */
 final class CallParser {
   private final TokenCursor tokens;
+  private final QueryParser queries;
   private final ExpressionParser expressions;
 
-  CallParser(TokenCursor tokens, ExpressionParser expressions) {
+  CallParser(TokenCursor tokens, QueryParser queries, ExpressionParser expressions) {
+    this.queries = queries;
     this.tokens = tokens;
     this.expressions = expressions;
   }
 
   Expression call() throws StatementException {
     int start = tokens.start();
-    String name = SqlNames.lower(tokens.name());
+    ObjectName function = tokens.objectName();
+    String name = SqlNames.lower(function.name());
+    if (tokens.isExtended() && tokens.at("(", "SELECT")) {
+      return callOfQuery(start, name);
+    }
     tokens.expect("(");
     boolean distinct = tokens.at("DISTINCT");
     boolean star = tokens.at("*");
@@ -29,7 +35,7 @@ final class CallParser {
     List<Expression> clauses = new ArrayList<>(expressions.orderBy());
     tokens.expect(")");
     boolean ignoresNulls =
-        !tokens.acceptExtended("RESPECT", "NULLS") && tokens.acceptExtended("IGNORE", "NULLS");
+        !queries.acceptSynonym("", "RESPECT", "NULLS") && tokens.acceptExtended("IGNORE", "NULLS");
     boolean withinGroup =
         clauses.isEmpty() && tokens.acceptExtended("WITHIN", "GROUP", "(", "ORDER", "BY");
     if (withinGroup) {
@@ -46,7 +52,19 @@ final class CallParser {
     }
     Detail detail = new Detail.Call(distinct, star, withinGroup, ignoresNulls);
     return new Expression(
-        Form.CALL, tokens.since(start), name, null, arguments, clauses, null, detail);
+        Form.CALL, tokens.since(start), name, function.schema(), arguments, clauses, null, detail);
+  }
+
+  /** Parses {@code f(SELECT …)}, whose parentheses serve both the call and the subquery. */
+  private Expression callOfQuery(int start, String name) throws StatementException {
+    int open = tokens.start();
+    queries.acceptSynonym("((", "(");
+    QueryTree query = queries.query();
+    tokens.require(queries.acceptSynonym("))", ")"));
+    Expression argument = Expression.ofQuery(Form.SUBQUERY, tokens.since(open), query);
+    return expressions
+        .node(Form.CALL, start, name, argument)
+        .with(new Detail.Call(false, false, false, false));
   }
 
   Expression raise() throws StatementException {
@@ -90,6 +108,7 @@ final class CallParser {
         unit != null && tokens.accept("EXCLUDE")
             ? tokens.expectOneOf(Detail.Exclusion.values())
             : null;
+    queries.acceptSynonym("", "ALLOW", "PARTIAL");
     tokens.expect(")");
     String name = offsets.isEmpty() ? "" : unit.name();
     Detail detail = new Detail.Window(base, unit, bounds, exclusion);

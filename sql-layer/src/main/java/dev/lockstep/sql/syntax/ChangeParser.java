@@ -57,19 +57,32 @@ final class ChangeParser {
           default -> null;
         };
     tokens.expect(beforeTable);
-    ObjectName table = tokens.objectName();
-    String alias =
-        tokens.at("AS") || (tokens.isExtended() && !tokens.at("WITH")) ? queries.alias() : null;
+    ObjectName table = tokens.objectName(queries.names::name);
+    String alias = targetAlias();
     IndexHint hint = queries.from.indexHint();
     return new Target(
         tokens.since(start), with, resolution, table, alias == null ? table.name() : alias, hint);
+  }
+
+  private String targetAlias() throws StatementException {
+    if (tokens.at("AS")) {
+      return queries.alias();
+    } else if (!tokens.isExtended() || tokens.at("WITH") || tokens.at("VALUE", "(")) {
+      return null;
+    }
+    int start = tokens.start();
+    String alias = queries.alias();
+    if (alias != null) {
+      tokens.respell(start, "AS " + SqlNames.quoted(alias));
+    }
+    return alias;
   }
 
   private StatementTree insert(Target target) throws StatementException {
     // A column may be named "with".
     boolean atRows =
         tokens.isExtended() && queries.atSubquery() && !Set.of(",", ")").contains(tokens.peek(2));
-    List<String> columns = atRows ? List.of() : tokens.names();
+    List<String> columns = atRows ? List.of() : queries.names.list();
     int start = tokens.start();
     QueryTree rows = tokens.accept("DEFAULT", "VALUES") ? null : queries.query();
     Span source = tokens.since(start);
@@ -124,11 +137,18 @@ final class ChangeParser {
       } else {
         tokens.require(values == null);
         tokens.expect("NOT", "MATCHED", "THEN", "INSERT");
-        columns = queries.atSubquery() ? List.of() : tokens.names();
+        columns = queries.atSubquery() ? List.of() : queries.names.list();
         values = queries.query();
       }
     }
-    return new StatementTree.Merge(target, source, assignments, columns, values);
+    return new StatementTree.Merge(
+        tokens.since(target.span().start()),
+        target,
+        source,
+        assignments,
+        columns,
+        values,
+        returning());
   }
 
   private StatementTree truncate() throws StatementException {
@@ -151,8 +171,9 @@ final class ChangeParser {
     if (tokens.isExtended() && tokens.peek(1).equals(".")) {
       qualifier = tokens.name();
       tokens.skip(1);
+      tokens.respell(start, " ");
     }
-    List<String> columns = tokens.nameOrNames();
+    List<String> columns = tokens.at("(") ? queries.names.list() : List.of(queries.names.name());
     tokens.expect("=");
     tokens.accept("=");
     Expression value = expressions.expression();

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * A node of an expression's tree.
  *
  * @param name depends on the {@link Form}
- * @param qualifier the table of a column; otherwise null
+ * @param qualifier the table of a column, or in a dump the schema of a function; otherwise null
  * @param operands in the order of the text
  * @param clauses the expressions in ORDER BY, FILTER and OVER of a call
  * @param query the query of a subquery; otherwise null
@@ -114,7 +114,10 @@ public record Expression(
     TYPED_LITERAL,
     /** {@code INTERVAL x DAY}. The node's name is what follows the operand, and may be empty. */
     INTERVAL,
-    /** ALL, ANY or SOME on the right of a comparison. The operands are a subquery or a list. */
+    /**
+     * ALL, ANY or SOME on the right of a comparison. The operands are a subquery or a list. Without
+     * a name, the list in {@code CASE x WHEN 1, 2}.
+     */
     QUANTIFIED,
     /** {@code NEXT VALUE FOR name}. The node's qualifier is the sequence's schema. */
     NEXT_VALUE,

@@ -35,11 +35,14 @@ final class ExpressionParser {
   private final TypeParser types;
   private final StandardOperandParser standard;
 
+  /** Whether the expression being read ends a result column. */
+  private boolean aliasMayFollow;
+
   ExpressionParser(TokenCursor tokens, QueryParser queries) {
     this.tokens = tokens;
     this.queries = queries;
     this.types = new TypeParser(tokens);
-    this.calls = new CallParser(tokens, this);
+    this.calls = new CallParser(tokens, queries, this);
     this.standard = new StandardOperandParser(tokens, this);
   }
 
@@ -58,6 +61,15 @@ final class ExpressionParser {
       }
       left = longer;
     }
+  }
+
+  /** Parses the expression of a result column. */
+  Expression beforeAlias() throws StatementException {
+    boolean outer = aliasMayFollow;
+    aliasMayFollow = true;
+    Expression value = expression(OR);
+    aliasMayFollow = outer;
+    return value;
   }
 
   /** Parses an expression up to its first binary operator. */
@@ -95,9 +107,12 @@ final class ExpressionParser {
   List<Expression> list() throws StatementException {
     // A plain loop takes less stack for each level of parentheses than TokenCursor.list.
     List<Expression> list = new ArrayList<>();
+    boolean outer = aliasMayFollow;
+    aliasMayFollow = false;
     do {
       list.add(expression(OR));
     } while (tokens.accept(","));
+    aliasMayFollow = outer;
     return list;
   }
 
@@ -154,7 +169,11 @@ final class ExpressionParser {
   private Expression infix(Expression left, int precedenceMin) throws StatementException {
     int start = left.span().start();
     if (tokens.acceptExtended(":", ":")) {
-      return node(Form.POSTFIX_CAST, start, types.standard().text(), left);
+      String type = types.standard().text();
+      // To SQLite's lexer, the brackets of an array type are a quoted name.
+      boolean isArray = tokens.atCharacters("[]");
+      tokens.skip(isArray ? 1 : 0);
+      return node(Form.POSTFIX_CAST, start, isArray ? type + "[]" : type, left);
     } else if (tokens.acceptExtended("[")) {
       Expression index = expression();
       tokens.expect("]");
@@ -162,7 +181,7 @@ final class ExpressionParser {
     } else if (tokens.type() == SqlToken.Type.SYMBOL) {
       return symbolic(left, precedenceMin);
     } else if (precedenceMin <= COLLATE && tokens.accept("COLLATE")) {
-      return node(Form.COLLATE, start, tokens.name(), left);
+      return node(Form.COLLATE, start, tokens.collation(), left);
     } else if (precedenceMin <= predicateLevel() && atPredicate()) {
       return predicate(left);
     } else if (precedenceMin <= AND && tokens.accept("AND")) {
@@ -176,7 +195,7 @@ final class ExpressionParser {
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
     for (Operator operator : Precedence.OPERATORS) {
       if (tokens.atCharacters(operator.symbol())) {
-        int level = level(operator.inSqlite(), operator.inExtended());
+        int level = operator.levelIn(tokens.dialect);
         if (level < precedenceMin
             || (operator.form() == Form.JSON_PATH && precedenceMin == CONCATENATED)) {
           return null;
@@ -196,9 +215,12 @@ final class ExpressionParser {
   }
 
   private int rightLevel(Form operator, int level) {
+    if (!followsPostgres()) {
+      return operator == Form.CONCATENATION ? COLLATE : level + 1;
+    }
     // A key such as 'n' is no number, so doc -> 'n' + 1 can only mean (doc -> 'n') + 1.
     if (operator == Form.JSON_PATH && tokens.type() != SqlToken.Type.STRING) {
-      return level(level + 1, CONCATENATED);
+      return CONCATENATED;
     }
     return operator == Form.BITWISE ? SUM : level + 1;
   }
@@ -207,10 +229,16 @@ final class ExpressionParser {
     return tokens.isExtended() ? inExtended : inSqlite;
   }
 
+  private boolean followsPostgres() {
+    return tokens.isExtended() && tokens.dialect != Dialect.EXTENDED_SQLITE;
+  }
+
   private int predicateLevel() {
     return switch (tokens.peek(tokens.at("NOT") ? 1 : 0)) {
       case "IS", "ISNULL", "NOTNULL" -> level(EQUALITY, IS);
       case "BETWEEN", "IN", "LIKE", "ILIKE" -> level(EQUALITY, MEMBERSHIP);
+      case "GLOB", "RLIKE", "REGEXP" ->
+          tokens.dialect == Dialect.EXTENDED_SQLITE ? MEMBERSHIP : EQUALITY;
       default -> EQUALITY;
     };
   }
@@ -227,12 +255,14 @@ final class ExpressionParser {
     return NEGATABLE.contains(tokens.peek(word))
         || tokens.atAny("IS", "ISNULL", "NOTNULL")
         || tokens.at("NOT", "NULL")
-        || (tokens.isExtended() && tokens.peek(word).equals("ILIKE") && beginsOperand(word + 1));
+        || (tokens.isExtended()
+            && Set.of("ILIKE", "RLIKE").contains(tokens.peek(word))
+            && beginsOperand(word + 1));
   }
 
   private Expression predicate(Expression left) throws StatementException {
     String not = tokens.accept("NOT") ? "NOT " : "";
-    String word = SqlNames.upper(tokens.next());
+    String word = queries.acceptSynonym("GLOB", "RLIKE") ? "GLOB" : SqlNames.upper(tokens.next());
     List<Expression> operands = new ArrayList<>(List.of(left));
     Form form = Form.COMPARISON;
     Detail detail = null;
@@ -242,14 +272,19 @@ final class ExpressionParser {
         Detail.Is is = new Detail.Is(tokens.accept("NOT"), tokens.accept("DISTINCT", "FROM"));
         int right =
             is.distinctFrom()
-                ? EQUALITY
-                : tokens.atAny("NULL", "TRUE", "FALSE", "UNKNOWN") ? COLLATE : ORDER;
-        operands.add(expression(level(ORDER, right)));
+                ? (followsPostgres() ? EQUALITY : ORDER)
+                : tokens.atAny("NULL", "TRUE", "FALSE") ? COLLATE : ORDER;
+        int start = tokens.start();
+        boolean isUnknown =
+            !is.distinctFrom()
+                && !tokens.peek(1).equals(".")
+                && queries.acceptSynonym("NULL", "UNKNOWN");
+        operands.add(isUnknown ? node(Form.NULL, start, "NULL") : expression(level(ORDER, right)));
         detail = is;
       }
       case "BETWEEN" -> {
         if (beginsOperand(1)
-            && !tokens.acceptExtended("ASYMMETRIC")
+            && !queries.acceptSynonym("", "ASYMMETRIC")
             && tokens.acceptExtended("SYMMETRIC")) {
           word = "BETWEEN SYMMETRIC";
         }
@@ -285,7 +320,7 @@ final class ExpressionParser {
     if (tokens.accept("NOT")) {
       return node(Form.PREDICATE, start, word, asCondition(expression(NOT)));
     } else if (tokens.accept("~")) {
-      return node(Form.BITWISE, start, word, expression(level(PREFIX, CONCATENATED)));
+      return node(Form.BITWISE, start, word, expression(followsPostgres() ? CONCATENATED : PREFIX));
     } else if (tokens.acceptAny("-", "+")) {
       return word.equals("-")
               && tokens.type() == SqlToken.Type.NUMBER
@@ -293,9 +328,12 @@ final class ExpressionParser {
           ? node(Form.NUMBER, start, "-" + tokens.next())
           : node(Form.SIGN, start, word, expression(PREFIX));
     } else if (tokens.at("(")) {
-      return parenthesized();
+      Expression group = parenthesized();
+      return tokens.isExtended() ? standard.difference(group, aliasMayFollow) : group;
+    } else if (tokens.peek(1).equals("(") && queries.acceptSynonym("", "ROW")) {
+      return row(start);
     } else if (tokens.peek(1).equals(".")) {
-      return column();
+      return tokens.isDump() && tokens.peek(3).equals("(") ? calls.call() : column();
     }
     Expression value = literal();
     if (value == null && tokens.isExtended()) {
@@ -323,6 +361,10 @@ final class ExpressionParser {
       QueryTree query = queries.subquery();
       return Expression.ofQuery(Form.SUBQUERY, tokens.since(start), query);
     }
+    return row(start);
+  }
+
+  private Expression row(int start) throws StatementException {
     List<Expression> list = arguments();
     return Expression.of(list.size() == 1 ? Form.GROUP : Form.ROW, tokens.since(start), "", list);
   }
@@ -351,12 +393,12 @@ final class ExpressionParser {
     String table = null;
     while (schema == null && tokens.peek(1).equals(".")) {
       schema = table;
-      table = tokens.name();
+      table = queries.names.name();
       tokens.skip(1);
     }
     int nameStart = tokens.start();
     boolean quoted = tokens.type() != SqlToken.Type.WORD;
-    String name = table != null && tokens.isExtended() ? tokens.anyName() : tokens.name();
+    String name = table != null ? queries.names.anyName() : queries.names.name();
     Detail detail =
         new Detail.Column(schema, quoted ? tokens.textSince(nameStart).substring(0, 1) : "");
     return Expression.ofName(Form.COLUMN, tokens.since(start), table, name).with(detail);
@@ -370,7 +412,7 @@ final class ExpressionParser {
     }
     tokens.require(tokens.at("WHEN"));
     while (tokens.accept("WHEN")) {
-      operands.add(form == Form.SEARCHED_CASE ? condition() : expression());
+      operands.add(form == Form.SEARCHED_CASE ? condition() : alternatives());
       tokens.expect("THEN");
       operands.add(expression());
     }
@@ -379,6 +421,15 @@ final class ExpressionParser {
     }
     tokens.expect("END");
     return Expression.of(form, tokens.since(start), "CASE", operands);
+  }
+
+  /** Parses the value after WHEN. The extended dialect allows a list, of which any may match. */
+  private Expression alternatives() throws StatementException {
+    int start = tokens.start();
+    List<Expression> values = tokens.isExtended() ? list() : List.of(expression());
+    return values.size() == 1
+        ? values.get(0)
+        : Expression.of(Form.QUANTIFIED, tokens.since(start), "", values);
   }
 
   private Expression cast(int start) throws StatementException {

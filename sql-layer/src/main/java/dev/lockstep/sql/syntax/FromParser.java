@@ -68,7 +68,9 @@ final class FromParser {
             && (tokens.at("ON", "CONFLICT", "(") || tokens.at("ON", "CONFLICT", "DO"));
     Expression on = atUpsert ? null : expressions.conditionAfter("ON");
     List<String> using =
-        on == null && tokens.accept("USING") ? tokens.listInParentheses(tokens::name) : List.of();
+        on == null && tokens.accept("USING")
+            ? tokens.listInParentheses(queries.names::name)
+            : List.of();
     return new Join(
         tokens.since(start),
         words,
@@ -82,7 +84,7 @@ final class FromParser {
 
   private Join aliased(int start, QueryTree.Source source) throws StatementException {
     String alias = queries.alias();
-    List<String> columns = alias != null && tokens.isExtended() ? tokens.names() : List.of();
+    List<String> columns = alias != null && tokens.isExtended() ? queries.names.list() : List.of();
     IndexHint hint = indexHint();
     return new Join(tokens.since(start), Set.of(), source, alias, columns, hint, null, List.of());
   }
@@ -95,6 +97,17 @@ final class FromParser {
   }
 
   private QueryTree.Source source() throws StatementException {
+    if (tokens.peek(2).equals("(")
+        && (tokens.isName(1) || tokens.peek(1).equals("TABLE"))
+        && !tokens.peek(1).endsWith("PIVOT")) {
+      // In SQLite, the arguments of a function always see the tables on its left.
+      queries.acceptSynonym("", "LATERAL");
+    }
+    if (queries.acceptSynonym("", "TABLE", "(")) {
+      QueryTree.Named function = named();
+      tokens.require(queries.acceptSynonym(" ", ")"));
+      return function;
+    }
     boolean lateral = tokens.at("LATERAL", "(") && tokens.acceptExtended("LATERAL");
     if (lateral || queries.atSubquery()) {
       return new QueryTree.Derived(queries.subquery(), lateral);
@@ -108,7 +121,7 @@ final class FromParser {
   }
 
   QueryTree.Named named() throws StatementException {
-    ObjectName table = tokens.objectName();
+    ObjectName table = tokens.objectName(queries.names::name);
     sources.add(SqlNames.lower(table.name()));
     return new QueryTree.Named(
         table.schema(), table.name(), tokens.at("(") ? expressions.arguments() : List.of());

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * How tightly operators bind. SQLite's dialect has the levels of its {@code parse.y}. The extended
- * dialect has PostgreSQL's, and SQLite's where PostgreSQL would refuse the expression.
+ * dialect has PostgreSQL's, and SQLite's where PostgreSQL would refuse the expression. For
+ * translated statements in SQLite's mode, see {@link Operator#levelIn}.
  */
 public final class Precedence {
   static final int OR = 1;
@@ -35,6 +36,19 @@ public final class Precedence {
   record Operator(String symbol, Form form, int inSqlite, int inExtended) {
     Operator(String symbol, Form form, int level) {
       this(symbol, form, level, level);
+    }
+
+    /**
+     * In a translated statement of SQLite's mode, {@code ||} binds like {@code *}, and {@code <}
+     * like {@code =}.
+     */
+    int levelIn(Dialect dialect) {
+      if (dialect == Dialect.SQLITE || dialect == Dialect.UNAMBIGUOUS_SQLITE) {
+        return inSqlite;
+      } else if (dialect != Dialect.EXTENDED_SQLITE) {
+        return inExtended;
+      }
+      return form == Form.CONCATENATION ? PRODUCT : form == Form.COMPARISON ? EQUALITY : inSqlite;
     }
   }
 

@@ -28,7 +28,9 @@ final class QueryEndParser {
     if (tokens.accept("LIMIT")) {
       count = tokens.acceptExtended("ALL") ? null : expressions.expression();
       if (offset == null && tokens.accept(",")) {
-        return new Limit(expressions.expression(), count, false, null);
+        return tokens.acceptExtended("ALL")
+            ? new Limit(null, count, false, tokens.since(start))
+            : new Limit(expressions.expression(), count, false, null);
       }
     } else if (tokens.acceptExtended("FETCH")) {
       tokens.require(tokens.acceptAny("FIRST", "NEXT"));

@@ -10,7 +10,6 @@ import dev.lockstep.sql.syntax.QueryTree.Limit;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,11 +22,13 @@ final class QueryParser {
 
   final ExpressionParser expressions;
   final FromParser from;
+  final NameParser names;
   final QueryEndParser endings;
   private final TokenCursor tokens;
 
   QueryParser(TokenCursor tokens) {
     this.tokens = tokens;
+    this.names = new NameParser(tokens);
     this.expressions = new ExpressionParser(tokens, this);
     this.from = new FromParser(tokens, this, expressions);
     this.endings = new QueryEndParser(tokens, expressions);
@@ -89,8 +90,11 @@ final class QueryParser {
           "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
               + " use a subquery");
     }
-    String word = SqlNames.upper(tokens.next());
-    boolean all = !tokens.acceptExtended("DISTINCT") && tokens.accept("ALL");
+    String word = tokens.peek();
+    if (!acceptSynonym("EXCEPT", "MINUS")) {
+      tokens.skip(1);
+    }
+    boolean all = !acceptSynonym("", "DISTINCT") && tokens.accept("ALL");
     return switch (word) {
       case "UNION" -> all ? Connector.UNION_ALL : Connector.UNION;
       case "INTERSECT" -> all ? Connector.INTERSECT_ALL : Connector.INTERSECT;
@@ -98,11 +102,29 @@ final class QueryParser {
     };
   }
 
+  /** Accepts words of the extended dialect for which SQLite has others, or needs none. */
+  boolean acceptSynonym(String inSqlite, String... words) {
+    int start = tokens.start();
+    boolean found = tokens.acceptExtended(words);
+    if (found) {
+      tokens.respell(start, inSqlite);
+    }
+    return found;
+  }
+
+  /** Whether the statement is HSQLDB's {@code CALL NEXT VALUE FOR s} or the like. */
+  private boolean atSequenceCall() {
+    return tokens.position() == 0
+        && (tokens.peek(1).startsWith("NEXT") || tokens.peek(3).equals("NEXTVAL"));
+  }
+
   private Select term() throws StatementException {
     int start = tokens.start();
-    if (tokens.accept("VALUES")) {
+    if (tokens.accept("VALUES")
+        || acceptSynonym("VALUES", "VALUE")
+        || (atSequenceCall() && acceptSynonym("VALUES", "CALL"))) {
       return row(start);
-    } else if (tokens.acceptExtended("TABLE")) {
+    } else if (acceptSynonym("SELECT * FROM", "TABLE")) {
       return allOf(start, from.named());
     } else if (tokens.isExtended() && tokens.at("(")) {
       return allOf(start, new QueryTree.Derived(subquery(), false));
@@ -111,7 +133,7 @@ final class QueryParser {
   }
 
   private Select row(int start) throws StatementException {
-    tokens.acceptExtended("ROW");
+    acceptSynonym("", "ROW");
     List<Expression> values =
         tokens.isExtended() && !tokens.at("(")
             ? List.of(expressions.expression())
@@ -146,8 +168,8 @@ final class QueryParser {
   }
 
   private CommonTable commonTable(boolean recursive) throws StatementException {
-    String name = tokens.name();
-    List<String> columns = tokens.names();
+    String name = names.name();
+    List<String> columns = names.list();
     tokens.expect("AS");
     QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
     return new CommonTable(name, columns, recursive, hint, subquery());
@@ -162,7 +184,7 @@ final class QueryParser {
     Expression where = expressions.conditionAfter("WHERE");
     boolean groups = tokens.accept("GROUP", "BY");
     boolean distinctGroups =
-        groups && !tokens.acceptExtended("ALL") && tokens.acceptExtended("DISTINCT");
+        groups && !acceptSynonym("", "ALL") && tokens.acceptExtended("DISTINCT");
     List<Expression> groupBy = groups ? tokens.list(this::groupingKey) : List.of();
     Expression having = expressions.conditionAfter("HAVING");
     List<QueryTree.NamedWindow> windows =
@@ -214,14 +236,17 @@ final class QueryParser {
   private Output output() throws StatementException {
     int start = tokens.start();
     String table = null;
+    if (tokens.peek(3).equals(".") && tokens.peek(4).equals("*")) {
+      acceptSynonym("", "MAIN", ".");
+    }
     if (tokens.peek(1).equals(".") && tokens.peek(2).equals("*")) {
-      table = tokens.name();
+      table = names.name();
       tokens.skip(1);
     }
     if (tokens.accept("*")) {
       return new Output(Expression.ofName(Form.STAR, tokens.since(start), table, "*"));
     }
-    Expression value = expressions.expression();
+    Expression value = expressions.beforeAlias();
     boolean hasBareBrackets = tokens.atCharacters("[");
     String alias = alias();
     return new Output(tokens.since(start), value, hasBareBrackets, alias);
@@ -230,20 +255,21 @@ final class QueryParser {
   /** Parses an alias with or without AS. Returns null if none comes next. */
   String alias() throws StatementException {
     if (tokens.accept("AS")) {
-      return tokens.isExtended() ? tokens.anyName() : tokens.name();
+      return names.anyName();
     }
     boolean isKeyword =
         Keywords.BEFORE_JOIN.contains(tokens.peek())
             || tokens.at("INDEXED")
             || atWindows()
             || (tokens.isExtended() && atExtendedClause());
-    return tokens.isName(0) && !isKeyword ? tokens.next() : null;
+    return names.atName() && !isKeyword ? names.name() : null;
   }
 
   /** Whether a word that SQLite would take for an alias begins a clause. */
   private boolean atExtendedClause() {
     return tokens.atAny("OFFSET", "FETCH", "QUALIFY", "FOR", "WAIT", "PIVOT", "UNPIVOT", "MINUS")
         && (expressions.beginsOperand(1)
-            || Set.of("UPDATE", "SELECT", "ALL").contains(tokens.peek(1)));
+            || Set.of("UPDATE", "SELECT", "VALUES", "TABLE", "ALL", "DISTINCT")
+                .contains(tokens.peek(1)));
   }
 }

@@ -16,9 +16,17 @@ final class StandardOperandParser {
   private static final Set<String> UNITS =
       Keywords.setOf("YEAR QUARTER MONTH WEEK DAY HOUR MINUTE SECOND MILLISECOND MICROSECOND");
 
+  private static final Set<String> AFTER_ALIAS =
+      Keywords.setOf(
+          ", ) ; FROM WHERE GROUP HAVING WINDOW ORDER LIMIT OFFSET FETCH UNION INTERSECT EXCEPT ON"
+              + " RETURNING");
+
   private final TokenCursor tokens;
   private final ExpressionParser expressions;
   private final TypeParser types;
+
+  /** Whether the amount of an INTERVAL is being read, so that the next unit belongs to that. */
+  private boolean inAmount;
 
   StandardOperandParser(TokenCursor tokens, ExpressionParser expressions) {
     this.tokens = tokens;
@@ -31,7 +39,7 @@ final class StandardOperandParser {
     return switch (tokens.peek()) {
       case "DEFAULT" -> keyword();
       case "ARRAY" -> array();
-      case "N" -> nationalString();
+      case "N", "E", "U", "_UTF8", "_UTF16", "_LATIN1" -> prefixedString();
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral();
       case "INTERVAL" -> interval();
@@ -54,13 +62,22 @@ final class StandardOperandParser {
     return Expression.of(Form.ARRAY, tokens.since(start), "ARRAY", elements);
   }
 
-  private Expression nationalString() throws StatementException {
-    if (!tokens.atCharacters("N'") && !tokens.atCharacters("n'")) {
+  /** Parses a string after a prefix, which announces escapes or a character set. */
+  private Expression prefixedString() throws StatementException {
+    String prefix = tokens.at("U") ? "U&" : tokens.peek();
+    if (!tokens.atCharacters(prefix + "'") && !tokens.atCharacters(SqlNames.lower(prefix) + "'")) {
       return null;
     }
     int start = tokens.start();
-    tokens.skip(1);
-    return expressions.node(Form.STRING, start, tokens.next());
+    tokens.skip(tokens.at("U") ? 2 : 1);
+    String value =
+        switch (prefix) {
+          case "E" -> EscapedStrings.cStyle(tokens.next());
+          case "U&" -> EscapedStrings.unicode(tokens.next());
+          default -> tokens.next();
+        };
+    tokens.respell(start, "'" + value.replace("'", "''") + "'");
+    return expressions.node(Form.STRING, start, value);
   }
 
   private Expression typedLiteral() throws StatementException {
@@ -83,13 +100,50 @@ final class StandardOperandParser {
     }
     int start = tokens.start();
     tokens.skip(1);
+    boolean outer = inAmount;
+    inAmount = true;
     Expression amount =
         tokens.type() == SqlToken.Type.STRING ? expressions.literal() : expressions.operand();
+    inAmount = outer;
+    return expressions.node(Form.INTERVAL, start, fields(), amount);
+  }
+
+  /** Reads units such as {@code DAY TO SECOND(3)}, if any, and returns them in upper case. */
+  private String fields() throws StatementException {
     String fields = isUnit(0) ? types.standard().text() : "";
     if (!fields.isEmpty() && isUnit(1) && tokens.accept("TO")) {
       fields += " TO " + types.standard().text();
     }
-    return expressions.node(Form.INTERVAL, start, SqlNames.upper(fields), amount);
+    return SqlNames.upper(fields);
+  }
+
+  /**
+   * Reads the unit of {@code (later - earlier) DAY}, and returns the equivalent TIMESTAMPDIFF.
+   * Returns the group itself if no unit follows, or if SQLite reads the word as an alias.
+   */
+  Expression difference(Expression group, boolean aliasMayFollow) throws StatementException {
+    Expression minus = group.form() == Form.GROUP ? group.operand(0) : group;
+    if (minus.form() != Form.ARITHMETIC || !minus.name().equals("-") || !isUnit(0) || inAmount) {
+      return group;
+    }
+    boolean isAlias =
+        aliasMayFollow && (tokens.type(1) == null || AFTER_ALIAS.contains(tokens.peek(1)));
+    if (isAlias && tokens.dialect != Dialect.EXTENDED_SQLITE) {
+      return group;
+    }
+    int start = tokens.start();
+    String name = tokens.peek().replaceFirst("S$", "");
+    fields();
+    Expression unit = expressions.node(Form.KEYWORD, start, name);
+    return expressions
+        .node(
+            Form.CALL,
+            group.span().start(),
+            "timestampdiff",
+            unit,
+            minus.operand(1),
+            minus.operand(0))
+        .with(new Detail.Keywords(List.of("", ",", ",")));
   }
 
   private boolean isUnit(int ahead) {

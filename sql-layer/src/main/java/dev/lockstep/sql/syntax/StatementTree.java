@@ -112,16 +112,19 @@ public sealed interface StatementTree
   /**
    * MERGE.
    *
+   * @param span from the word MERGE to the end of the last WHEN clause
    * @param source what follows USING, including the ON condition
    * @param assignments those of WHEN MATCHED
    * @param values the row of WHEN NOT MATCHED, for the {@code columns}
    */
   record Merge(
+      Span span,
       Target target,
       Join source,
       List<Assignment> assignments,
       List<String> columns,
-      QueryTree values)
+      QueryTree values,
+      List<Output> returning)
       implements StatementTree {}
 
   /** TRUNCATE. */

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -38,17 +41,14 @@ public final class AffinityTypes {
   }
 
   private static String withoutParameters(String query) {
-    NumberedText text = NumberedText.of(query);
-    StringBuilder out = new StringBuilder();
-    int written = 0;
-    for (SqlToken token : text.tokens()) {
-      boolean end = token.isSymbol(text.text(), ';');
+    EditedText text = new EditedText(query);
+    for (SqlToken token : SqlTokens.of(query)) {
+      boolean end = token.isSymbol(query, ';');
       if (token.type() == SqlToken.Type.VARIABLE || end) {
-        out.append(text.text(), written, token.start()).append(end ? "" : "NULL");
-        written = token.end();
+        text.replace(new Span(token.start(), token.end()), end ? "" : "NULL");
       }
     }
-    return out.append(text.text(), written, text.text().length()).toString();
+    return text.current();
   }
 
   private static List<ResultColumn> columns(Connection copy) throws SQLException {

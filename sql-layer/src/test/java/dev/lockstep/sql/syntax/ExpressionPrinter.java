@@ -50,7 +50,8 @@ record ExpressionPrinter(TreePrinter out, boolean showsPrecedence) {
       case EXISTS -> out.join("EXISTS (", n.query(), ")");
       case TYPED_LITERAL -> out.join(n.name(), n.operand(0));
       case INTERVAL -> out.join("INTERVAL", n.operand(0), n.name());
-      case QUANTIFIED -> out.join(n.name(), members(n.operands()));
+      case QUANTIFIED ->
+          n.name().isEmpty() ? out.print(n.operands()) : out.join(n.name(), members(n.operands()));
       case NEXT_VALUE -> "NEXT VALUE FOR " + qualifier + name(n.name());
     };
   }

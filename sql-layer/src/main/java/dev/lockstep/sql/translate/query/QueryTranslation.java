@@ -1,14 +1,29 @@
 package dev.lockstep.sql.translate.query;
 
 import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.query.QueryTranslator.Scope;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.ServiceLoader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Translates the queries of a statement that only Calcite can translate. */
+/**
+ * Translates the forms of queries and changes that SQLite lacks, wherever they stand in a
+ * statement. Simple edits come first. What remains goes to the {@link QueryTranslator}, which is
+ * Calcite.
+ */
 public final class QueryTranslation {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryTranslation.class);
+
   /** The query translator, or null if the class path has none. */
   private static final QueryTranslator QUERIES =
       ServiceLoader.load(QueryTranslator.class, QueryTranslation.class.getClassLoader())
@@ -17,45 +32,72 @@ public final class QueryTranslation {
 
   private QueryTranslation() {}
 
-  /**
-   * Returns whether a translator for queries is on the class path. Without one, only DDL is
-   * translated.
-   */
+  /** Whether a translator for queries is on the class path. */
   public static boolean hasQueries() {
     return QUERIES != null;
   }
 
-  /** Whether brackets directly follow a value. The translation would take them for an alias. */
-  private static boolean hasSubscript(Words words) {
-    for (int i = 0; i < words.size(); i++) {
-      SqlToken token = words.tokens().get(i);
-      if ((token.isName() || words.isSymbol(i, ')'))
-          && !words.isOneOf(i, "AS", "ARRAY", "SELECT", "FROM", "JOIN", "INTO")
-          && words.sql().startsWith("[", token.end())
-          && !words.sql().startsWith("[]", token.end())) {
-        return true;
-      }
+  /**
+   * Translates a statement of the standard mode, whose functions and casts are already expanded.
+   *
+   * @return SQL in SQLite's dialect; the same text if nothing needs translating
+   */
+  public static String translate(ParsedStatement statement, SchemaReader schema)
+      throws UntranslatableException, StatementException, SQLException {
+    ParsedStatement edited = withSimpleEdits(statement, Dialect.EXTENDED, schema);
+    String form = AnalyticalForms.firstIn(edited.tree());
+    if (form == null) {
+      return UpsertSource.terminate(edited);
+    } else if (!hasQueries()) {
+      throw withoutModule(form);
     }
-    return false;
+    try {
+      return byTranslator(edited, Scope.ANALYTICAL_FORMS, schema);
+    } catch (StackOverflowError e) {
+      throw Refusal.tooDeep();
+    } catch (RuntimeException e) {
+      // Calcite has no checked exception for a tree that makes no sense.
+      LOG.debug("Calcite failed", e);
+      throw new UntranslatableException("this use of " + form);
+    }
   }
 
-  private static String query(Words words, SchemaReader schema)
+  /**
+   * Translates a statement of SQLite's mode that SQLite has rejected, with its functions and casts.
+   *
+   * @return SQL in SQLite's dialect, or null if the statement is not standard SQL either
+   */
+  public static String translateRejected(String sql, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int begin = Prefix.end(words.sql(), words.tokens());
-    int suffix = Suffix.begin(words);
-    String body = words.sql().substring(begin, words.tokens().get(suffix - 1).end());
-    String translated =
-        UpdateFrom.begin(words) >= 0
-            ? UpdateFrom.translate(Words.of(body), schema)
-            : QUERIES.translate(body, schema);
-    String head = words.sql().substring(0, begin) + (translated == null ? body : translated);
-    if (suffix == words.size()) {
-      return translated == null ? null : head;
+    try {
+      ParsedStatement statement = ParsedStatement.of(sql, Dialect.EXTENDED_SQLITE);
+      if (hasQueries()) {
+        return asFarAsNeeded(withSimpleEdits(statement, Dialect.EXTENDED_SQLITE, schema), schema);
+      }
+      String form = AnalyticalForms.firstIn(statement.tree());
+      if (form != null) {
+        throw withoutModule(form);
+      }
+    } catch (StatementException e) {
+      if (!e.error().sqlState().equals(Refusal.SYNTAX)) {
+        throw new InvalidStatementException(e.error().sqlState(), e.error().message());
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      LOG.debug("Calcite failed", e);
     }
-    String clauses = words.text(suffix, words.size());
-    String newClauses =
-        schema.compiles(head + " " + clauses) ? clauses : Suffix.translate(words, suffix, schema);
-    return translated == null && newClauses.equals(clauses) ? null : head + " " + newClauses;
+    return null;
+  }
+
+  /** Returns the statement in SQLite's dialect, or null if it is not standard SQL. */
+  public static String translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    try {
+      return schema.convertsValues()
+          ? translate(ParsedStatement.of(words.sql(), Dialect.EXTENDED), schema)
+          : translateRejected(words.sql(), schema);
+    } catch (StatementException e) {
+      return null;
+    }
   }
 
   /**
@@ -66,21 +108,50 @@ public final class QueryTranslation {
    */
   public static String fragment(String frame, String part, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    String translated = hasQueries() ? QUERIES.translate(frame + " " + part, schema) : null;
-    if (translated == null) {
-      return part;
-    }
-    Words words = Words.of(translated);
-    return words.text(Words.of(frame).size(), words.size());
+    String translated = translateRejected(frame + " " + part, schema);
+    return translated == null ? part : translated.substring(frame.length() + 1);
   }
 
-  /** Returns the statement in SQLite's dialect, or null if it is not standard SQL. */
-  public static String translate(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    if (schema.convertsValues() && hasSubscript(words)) {
-      throw new UntranslatableException("a subscript; for JSON, use -> or ->>");
+  private static ParsedStatement withSimpleEdits(
+      ParsedStatement statement, Dialect dialect, SchemaReader schema)
+      throws UntranslatableException, StatementException, SQLException {
+    ParsedStatement respelled = statement.withText(Spellings.respell(statement), dialect);
+    return respelled.withText(DefaultValues.replace(respelled, schema), dialect);
+  }
+
+  /**
+   * Translates ON CONFLICT and RETURNING only if they need it, and the rest unless that breaks it.
+   * A part that stays as written keeps SQLite's precedence, and its strings in double quotes.
+   */
+  private static String asFarAsNeeded(ParsedStatement statement, SchemaReader schema)
+      throws UntranslatableException, StatementException, SQLException {
+    if (!hasTail(statement.tree().explained())) {
+      return byTranslator(statement, Scope.EVERYTHING, schema);
     }
-    boolean hasParts = Suffix.begin(words) < words.size() || UpdateFrom.begin(words) >= 0;
-    return hasQueries() ? query(hasParts ? Suffix.numbered(words) : words, schema) : null;
+    for (Scope scope : List.of(Scope.BODY, Scope.EVERYTHING, Scope.TAIL)) {
+      String translated = byTranslator(statement, scope, schema);
+      if (schema.compiles(translated)) {
+        return translated;
+      }
+    }
+    return byTranslator(statement, Scope.EVERYTHING, schema);
+  }
+
+  private static boolean hasTail(StatementTree tree) {
+    return tree instanceof StatementTree.Insert insert
+        ? !insert.upserts().isEmpty() || !insert.returning().isEmpty()
+        : tree instanceof StatementTree.SearchedChange change && !change.returning().isEmpty();
+  }
+
+  private static String byTranslator(ParsedStatement statement, Scope scope, SchemaReader schema)
+      throws UntranslatableException, StatementException, SQLException {
+    String translated = QUERIES.translate(statement, scope, schema);
+    return UpsertSource.in(statement).isEmpty()
+        ? translated
+        : UpsertSource.terminate(statement.withText(translated, Dialect.EXTENDED_SQLITE));
+  }
+
+  private static UntranslatableException withoutModule(String form) {
+    return new UntranslatableException(form + " without the module lockstep-calcite");
   }
 }
