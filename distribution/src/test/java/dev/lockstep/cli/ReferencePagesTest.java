@@ -26,6 +26,16 @@ final class ReferencePagesTest {
   }
 
   @Test
+  void functionsAreThoseOfTheTable() throws IOException {
+    new GeneratedPage("FUNCTIONS.md")
+        .assertCurrent(
+            part ->
+                part.equals("table")
+                    ? FunctionReference.exampleTable()
+                    : FunctionReference.sections());
+  }
+
+  @Test
   void everySqlStateHasAMeaningAndARemedy() throws IOException {
     GeneratedPage page = new GeneratedPage("ERRORS.md");
     String written = page.text();

@@ -12,6 +12,9 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -84,27 +87,30 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
   /** Puts the operands into a template, in parentheses where an operator could tear them apart. */
   String fill(String template) throws StatementException {
     refuseRepetition(template);
-    return PLACEHOLDER
-        .matcher(template)
-        .replaceAll(
-            place -> {
-              int index = Integer.parseInt(place.group(1)) - 1;
-              boolean isWholeArgument =
-                  (template.startsWith("(", place.start() - 1)
-                          || template.startsWith(", ", place.start() - 2))
-                      && (template.startsWith(")", place.end())
-                          || template.startsWith(",", place.end()));
-              return Matcher.quoteReplacement(
-                  isWholeArgument || Operands.isSelfContained(node.operand(index))
-                      ? sql(index)
-                      : "(" + sql(index) + ")");
-            });
+    return substitute(template, place -> operandAt(place, template));
+  }
+
+  private String operandAt(MatchResult place, String template) {
+    int index = index(place);
+    boolean isWholeArgument =
+        (template.startsWith("(", place.start() - 1)
+                || template.startsWith(", ", place.start() - 2))
+            && (template.startsWith(")", place.end()) || template.startsWith(",", place.end()));
+    return isWholeArgument || Operands.isSelfContained(node.operand(index))
+        ? sql(index)
+        : "(" + sql(index) + ")";
   }
 
   /** Puts the operands into a {@link Verbatim} template. */
   String fillVerbatim(String template, ResultType result) throws StatementException {
     refuseRepetition(template);
-    return verbatim(template, result);
+    return verbatim(template, result, this::sql);
+  }
+
+  /** Fills a {@link Verbatim} template whose operands and result are floating-point numbers. */
+  String fillWithFloats(String template) throws StatementException {
+    refuseRepetition(template);
+    return verbatim(template, ResultType.REAL, index -> "CAST(" + sql(index) + " AS REAL)");
   }
 
   /**
@@ -115,18 +121,23 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
     if (!Operands.revealsFormat(node.operand(moment))) {
       refuseRepetition(template);
     }
-    return verbatim(template, ResultType.TEXT);
+    return verbatim(template, ResultType.TEXT, this::sql);
   }
 
-  private String verbatim(String template, ResultType result) {
+  private static String verbatim(String template, ResultType result, IntFunction<String> operand) {
     return Verbatim.typed(
-        PLACEHOLDER
-            .matcher(template)
-            .replaceAll(
-                place ->
-                    Matcher.quoteReplacement(
-                        Verbatim.argument(sql(Integer.parseInt(place.group(1)) - 1)))),
-        result);
+        substitute(template, place -> Verbatim.argument(operand.apply(index(place)))), result);
+  }
+
+  private static String substitute(String template, Function<MatchResult, String> operand) {
+    return PLACEHOLDER
+        .matcher(template)
+        .replaceAll(place -> Matcher.quoteReplacement(operand.apply(place)));
+  }
+
+  /** Returns the index of the operand that a placeholder stands for. */
+  private static int index(MatchResult place) {
+    return Integer.parseInt(place.group(1)) - 1;
   }
 
   /**
@@ -135,10 +146,7 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
    */
   private void refuseRepetition(String template) throws StatementException {
     int[] uses = new int[size()];
-    PLACEHOLDER
-        .matcher(template)
-        .results()
-        .forEach(place -> uses[Integer.parseInt(place.group(1)) - 1]++);
+    PLACEHOLDER.matcher(template).results().forEach(place -> uses[index(place)]++);
     for (int i = 0; i < uses.length; i++) {
       if (uses[i] > 1 && argument(i).isVolatile()) {
         throw Refusal.unsupported(

@@ -7,7 +7,9 @@ import static dev.lockstep.sql.translate.function.ResultType.NUMERIC;
 import static dev.lockstep.sql.translate.function.ResultType.REAL;
 import static dev.lockstep.sql.translate.function.SqlFunction.scalar;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.translate.function.SqlFunction.Volatility;
 import java.util.List;
 
@@ -66,7 +68,7 @@ final class NumberFunctions {
               "log(x[, y])",
               "The logarithm of x to base 10, or of y to base x",
               "log(qty + 10)",
-              "log(2, qty + 10)"),
+              "log(2.0, qty + 10)"),
           transcendental("log10(x)", "The logarithm to base 10", "log10(qty + 10)"),
           scalar("log2(x)", REAL, "The logarithm to base 2", "log2(qty + 10)"),
           scalar(
@@ -102,7 +104,7 @@ final class NumberFunctions {
           scalar("sin(x)", REAL, "The sine", "sin(x)"),
           scalar("sinh(x)", REAL, "The hyperbolic sine", "sinh(x)"),
           transcendental("sqrt(x)", "The square root", "sqrt(abs(x))"),
-          scalar("square(x)", ANY, "x times x", "square(qty)").nodesOnly(),
+          scalar("square(x)", ANY, "x times x", "square(qty)").notIndexable(),
           scalar("tan(x)", REAL, "The tangent", "tan(x)"),
           scalar("tanh(x)", REAL, "The hyperbolic tangent", "tanh(x)"),
           scalar(
@@ -129,6 +131,7 @@ final class NumberFunctions {
                       + " CASE WHEN ?1 = ?2 THEN 1 ELSE 0 END END"
                       + (" ELSE CAST(" + BUCKET + " AS INTEGER) + 1 END"))
               .ifVolatile(arguments -> "(CAST(max(-1, min(?4, " + BUCKET + ")) AS INTEGER) + 1)")
+              .expandedBy(NumberFunctions::bucket)
               .nodesOnly());
 
   private NumberFunctions() {}
@@ -140,13 +143,24 @@ final class NumberFunctions {
         .partlyPortable();
   }
 
+  /** Refuses empty ranges, and gives NULL for an unknown count, as PostgreSQL does. */
+  private static String bucket(Call call) throws StatementException {
+    String failure =
+        new InvalidValueException(
+                SqlState.INVALID_PARAMETER_VALUE.code(),
+                "width_bucket() needs two different bounds and a positive count")
+            .raisingSql();
+    return call.fill(
+        "CASE WHEN ?4 <= 0 OR ?2 = ?3 THEN %s WHEN ?4 IS NOT NULL THEN %s END"
+            .formatted(Verbatim.typed(failure, INTEGER), call.template()));
+  }
+
   /** Adds one step of Newton's method, without which the root of 1000 is slightly below 10. */
   private static String cubeRoot(Call call) throws StatementException {
-    return call.fillVerbatim(
+    return call.fillWithFloats(
         call.argument(0).isVolatile()
             ? call.template()
-            : "coalesce(%1$s - (%1$s - ?1 / pow(%1$s, 2)) / 3, %1$s)".formatted(CUBE_ROOT),
-        REAL);
+            : "coalesce(%1$s - (%1$s - ?1 / pow(%1$s, 2)) / 3, %1$s)".formatted(CUBE_ROOT));
   }
 
   /**

@@ -98,7 +98,11 @@ final class OtherFunctions {
                   "The rowid of the last inserted row",
                   "last_insert_rowid()")
               .with(Volatility.STABLE),
-          scalar("lockstep_lock(name, ...)", ANY, "Takes a named lock", "lockstep_lock('report')")
+          scalar(
+                  "lockstep_lock(name, seconds)",
+                  ANY,
+                  "Takes a named lock",
+                  "lockstep_lock('report', 30)")
               .with(Volatility.SIDE_EFFECT)
               .nodesOnly(),
           scalar("lockstep_unlock(name)", ANY, "Releases a named lock", "lockstep_unlock('report')")
@@ -149,8 +153,9 @@ final class OtherFunctions {
   static final List<SqlFunction> UNLISTED =
       List.of(
           // Generated SQL calls these.
-          internal("lockstep_as(value, type[, column])", ANY).with(Rule.CONVERSION),
-          internal("lockstep_cast lockstep_comparand(value, type)", ANY).with(Rule.CONVERSION),
+          internal("lockstep_as lockstep_cast lockstep_comparand(value, type[, column])", ANY)
+              .with(Rule.CONVERSION),
+          internal("lockstep_fits(value, type[, column])", ANY),
           internal("lockstep_interval(s)", ANY).with(Rule.INTERVAL),
           internal("lockstep_error(message)", NONE),
           internal(

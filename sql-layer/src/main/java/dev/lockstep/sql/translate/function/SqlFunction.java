@@ -61,6 +61,7 @@ public final class SqlFunction {
   private Function<List<Argument>, String> singleUse = arguments -> null;
   private boolean onlyMeasuresAndCuts;
   private boolean takesWithinGroup;
+  private boolean isDeclaredDeterministic = true;
 
   private SqlFunction(
       Kind kind, String signature, ResultType result, String description, String... examples) {
@@ -162,6 +163,12 @@ public final class SqlFunction {
     return this;
   }
 
+  /** Marks a function of nodes that replicas do not declare to SQLite as deterministic. */
+  SqlFunction notIndexable() {
+    isDeclaredDeterministic = false;
+    return nodesOnly();
+  }
+
   SqlFunction partlyPortable() {
     portability = Portability.FOR_SOME_ARGUMENTS;
     return this;
@@ -213,6 +220,11 @@ public final class SqlFunction {
     return volatility == Volatility.RANDOM || volatility == Volatility.SIDE_EFFECT;
   }
 
+  /** Whether an index or a generated column can call the function. */
+  public boolean isIndexable() {
+    return kind == Kind.SCALAR && volatility == Volatility.IMMUTABLE && isDeclaredDeterministic;
+  }
+
   public Portability portability() {
     return portability;
   }
@@ -230,7 +242,7 @@ public final class SqlFunction {
   }
 
   public boolean hasTemplate(int argumentCount) {
-    return !templates.isEmpty() && takes(argumentCount);
+    return takes(argumentCount) && argumentCount - argumentsMin < templates.size();
   }
 
   /** Returns the template for a call with these arguments. There must be one. */

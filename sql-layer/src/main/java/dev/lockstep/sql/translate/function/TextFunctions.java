@@ -44,7 +44,7 @@ final class TextFunctions {
                   ANY,
                   "Where the part begins, or 0",
                   "charindex('a', name)")
-              .nodesOnly(),
+              .notIndexable(),
           scalar("chr(code)", TEXT, "The character with this code point", "chr(qty + 228)")
               // SQLite's char() takes NULL for 0.
               .template("CASE WHEN ?1 IS NOT NULL THEN char(?1) END")
@@ -122,20 +122,20 @@ final class TextFunctions {
               .template(
                   "(substr(?1, 1, ?3 - 1) || ?2 || substr(?1, ?3 + length(?2)))",
                   "(substr(?1, 1, ?3 - 1) || ?2 || substr(?1, ?3 + ?4))")
-              .expandedBy(separatedBy("PLACING FROM", "PLACING FROM FOR", ", ,", ", , ,"))
+              .expandedBy(TextFunctions::overlay)
               .measuringAndCutting(),
           scalar(
-                  "position(part, s)",
+                  "position(part, s[, start])",
                   INTEGER,
                   "Where the part begins, or 0",
                   "position('a' IN name)",
                   "position(name IN 'a pear')")
               .template("instr(?2, ?1)")
-              .expandedBy(separatedBy("IN")),
+              .expandedBy(TextFunctions::position),
           scalar("printf([pattern, ...])", TEXT, "Formats values as C does", "printf('%05d', qty)"),
           scalar("quote(value)", TEXT, "The value as an SQL literal", "quote(name)"),
           scalar("regexp(pattern, s)", BOOLEAN, "`s REGEXP pattern`", "regexp('^p', name)")
-              .nodesOnly(),
+              .notIndexable(),
           scalar("repeat(s, n)", TEXT, "The text n times", "repeat(name, qty)")
               .template(
                   "CASE WHEN ?2 IS NOT NULL THEN replace(hex(zeroblob(max(?2, 0))), '00', ?1) END")
@@ -152,7 +152,7 @@ final class TextFunctions {
               .with(Rule.TEXT_ARGUMENTS),
           scalar("reverse(s)", TEXT, "The characters in reverse order", "reverse(name)")
               .with(Rule.TEXT_ARGUMENTS)
-              .nodesOnly(),
+              .notIndexable(),
           scalar(
                   "right(s, n)",
                   TEXT,
@@ -187,7 +187,7 @@ final class TextFunctions {
                   ANY,
                   "Keeps only these characters",
                   "strfilter(name, 'aeiou')")
-              .nodesOnly(),
+              .notIndexable(),
           scalar("strpos(s, part)", INTEGER, "Where the part begins, or 0", "strpos(name, 'a')")
               .template("instr(?1, ?2)"),
           scalar(
@@ -234,11 +234,18 @@ final class TextFunctions {
 
   private TextFunctions() {}
 
-  private static SqlFunction.Expansion separatedBy(String... separators) {
-    return call -> {
-      call.requireSeparators(separators);
-      return call.fill(call.template());
-    };
+  private static String overlay(Call call) throws StatementException {
+    call.requireSeparators("PLACING FROM", "PLACING FROM FOR", ", ,", ", , ,");
+    return call.fill(call.template());
+  }
+
+  private static String position(Call call) throws StatementException {
+    call.requireSeparators("IN", "IN FROM");
+    return call.fill(
+        call.size() == 2
+            ? call.template()
+            : "CASE %1$s WHEN 0 THEN 0 ELSE %1$s + max(?3, 1) - 1 END"
+                .formatted("instr(substr(?2, max(?3, 1)), ?1)"));
   }
 
   private static String leftPad(String fill) {

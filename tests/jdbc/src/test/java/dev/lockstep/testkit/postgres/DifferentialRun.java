@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Runs generated statements on PostgreSQL and on Lockstep, and collects the differences. */
 final class DifferentialRun {
   private static final Pattern TIMESTAMP = Pattern.compile("[-\\d]{10} [:\\d]{8}\\.\\d+");
-  private static final Set<String> REFUSALS = Set.of("22003", "22P02", "42883", "42804", "0AL01");
+  private static final Set<String> REFUSALS = Set.of("22003", "22P02", "42804", "0AL01");
 
   /** The sorted rows of a statement, or its failure. */
   private record Answer(List<List<Object>> rows, SQLException failure) {}
@@ -156,7 +156,7 @@ final class DifferentialRun {
   }
 
   /** Numbers of up to 15 digits must be equal. Longer ones may differ by one in the 15th digit. */
-  private static boolean isEqual(Object expected, Object actual) {
+  static boolean isEqual(Object expected, Object actual) {
     if (expected instanceof List<?> one && actual instanceof List<?> other) {
       return one.size() == other.size()
           && IntStream.range(0, one.size()).allMatch(i -> isEqual(one.get(i), other.get(i)));
@@ -179,7 +179,7 @@ final class DifferentialRun {
     }
   }
 
-  private static List<List<Object>> rows(ResultSet result) throws SQLException {
+  static List<List<Object>> rows(ResultSet result) throws SQLException {
     List<List<Object>> rows = new ArrayList<>();
     while (result.next()) {
       List<Object> row = new ArrayList<>();
