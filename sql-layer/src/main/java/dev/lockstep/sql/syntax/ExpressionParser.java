@@ -215,14 +215,16 @@ final class ExpressionParser {
   }
 
   private int rightLevel(Form operator, int level) {
-    if (!followsPostgres()) {
+    if (operator == Form.BITWISE) {
+      return SUM;
+    } else if (!followsPostgres()) {
       return operator == Form.CONCATENATION ? COLLATE : level + 1;
     }
     // A key such as 'n' is no number, so doc -> 'n' + 1 can only mean (doc -> 'n') + 1.
     if (operator == Form.JSON_PATH && tokens.type() != SqlToken.Type.STRING) {
       return CONCATENATED;
     }
-    return operator == Form.BITWISE ? SUM : level + 1;
+    return level + 1;
   }
 
   private int level(int inSqlite, int inExtended) {
