@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.mode;
 
-import dev.lockstep.sql.catalog.TableElements;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -44,10 +43,6 @@ public final class Dependents {
         throw refusal("define " + name + " anew", user.label());
       }
     }
-  }
-
-  void checkTypeChange(TableElements table, String column) throws StatementException, SQLException {
-    checkTypeChange(table.name(), column);
   }
 
   /** Refuses to change a column's type while a view, trigger or index relies on it. */

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.mode;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
@@ -42,7 +42,7 @@ public final class ModeSwitch {
   private final List<String> tests = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
 
-  private ModeSwitch(Connection connection) {
+  private ModeSwitch(Connection connection) throws SQLException {
     this.connection = connection;
     this.rewriter = StatementRewriter.forStored(new SqlCatalog(connection));
   }
@@ -128,7 +128,7 @@ public final class ModeSwitch {
       return;
     }
     TableDefinition present = new TableDefinition(stored.name(), stored.sql());
-    present.checkSyntax(table.sql(), new SchemaReader(connection));
+    present.checkSyntax(table.sql(), new Catalog(connection));
     changes.addAll(present.replacedBy(table.sql()));
     List<String> reports = reports(stored.name(), table);
     for (int first = 0; first < reports.size(); first += TESTS_PER_SCAN) {

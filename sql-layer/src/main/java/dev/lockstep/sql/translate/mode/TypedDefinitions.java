@@ -2,7 +2,6 @@ package dev.lockstep.sql.translate.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableEditor;
-import dev.lockstep.sql.catalog.TableElements;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
@@ -149,7 +148,7 @@ public final class TypedDefinitions implements ColumnTyping {
   public void checkTypeChange(TableModel table, String column)
       throws InvalidStatementException, SQLException {
     try {
-      dependents.checkTypeChange(new TableElements(table.sql()), column);
+      dependents.checkTypeChange(table.name(), column);
     } catch (StatementException e) {
       throw invalid(e);
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -64,7 +64,7 @@ public final class ExportedTexts {
   /** Reads the texts from the marker view. */
   public static Map<String, String> read(Connection file) throws SQLException {
     Map<String, String> texts = new HashMap<>();
-    if (new SqlCatalog(file).table(SqlMode.MARKER_VIEW).column(COLUMN) == null) {
+    if (new Catalog(file).table(SqlMode.MARKER_VIEW).column(COLUMN) == null) {
       return texts;
     }
     try (Statement statement = file.createStatement();

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -235,7 +235,7 @@ final class Occurrences extends TreeWalker<SQLException> {
     if (source.table() == null || isRenamed(source.table())) {
       return true;
     }
-    CatalogTable table = new SqlCatalog(schema).table(source.table());
+    CatalogTable table = new Catalog(schema).table(source.table());
     return table != null && table.column(rename.column()) != null;
   }
 

@@ -24,6 +24,7 @@ final class TextChanges {
   private final Map<String, String> pending = new LinkedHashMap<>();
 
   private boolean prunes;
+  private boolean hasOlderTables;
 
   TextChanges(Connection database) {
     this.database = database;
@@ -62,9 +63,10 @@ final class TextChanges {
 
   /** Derives texts for the existing tables, if the database has never had any. */
   void addOlderTables() throws SQLException {
-    if (!recorded.isEmpty() || WrittenTexts.hasTable(database)) {
+    if (hasOlderTables || WrittenTexts.hasTable(database)) {
       return;
     }
+    hasOlderTables = true;
     long characters = 0;
     for (StoredDefinition table : StoredDefinition.ofTypes(database, "table")) {
       characters += table.sql().length();

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
-import dev.lockstep.sql.catalog.TableElements;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -61,11 +61,11 @@ final class TypeChange {
       return false;
     }
     Definition.Column column = new TableText(definition.sql(), tree).column(action.column());
-    if (column == null || action.using() != null) {
+    if (column == null || action.using() != null || !action.constraints().isEmpty()) {
       return column != null;
     }
     boolean staysRowid =
-        column.name().equals(new TableElements(definition.sql()).rowidAlias())
+        column.name().equals(TableModel.of(definition.sql()).rowidAlias())
             && ColumnType.ofColumn(action.type().text(), true).kind() == ColumnType.Kind.INTEGER;
     return !staysRowid && !column.type().text().equals(action.type().text());
   }

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -9,10 +8,11 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -138,23 +138,17 @@ public final class WrittenSchema {
 
   private void alterInSteps(String sql, Definition.AlterTable alter)
       throws StatementException, SQLException {
-    if (alter.actions().size() > ACTIONS_MAX) {
-      throw Refusal.of(
-          SqlState.PROGRAM_LIMIT_EXCEEDED, "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
-    }
-    Words words = Words.of(sql);
-    int first = words.range(alter.name().span()).end();
+    Catalog catalog = new Catalog(workspace.schema());
     try {
-      for (Words.Range action : words.items(first, words.size())) {
-        define(words.text(0, first) + " " + words.text(action));
+      for (String step : CompoundDefinition.split(new ParsedStatement(sql, alter), catalog)) {
+        define(step);
+        // Reports a step that fails even on empty tables.
         workspace.schema();
       }
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
   }
-
-  private static final int ACTIONS_MAX = 200;
 
   private void changeType(String sql, String table, Alteration.SetType action)
       throws StatementException, SQLException {
