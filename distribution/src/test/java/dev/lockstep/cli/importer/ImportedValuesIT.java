@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -66,10 +67,92 @@ class ImportedValuesIT {
     assertRulesOfShop();
     assertThat(report)
         .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
-        .contains("interval became TEXT", "DEFAULT (CURRENT_DATE + 7) of bill.due", "zip ~")
-        .contains("EXCLUDE", "ROW LEVEL SECURITY", "view open_bill", "function one", "rule keep")
+        .contains("interval became TEXT", "zip ~")
+        .contains(
+            "EXCLUDE", "ROW LEVEL SECURITY", "1 view was created", "function one", "rule keep")
         .doesNotContain("Lost", "numbering");
     assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
+    assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))
+        .isEqualTo(!isStandardMode());
+    assertAnswer("SELECT count(*) FROM open_bill", "3");
+  }
+
+  @Test
+  void viewsFollowRenamedTablesAndCanBeImportedAgain() throws Exception {
+    String dump =
+        """
+        -- PostgreSQL database dump
+        DROP VIEW IF EXISTS public.top;
+        DROP VIEW IF EXISTS audit.base;
+        DROP TABLE IF EXISTS audit.t, public.t;
+        CREATE TYPE public.level AS ENUM ('low', 'high');
+        CREATE VIEW public.top AS SELECT NULL::integer AS n;
+        CREATE TABLE public.t (n integer);
+        CREATE TABLE audit.t (n integer, l public.level);
+        CREATE VIEW audit.base AS SELECT t.n FROM audit.t
+          WHERE (t.l = ANY (ARRAY['high'::public.level]));
+        INSERT INTO audit.t VALUES (1, 'low'), (%s, 'high');
+        CREATE OR REPLACE VIEW public.top AS SELECT max(base.n) FROM audit.base;
+        """;
+    for (String value : List.of("2", "3")) {
+      assertThat(succeeded(load("a.sql", dump.formatted(value)))).contains("2 views were created");
+      assertAnswer("SELECT max FROM top", value);
+    }
+  }
+
+  @Test
+  void viewsThatWouldAnswerOtherwiseAreLeftOut() throws Exception {
+    String dump =
+        """
+        -- PostgreSQL database dump
+        CREATE TYPE level AS ENUM ('low', 'high');
+        CREATE FUNCTION abs(text) RETURNS text AS $$ SELECT 'x' $$ LANGUAGE sql;
+        CREATE TABLE t (l level, i interval, s text);
+        CREATE TABLE city (name text);
+        CREATE TABLE capital (state text) INHERITS (city);
+        CREATE VIEW kept AS SELECT l AS grade, i FROM t;
+        CREATE VIEW a AS SELECT max(grade) FROM kept;
+        CREATE VIEW b AS SELECT DISTINCT i FROM t;
+        CREATE VIEW c AS SELECT * FROM city;
+        CREATE VIEW d AS SELECT abs(s) FROM t;
+        CREATE VIEW e AS SELECT * FROM a;
+        CREATE VIEW f AS WITH t AS (SELECT 1 AS s) SELECT s FROM public.t;
+        CREATE VIEW g AS SELECT xmin FROM t;
+        """;
+    assertThat(succeeded(load("a.sql", dump)))
+        .contains("view a: it computes with grade", "view b: it computes with i")
+        .contains("view c: it would miss the rows of capital", "view d: it calls abs")
+        .contains(
+            "view e: it reads a", "view f: its WITH clause would hide t", "view g: no such column");
+    assertAnswer("SELECT name FROM sqlite_schema WHERE type = 'view'", "kept");
+  }
+
+  @Test
+  void standardModeTranslatesWhatPlainSqliteCannotExpress() throws Exception {
+    String dump =
+        """
+        -- PostgreSQL database dump
+        CREATE TABLE t (total numeric(6,2), mail text CHECK ((mail ~~ '%@%'::text)),
+          due date DEFAULT ('2026-03-15'::date + 7));
+        INSERT INTO t VALUES (10, 'ann@x', NULL);
+        CREATE UNIQUE INDEX i ON t USING btree ("left"(mail, 3));
+        CREATE VIEW v AS SELECT (t.total / (4)::numeric) AS share FROM t;
+        """;
+    String report = succeeded(load("a.sql", dump));
+    if (!isStandardMode()) {
+      assertThat(report)
+          .contains(
+              "mail ~~",
+              "of t.due",
+              "unique index i",
+              "view v: t.total / (4)::numeric needs the standard mode");
+      return;
+    }
+    assertThat(report).doesNotContain("Left out");
+    assertAnswer("SELECT count(*) FROM v WHERE share = 2.5", "1");
+    assertAnswer("INSERT INTO t (mail) VALUES ('bo@x') RETURNING due", "2026-03-22");
+    assertRefused("INSERT INTO t (mail) VALUES ('cy')", "CHECK");
+    assertRefused("INSERT INTO t (mail) VALUES ('anna@x')", "UNIQUE");
   }
 
   private void assertRowsOfShop() throws SQLException {

@@ -4,6 +4,11 @@ import java.util.List;
 
 /** One action of ALTER TABLE. */
 public sealed interface Alteration {
+  /** An action that begins with ALTER COLUMN. */
+  sealed interface OfColumn extends Alteration {
+    String column();
+  }
+
   /** RENAME TO. */
   record RenameTable(String newName) implements Alteration {}
 
@@ -26,22 +31,25 @@ public sealed interface Alteration {
 
   /** ALTER COLUMN … TYPE. */
   record SetType(String column, TypeName type, List<Constraint> constraints, Expression using)
-      implements Alteration {}
+      implements OfColumn {}
 
   /** SET DEFAULT, or DROP DEFAULT if the value is null. */
-  record SetDefault(String column, Expression value) implements Alteration {}
+  record SetDefault(String column, Expression value) implements OfColumn {}
+
+  /** SET DEFAULT with a value that the parser has skipped in a dump. */
+  record UnparsedDefault(String column, Unparsed value) implements OfColumn {}
 
   /** SET NOT NULL or DROP NOT NULL. */
-  record SetNullable(String column, Constraint.Nullable rule) implements Alteration {}
+  record SetNullable(String column, Constraint.Nullable rule) implements OfColumn {}
 
   /** libSQL's ALTER COLUMN … TO, which replaces the whole definition. */
-  record Redefine(String column, Definition.Column definition) implements Alteration {}
+  record Redefine(String column, Definition.Column definition) implements OfColumn {}
 
   /** ALTER COLUMN … ADD GENERATED … AS IDENTITY. */
-  record AddIdentity(String column, Constraint.Identity identity) implements Alteration {}
+  record AddIdentity(String column, Constraint.Identity identity) implements OfColumn {}
 
   /** ALTER COLUMN … RESTART. */
-  record RestartIdentity(String column, SequenceOption restart) implements Alteration {}
+  record RestartIdentity(String column, SequenceOption restart) implements OfColumn {}
 
   /** ATTACH PARTITION. The bound is DEFAULT or the clause FOR VALUES, as written. */
   record AttachPartition(ObjectName partition, String bound) implements Alteration {}

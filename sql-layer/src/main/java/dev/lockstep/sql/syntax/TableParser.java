@@ -165,7 +165,9 @@ final class TableParser {
     }
     tokens.require(tokens.isExtended());
     if (tokens.accept("SET", "DEFAULT")) {
-      return new Alteration.SetDefault(column, expressions.expression());
+      return tokens.recovering(
+          () -> setDefault(column),
+          () -> new Alteration.UnparsedDefault(column, tokens.skipUntil(tokens::atEndOfItem)));
     } else if (tokens.accept("DROP", "DEFAULT")) {
       return new Alteration.SetDefault(column, null);
     } else if (tokens.accept("TO")) {
@@ -180,5 +182,11 @@ final class TableParser {
     tokens.require(tokens.isName(0));
     return new Alteration.SetType(
         column, types.ofColumn(), constraints.ofColumn(), expressions.expressionAfter("USING"));
+  }
+
+  private Alteration setDefault(String column) throws StatementException {
+    Expression value = expressions.expression();
+    tokens.require(tokens.atEndOfItem());
+    return new Alteration.SetDefault(column, value);
   }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.importer.dialect;
 
+import dev.lockstep.sql.syntax.ObjectName;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,6 +12,10 @@ import java.util.regex.Pattern;
  */
 public record DumpName(String schema, String name) {
   private static final Pattern PART = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^.]+");
+
+  public static DumpName of(ObjectName name) {
+    return new DumpName(Objects.requireNonNullElse(name.schema(), ""), name.name());
+  }
 
   /** Parses a name that is given as a string, as in {@code nextval('public."Orders"')}. */
   public static DumpName parse(String text) {

@@ -28,10 +28,6 @@ public record DumpToken(Type type, String text, boolean followsSpace) {
     SYMBOL
   }
 
-  public static DumpToken quotedName(String name) {
-    return new DumpToken(Type.QUOTED_NAME, name, true);
-  }
-
   /** Whether the token is the given keyword or symbol. */
   public boolean is(String word) {
     return (type == Type.WORD || type == Type.SYMBOL) && SqlNames.same(text, word);

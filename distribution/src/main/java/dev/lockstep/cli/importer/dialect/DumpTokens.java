@@ -35,12 +35,6 @@ public final class DumpTokens {
     return new DumpTokens(tokens.subList(position, tokens.size() - ahead.remaining()));
   }
 
-  /** The remaining tokens, with each occurrence of a keyword replaced. */
-  public DumpTokens replacing(String keyword, DumpToken replacement) {
-    return new DumpTokens(
-        copy().tokens.stream().map(token -> token.is(keyword) ? replacement : token).toList());
-  }
-
   public boolean isEnd() {
     return remaining() == 0;
   }

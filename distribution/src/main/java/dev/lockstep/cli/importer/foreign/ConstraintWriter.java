@@ -2,24 +2,19 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
-import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpConstraint.Kind;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes the constraints and indexes of a table in SQLite's dialect. */
 final class ConstraintWriter {
-  private static final Pattern REFERENCE_OPTION =
-      Pattern.compile(
-          "(?i)ON (?:DELETE|UPDATE) (?:CASCADE|RESTRICT|NO ACTION|SET NULL|SET DEFAULT)(?! ?\\()"
-              + "|(?:NOT )?DEFERRABLE(?: INITIALLY \\w+)?");
-
   private final DumpContext context;
   private final DumpTable table;
   private final DefinitionProbe probe;
@@ -35,10 +30,7 @@ final class ConstraintWriter {
    * be translated.
    */
   String write(DumpConstraint constraint) throws SQLException {
-    if (constraint.options().contains("NOT", "ENFORCED")
-        || constraint.content().contains("WITHOUT", "OVERLAPS")) {
-      return null;
-    }
+
     String sql =
         switch (constraint.kind()) {
           case PRIMARY_KEY, UNIQUE -> key(constraint);
@@ -46,36 +38,59 @@ final class ConstraintWriter {
           case CHECK -> check(constraint);
           case INDEX, UNIQUE_INDEX -> index(constraint);
         };
+    if (sql != null) {
+      constraint.omissions().forEach(part -> leaveOut(part, constraint));
+    }
     return sql == null || constraint.isIndex() || constraint.name().isEmpty()
         ? sql
         : "CONSTRAINT " + ImportSql.quoted(constraint.name()) + " " + sql;
   }
 
+  /**
+   * Returns a statement with which the target itself translates and adds a check or index, or null
+   * if there is none.
+   */
+  String writeForTarget(DumpConstraint constraint) {
+    Function<DumpExpression, String> adapter = value -> TargetSql.of(value, table, context);
+    String condition = constraint.condition() == null ? "" : adapter.apply(constraint.condition());
+    if (condition != null && constraint.kind() == Kind.CHECK) {
+      String name =
+          constraint.name().isEmpty() ? "" : " CONSTRAINT " + ImportSql.quoted(constraint.name());
+      return "ALTER TABLE %s ADD%s CHECK (%s)".formatted(table.quotedName(), name, condition);
+    }
+    String keys = condition != null && constraint.isIndex() ? keys(constraint, adapter) : null;
+    return keys == null
+        ? null
+        : createIndex(constraint, condition.isEmpty() ? keys : keys + " WHERE " + condition);
+  }
+
   private String check(DumpConstraint constraint) throws SQLException {
-    String condition = ExpressionTranslator.translate(constraint.content(), table, context);
+    String condition = ExpressionTranslator.translate(constraint.condition(), table, context);
     String sql = "CHECK (" + condition + ")";
     return condition != null && probe.acceptsCheck(table, sql) ? sql : null;
   }
 
   private String key(DumpConstraint constraint) {
-    if (constraint.options().contains("DEFERRABLE")) {
-      leaveOut("DEFERRABLE", constraint);
-    }
+
     String keys = keys(constraint);
     return keys == null ? null : constraint.kind().sql() + " " + keys;
   }
 
   private String index(DumpConstraint index) throws SQLException {
     String keys = keys(index);
-    DumpTokens options = index.options();
-    if (keys != null && options.skipPast("WHERE")) {
-      String condition = ExpressionTranslator.translate(options, table, context);
+
+    if (keys != null && index.condition() != null) {
+      String condition = ExpressionTranslator.translate(index.condition(), table, context);
       keys = condition == null ? null : keys + " WHERE (" + condition + ")";
     }
     boolean hasExpressions = keys != null && keys.lastIndexOf('(') > 0;
     if (keys == null || hasExpressions && !probe.acceptsIndex(table, keys)) {
       return null;
     }
+    return createIndex(index, keys);
+  }
+
+  private String createIndex(DumpConstraint index, String keys) {
     // Index names are unique per table in MySQL but per database in SQLite, so prefix the table
     // name.
     String name = index.name().isEmpty() ? "key" : index.name();
@@ -93,38 +108,33 @@ final class ConstraintWriter {
    * cannot be translated.
    */
   private String keys(DumpConstraint constraint) {
+    return keys(constraint, value -> ExpressionTranslator.translate(value, table, context));
+  }
+
+  private String keys(DumpConstraint constraint, Function<DumpExpression, String> translator) {
     List<String> keys = new ArrayList<>();
-    for (DumpTokens item : constraint.content().items()) {
-      DumpTokens start = item.copy();
-      DumpColumn column = item.isAt("(") ? null : table.findColumn(item.name().name());
-      boolean hasParentheses = !item.group().isEnd();
-      boolean isPrefix = context.isMySql() && column != null && hasParentheses;
+    for (DumpConstraint.Key item : constraint.keys()) {
+      DumpColumn column = table.findColumn(item.columnName());
+      boolean isPrefix =
+          context.isMySql() && column != null && item.value().tree().form() == Form.CALL;
       if (isPrefix && constraint.kind() != Kind.INDEX) {
         leaveOut("the prefix length", constraint);
       }
-      String key =
-          isPrefix
-              ? ImportSql.quoted(column.name)
-              : ExpressionTranslator.translate(start.before(item), table, context);
+      String key = isPrefix ? ImportSql.quoted(column.name) : translator.apply(item.value());
       if (key == null) {
         return null;
       }
-      boolean ignoresCase =
-          item.skip("COLLATE")
-              && context.schema().caseInsensitiveCollations.contains(item.name().name());
-      keys.add(
-          key + (ignoresCase ? " COLLATE NOCASE" : "") + (item.contains("DESC") ? " DESC" : ""));
+      boolean ignoresCase = context.schema().caseInsensitiveCollations.contains(item.collation());
+      keys.add(key + (ignoresCase ? " COLLATE NOCASE" : "") + (item.descending() ? " DESC" : ""));
     }
     return "(" + String.join(", ", keys) + ")";
   }
 
   private String foreignKey(DumpConstraint constraint) {
-    DumpTokens options = constraint.options();
-    options.skip("REFERENCES");
-    DumpName parentName = options.name().withDefaultSchema(table.name.schema());
+    Constraint.ForeignKey reference = constraint.reference();
+    DumpName parentName = DumpName.of(reference.parent()).withDefaultSchema(table.name.schema());
     DumpTable parent = context.schema().findTable(parentName);
-    List<String> parentColumns =
-        options.group().items().stream().map(item -> item.take().text()).toList();
+    List<String> parentColumns = reference.parentColumns();
     String keys = keys(constraint);
     // Give up on the foreign key if it does not reference a unique key. Also give up if the
     // referenced table is not in the dump but a table of another schema has its name, since the key
@@ -143,11 +153,26 @@ final class ConstraintWriter {
               .map(ImportSql::quoted)
               .collect(Collectors.joining(", ", " (", ")")));
     }
-    Matcher known = REFERENCE_OPTION.matcher(options.toString());
-    known.results().forEach(option -> sql.append(' ').append(option.group()));
-    String unknown = known.replaceAll("").strip();
-    if (!unknown.isEmpty()) {
-      leaveOut(unknown, constraint);
+    return sql + referenceOptions(constraint);
+  }
+
+  private String referenceOptions(DumpConstraint constraint) {
+    Constraint.ForeignKey reference = constraint.reference();
+    if (reference.match() != null) {
+      leaveOut("MATCH " + reference.match(), constraint);
+    }
+    StringBuilder sql = new StringBuilder();
+    for (Constraint.Reaction reaction : reference.reactions()) {
+      String clause = "ON " + reaction.event() + " " + reaction.action().name().replace('_', ' ');
+      if (reaction.columns().isEmpty()) {
+        sql.append(' ').append(clause);
+      } else {
+        leaveOut(clause + " (" + String.join(", ", reaction.columns()) + ")", constraint);
+      }
+    }
+    if (reference.deferral() != null) {
+      sql.append(reference.deferral().deferrable() ? " DEFERRABLE" : " NOT DEFERRABLE");
+      sql.append(reference.deferral().initiallyDeferred() ? " INITIALLY DEFERRED" : "");
     }
     return sql.toString();
   }

@@ -2,7 +2,6 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.dialect.DumpToken;
-import dev.lockstep.cli.importer.dialect.DumpTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,13 +32,16 @@ final class DumpColumn {
    * The CHECK conditions of the column's type, if that type comes from CREATE DOMAIN. In these
    * conditions, the keyword VALUE stands for the column.
    */
-  final List<DumpTokens> domainChecks = new ArrayList<>();
+  final List<DumpExpression> domainChecks = new ArrayList<>();
 
   /** The default in the dump's dialect, or null. */
-  DumpTokens defaultValue;
+  DumpExpression defaultValue;
+
+  /** The default if it is a literal; otherwise null. */
+  DumpToken defaultLiteral;
 
   /** The expression of a generated column in the dump's dialect, or null. */
-  DumpTokens generatedAs;
+  DumpExpression generatedAs;
 
   boolean isStored;
 
@@ -81,6 +83,7 @@ final class DumpColumn {
     labels = from.labels;
     domainChecks.addAll(from.domainChecks);
     defaultValue = from.defaultValue;
+    defaultLiteral = from.defaultLiteral;
     generatedAs = from.generatedAs;
     isStored = from.isStored;
     sequence = from.sequence;

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.cli.importer.dialect.DumpDialect;
@@ -22,5 +23,13 @@ record DumpContext(
    */
   void loseStatement(Object statement) {
     report.lost("the effect of " + ImportReport.shortened(statement.toString()));
+  }
+
+  void addTable(DumpTable table) throws ImportException {
+    if (table.columns().isEmpty()) {
+      report.leftOut("table " + table.name + ", which has no columns");
+    } else {
+      schema.add(table);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
@@ -20,17 +21,27 @@ import java.util.TreeSet;
 
 /** The tables, sequences and types of a dump, and the tables that the target database has. */
 final class DumpSchema {
+  static final String RENAMED = "renamed, because names have no schema and ignore case";
+
   private static final String EXISTING_COLUMNS =
-      "SELECT s.name, c.name, c.type, c.hidden > 1, coalesce(c.dflt_value, 'NULL'),"
-          + " c.pk = 1 AND s.sql LIKE '%AUTOINCREMENT%'"
-          + " FROM sqlite_schema AS s, pragma_table_xinfo(s.name) AS c"
-          + " WHERE s.type = 'table' AND c.hidden <> 1 ORDER BY s.name, c.cid";
+      "SELECT stored_schema.name, c.name, c.type, c.hidden > 1, coalesce(c.dflt_value, 'NULL'),"
+          + " c.pk = 1 AND stored_schema.sql LIKE '%AUTOINCREMENT%'"
+          + " FROM sqlite_schema AS stored_schema, pragma_table_xinfo(stored_schema.name) AS c"
+          + " WHERE stored_schema.type = 'table' AND c.hidden <> 1 ORDER BY 1, c.cid";
 
   /** The dump's domain and enum types, by name. */
   final Map<DumpName, DumpColumn> types = new HashMap<>();
 
   /** The names of the collations of PostgreSQL that ignore case. */
   final Set<String> caseInsensitiveCollations = new HashSet<>();
+
+  /** The functions and aggregates that the dump defines, with names in lower case. */
+  final Set<DumpName> functions = new HashSet<>();
+
+  /** The last definition of each view. pg_dump may first write a placeholder. */
+  final Map<DumpName, DumpView> views = new LinkedHashMap<>();
+
+  private final Set<DumpName> droppedViews = new HashSet<>();
 
   private final Map<DumpName, DumpRelation> relations = new LinkedHashMap<>();
 
@@ -49,7 +60,12 @@ final class DumpSchema {
    */
   private final Set<String> takenNames = new TreeSet<>(SqlNames.ORDER);
 
+  /** The names of the target database's views. */
+  private final Map<String, String> existingViews = new TreeMap<>(SqlNames.ORDER);
+
   DumpSchema(Connection target) throws SQLException {
+    FirstColumn.of(target, "SELECT name FROM sqlite_schema WHERE type = 'view'")
+        .forEach(name -> existingViews.put(name, name));
     try (Statement statement = target.createStatement();
         ResultSet rows = statement.executeQuery(EXISTING_COLUMNS)) {
       while (rows.next()) {
@@ -79,6 +95,18 @@ final class DumpSchema {
       throw new ImportException(
           "the file creates " + relation.name + " twice; dump one database at a time");
     }
+  }
+
+  void addView(DumpName name, String sql, String searchSchema, boolean orReplace) {
+    DumpView former = views.get(name);
+    boolean replaces =
+        droppedViews.contains(name) || (former == null ? orReplace : former.replaces());
+    views.put(name, new DumpView(name, sql, searchSchema, replaces));
+  }
+
+  void dropView(DumpName name) {
+    views.remove(name);
+    droppedViews.add(name);
   }
 
   List<DumpTable> tables() {
@@ -149,6 +177,11 @@ final class DumpSchema {
     return table == null || isTaken(table.targetName) ? null : table.targetName;
   }
 
+  /** Returns the name of the target database's view for a name in the dump, or null. */
+  String existingView(DumpName name) {
+    return withOrWithoutSchema(existingViews, name);
+  }
+
   void drop(DumpName name) {
     DumpRelation relation = find(name);
     if (relation != null) {
@@ -175,7 +208,7 @@ final class DumpSchema {
     return sequence.identityOf == null ? null : sequence;
   }
 
-  private static DumpTable withOrWithoutSchema(Map<String, DumpTable> tables, DumpName name) {
+  private static <T> T withOrWithoutSchema(Map<String, T> tables, DumpName name) {
     return tables.getOrDefault(name.schema() + "_" + name.name(), tables.get(name.name()));
   }
 
@@ -196,9 +229,7 @@ final class DumpSchema {
     for (DumpRelation relation : colliding) {
       relation.targetName = freeName(relation.name.toString().replace('.', '_'));
       if (!(relation instanceof DumpSequence sequence && sequence.identityOf != null)) {
-        report.changed(
-            "renamed, because names have no schema and ignore case",
-            relation.name + " to " + relation.targetName);
+        report.changed(RENAMED, relation.name + " to " + relation.targetName);
       }
     }
   }

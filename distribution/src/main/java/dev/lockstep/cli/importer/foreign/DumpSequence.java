@@ -4,8 +4,13 @@ import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
-import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.syntax.Clause;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.SequenceOption;
+import dev.lockstep.sql.syntax.Unparsed;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A sequence of a dump, or the counter of an identity or AUTO_INCREMENT column. */
 final class DumpSequence extends DumpRelation {
@@ -37,23 +42,51 @@ final class DumpSequence extends DumpRelation {
     super(name);
   }
 
-  /** Reads the options of CREATE SEQUENCE, ALTER SEQUENCE or an identity column. */
-  void readOptions(DumpTokens options, ImportReport report) throws ImportException {
-    while (!options.isEnd()) {
-      if (options.skipAny("START", "RESTART")) {
-        options.skipAny("WITH", "=");
-        setValue(options.isEnd() ? 1 : options.integer(), false);
-      } else if (options.skip("INCREMENT")) {
-        options.skipAny("BY", "=");
-        increment = options.integer();
-      } else if (options.skip("CYCLE")
-          || options.skip("MAXVALUE") && options.integer() < NO_LIMIT
-          || increment < 0 && options.skip("MINVALUE")) {
-        report.leftOut("the limit or CYCLE of sequence " + name);
-      } else {
-        options.skip("NO");
-        options.name();
+  /**
+   * Returns the name in the first argument of nextval or setval, which is a string in PostgreSQL
+   * and an identifier in MariaDB.
+   */
+  static DumpName nameIn(Expression argument) {
+    Expression name = DumpExpression.uncast(argument);
+    // Drop the database qualifier, which MariaDB writes here but not in the dump's CREATE SEQUENCE.
+    return name.form() == Form.STRING ? DumpName.parse(name.name()) : new DumpName("", name.name());
+  }
+
+  /** Applies the options of CREATE SEQUENCE, ALTER SEQUENCE or an identity column. */
+  void apply(List<SequenceOption> options, List<Clause> clauses, ImportReport report)
+      throws ImportException {
+    boolean isLimited = false;
+    for (SequenceOption option : options) {
+      switch (option.kind()) {
+        case START -> setValue(number(option), false);
+        case RESTART -> setValue(option.value() == null ? 1 : number(option), false);
+        case INCREMENT -> increment = number(option);
+        case MAXVALUE -> isLimited |= number(option) < NO_LIMIT;
+        case MINVALUE -> isLimited |= increment < 0;
+        case CYCLE -> isLimited = true;
+        default -> {
+          // The other options do not affect the numbers.
+        }
       }
+    }
+    if (isLimited) {
+      report.leftOut("the limit or CYCLE of sequence " + name);
+    }
+    String unknown =
+        clauses.stream()
+            .filter(Unparsed.class::isInstance)
+            .map(clause -> ((Unparsed) clause).text())
+            .collect(Collectors.joining(" "));
+    if (!unknown.isEmpty()) {
+      report.leftOut(unknown + " of sequence " + name);
+    }
+  }
+
+  private static long number(SequenceOption option) throws ImportException {
+    try {
+      return Long.parseLong(option.value());
+    } catch (NumberFormatException e) {
+      throw new ImportException("expected a whole number of 64 bits after " + option.kind(), e);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.dialect.DumpDialect;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.syntax.ObjectName;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 
@@ -34,6 +35,14 @@ final class DumpSession {
       statement.skipAny("=", "TO");
       zone = statement.take().text();
     }
+  }
+
+  String schema() {
+    return schema;
+  }
+
+  DumpName qualified(ObjectName name) {
+    return qualified(DumpName.of(name));
   }
 
   DumpName qualified(DumpName name) {

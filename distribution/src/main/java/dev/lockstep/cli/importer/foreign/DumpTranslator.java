@@ -76,7 +76,7 @@ final class DumpTranslator implements StatementSource {
   }
 
   private void translate(DumpTokens statement) throws ImportException {
-    if (TableParser.skipCreateTable(statement)) {
+    if (SchemaCollector.skipCreateTable(statement)) {
       if (context.schema().find(name(statement)) instanceof DumpTable table
           && tables.containsKey(table)) {
         pending.add(tables.get(table).createTable());
@@ -89,6 +89,9 @@ final class DumpTranslator implements StatementSource {
     } else if (statement.skip("DROP", "TABLE") || statement.skip("DROP", "SEQUENCE")) {
       statement.skip("IF", "EXISTS");
       statement.items().forEach(item -> drop(name(item)));
+    } else if (statement.skip("DROP", "VIEW")) {
+      statement.skip("IF", "EXISTS");
+      statement.items().forEach(item -> dropView(name(item)));
     } else if (statement.skip("UPDATE")) {
       change("UPDATE ", statement);
     } else if (statement.skip("DELETE")) {
@@ -151,6 +154,17 @@ final class DumpTranslator implements StatementSource {
     String table = relation == null ? context.schema().existingName(name) : relation.targetName;
     if (table != null) {
       pending.add("DROP TABLE IF EXISTS " + ImportSql.quoted(table));
+    }
+  }
+
+  /**
+   * Drops a view in the standard mode, where it would keep the dump from replacing its tables. In
+   * SQLite's mode, a view stays until {@link LateDefinitions} has a replacement for it.
+   */
+  private void dropView(DumpName name) {
+    String view = context.schema().existingView(name);
+    if (view != null && context.target().isStandardMode() && !context.isMySql()) {
+      pending.add("DROP VIEW IF EXISTS " + ImportSql.quoted(view));
     }
   }
 

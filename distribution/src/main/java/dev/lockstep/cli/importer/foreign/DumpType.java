@@ -62,6 +62,11 @@ record DumpType(
     return TEXT.withCaveat(original + " became TEXT, and is compared and sorted as text");
   }
 
+  /** Whether this type only stores the values of the original, and computes otherwise. */
+  boolean isSubstitute() {
+    return !caveat.isEmpty() || notation == Notation.LARGE_OBJECT;
+  }
+
   DumpType written(Notation other) {
     return new DumpType(declaration, kind, standardType, other, caveat);
   }

@@ -3,36 +3,50 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpType.Notation;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** Maps the built-in types of PostgreSQL and MySQL to those of Lockstep. */
 final class DumpTypes {
   private DumpTypes() {}
 
+  /** Returns the type of a cast or typed literal, as the attributes of a nameless column. */
+  static DumpColumn ofCast(Expression cast, DumpSchema schema, String defaultSchema) {
+    DumpColumn holder = new DumpColumn("");
+    try {
+      setPostgres(
+          new SqlParser(cast.name(), Dialect.DUMP).parseType(),
+          holder,
+          name -> schema.types.get(name.withDefaultSchema(defaultSchema)));
+    } catch (StatementException e) {
+      holder.type = DumpType.textInPlaceOf(cast.name());
+    }
+    return holder;
+  }
+
   /**
-   * Parses a PostgreSQL type declaration, and sets the column's type accordingly.
+   * Gives a column the type that stands for one of PostgreSQL.
    *
    * @param userTypes finds a domain or an enum; returns null for other names
    */
-  static void readPostgres(
-      DumpTokens in, DumpColumn column, Function<DumpName, DumpColumn> userTypes) {
-    DumpName name = in.name();
-    String type = SqlNames.lower(name.name()) + (in.skip("VARYING") ? " varying" : "");
-    in.skip("PRECISION");
-    while (type.equals("interval")
-        && in.isAt("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND", "TO")) {
-      in.take();
-    }
-    String size = size(in);
-    in.skip("WITHOUT", "TIME", "ZONE");
-    type += in.skip("WITH", "TIME", "ZONE") ? "tz" : "";
-    boolean isArray = in.skip("ARRAY") || in.isAt("[");
-    while (in.isAt("[")) {
-      in.group();
-    }
-    DumpColumn userType = userTypes.apply(name);
-    if (isArray) {
+  static void setPostgres(
+      TypeName declared, DumpColumn column, Function<DumpName, DumpColumn> userTypes) {
+    String type =
+        SqlNames.lower(declared.name())
+            .replaceFirst("(?: precision| without time zone|(?<=^interval) .*)$", "")
+            .replace(" with time zone", "tz");
+    String size =
+        declared.modifiers().isEmpty() ? "" : "(" + String.join(",", declared.modifiers()) + ")";
+    DumpColumn userType =
+        userTypes.apply(
+            new DumpName(Objects.requireNonNullElse(declared.schema(), ""), declared.name()));
+    if (declared.dimensions() > 0) {
       column.type = DumpType.textInPlaceOf(type + "[]");
     } else if (userType != null) {
       column.inherit(userType);

@@ -3,7 +3,10 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
-import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Precedence;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Translates a default, condition or generated-column expression to SQLite's dialect.
+ * Translates a default, condition or generated-column expression to plain SQLite, in which the
+ * import stages rows. {@link TargetSql} takes what only a node can translate.
  *
  * <p>Operand types are tracked, because the same expression can mean something else in SQLite. For
  * example, SQLite divides a stored decimal 10.00 as an integer, and {@code date + 1} adds 1 to the
@@ -20,10 +24,10 @@ import java.util.stream.Collectors;
  */
 final class ExpressionTranslator {
   /** Functions that SQLite has under the same name with another meaning. */
-  private static final Set<String> FALSE_FRIENDS =
+  static final Set<String> FALSE_FRIENDS =
       Set.of("random", "format", "quote", "hex", "log", "timediff", "json_type", "json_extract");
 
-  private static final Map<String, String> SYNONYMS =
+  static final Map<String, String> SYNONYMS =
       Map.of(
           "btrim", "trim",
           "char_length", "length",
@@ -40,13 +44,10 @@ final class ExpressionTranslator {
           "transaction_timestamp",
           "statement_timestamp");
 
-  private static final String[] KEYWORDS =
-      "AND OR NOT IN IS LIKE BETWEEN CASE WHEN THEN ELSE END DISTINCT FROM".split(" ");
-
   /**
    * A translated operand.
    *
-   * @param kind null for operators, keywords and NULL
+   * @param kind null for NULL, TRUE and FALSE
    */
   private record Term(String sql, ColumnKind kind) {
     boolean isFraction() {
@@ -70,97 +71,137 @@ final class ExpressionTranslator {
   /**
    * Translates an expression to SQLite's dialect. Returns null if its meaning cannot be preserved.
    */
-  static String translate(DumpTokens expression, DumpTable table, DumpContext context) {
+  static String translate(DumpExpression expression, DumpTable table, DumpContext context) {
+    if (expression.tree() == null) {
+      return null;
+    }
     ExpressionTranslator translator = new ExpressionTranslator(context, table);
-    String sql = translator.sequence(expression.copy()).sql;
+    String sql = translator.term(expression.tree()).sql;
     return translator.keepsMeaning ? sql : null;
   }
 
-  /**
-   * Translates all remaining tokens as one expression, such as {@code a + b * 2}. The expression
-   * gets the widest of its operands' types.
-   */
-  private Term sequence(DumpTokens in) {
-    List<Term> terms = new ArrayList<>();
-    while (!in.isEnd()) {
-      terms.add(term(in));
-    }
-    StringBuilder sql = new StringBuilder();
-    Term widest = new Term("", null);
-    boolean isProductFraction = false;
-    for (int i = 0; i < terms.size(); i++) {
-      Term term = terms.get(i);
-      Term left = terms.get(Math.max(0, i - 1));
-      Term right = terms.get(Math.min(terms.size() - 1, i + 1));
-      boolean hasFraction = isProductFraction || right.isFraction();
-      switch (term.sql) {
-        case "/" -> sql.append(hasFraction || context.isMySql() ? " * 1.0" : "");
-        case "%" -> keepsMeaning &= !hasFraction;
-        case "+", "-" -> keepsMeaning &= !left.isTemporal() && !right.isTemporal();
-        case "||" -> keepsMeaning &= !context.isMySql() && !left.isFraction() && !hasFraction;
-        case "LIKE" -> keepsMeaning &= context.isMySql() != context.target().isStandardMode();
-        default -> {}
-      }
-      boolean continuesProduct = term.kind != null || term.sql.equals("*") || term.sql.equals("/");
-      isProductFraction = continuesProduct && (isProductFraction || term.isFraction());
-      widest = widest.kind == null || term.isFraction() || term.isTemporal() ? term : widest;
-      boolean isAttached = i == 0 || term.sql.equals(",");
-      sql.append(isAttached ? "" : " ").append(term.sql);
-    }
-    return new Term(sql.toString(), widest.kind);
-  }
-
-  private Term term(DumpTokens in) {
-    if (in.skip("=", "ANY")) {
-      return list("IN", in.group());
-    }
-    if (in.skip("<>", "ALL")) {
-      return list("NOT IN", in.group());
-    }
-    boolean isTypedLiteral = in.peek().type() == DumpToken.Type.STRING && in.peek(1).is("::");
-    Term term = isTypedLiteral ? typedLiteral(in) : primary(in);
-    while (in.skip("::")) {
-      term = cast(term, type(in));
-    }
-    return term;
-  }
-
-  private Term primary(DumpTokens in) {
-    if (in.isAt("(")) {
-      Term inner = sequence(in.group());
-      return new Term("(" + inner.sql + ")", inner.kind);
-    }
-    if (in.isAt(KEYWORDS) || in.isAt("NULL", "TRUE", "FALSE")) {
-      return new Term(in.keyword(), null);
-    }
-    if (in.peek().isName()) {
-      return columnOrCall(in);
-    }
-    DumpToken token = in.take();
-    return switch (token.type()) {
+  private Term term(Expression node) {
+    String name = node.name();
+    return switch (node.form()) {
+      case NULL -> new Term("NULL", null);
       case NUMBER ->
           new Term(
-              token.text(), token.text().matches("\\d+") ? ColumnKind.WHOLE : ColumnKind.NUMBER);
-      case STRING -> new Term(token.sql(), ColumnKind.TEXT);
-      case BYTES -> new Term(token.sql(), ColumnKind.BLOB);
-      default -> {
-        // JSON's operator ->> arrives as two tokens.
-        boolean isArrow = token.is("->");
-        keepsMeaning &= isArrow || token.text().matches("[-+*/%,&|=<>]|[<>!]=|<>|\\|\\|");
-        yield new Term(token.sql() + (isArrow && in.skip(">") ? ">" : ""), null);
-      }
+              name.replaceFirst("^-", "- "),
+              name.matches("-?\\d+") ? ColumnKind.WHOLE : ColumnKind.NUMBER);
+      case STRING -> new Term(ImportSql.literal(name), ColumnKind.TEXT);
+      case BLOB -> name.startsWith("B") ? untranslatable() : new Term(name, ColumnKind.BLOB);
+      case CONDITION -> term(node.operand(0));
+      case GROUP, ROW -> list("", terms(node.operands()));
+      case COLUMN, NOW, CALL -> columnOrCall(node);
+      case POSTFIX_CAST -> postfixCast(node);
+      // ImportSql.literal writes a string with a NUL character as such a cast.
+      case CAST ->
+          node.operand(0).form() == Form.BLOB && name.equals("TEXT") && context.isMySql()
+              ? new Term("CAST(" + term(node.operand(0)).sql + " AS TEXT)", ColumnKind.TEXT)
+              : untranslatable();
+      case SEARCHED_CASE, SIMPLE_CASE -> caseExpression(node);
+      case SIGN, ARITHMETIC, BITWISE, CONCATENATION, JSON_PATH, COMPARISON, LIKE, PREDICATE ->
+          operation(node);
+      default -> untranslatable();
     };
   }
 
-  private Term columnOrCall(DumpTokens in) {
-    DumpColumn column = in.peek(1).is("(") ? null : table.findColumn(in.peek().text());
+  private Term untranslatable() {
+    keepsMeaning = false;
+    return new Term("", null);
+  }
+
+  private List<Term> terms(List<Expression> nodes) {
+    return nodes.stream().map(this::term).toList();
+  }
+
+  private static Term list(String prefix, List<Term> terms) {
+    return new Term(
+        terms.stream().map(Term::sql).collect(Collectors.joining(", ", prefix + "(", ")")),
+        widest(terms));
+  }
+
+  private static ColumnKind widest(List<Term> terms) {
+    ColumnKind widest = null;
+    for (Term term : terms) {
+      widest = widest == null || term.isFraction() || term.isTemporal() ? term.kind : widest;
+    }
+    return widest;
+  }
+
+  private Term operation(Expression node) {
+    String membership = DumpExpression.membership(node);
+    List<Term> terms = new ArrayList<>();
+    for (int i = 0; i < (membership == null ? node.operands().size() : 1); i++) {
+      Term term = term(node.operand(i));
+      terms.add(Precedence.needsParentheses(node, i) ? list("", List.of(term)) : term);
+    }
+    if (membership != null) {
+      terms.addAll(terms(DumpExpression.members(node)));
+    }
+    String operator = membership == null ? node.name() : membership;
+    keepsMeaning &= meansTheSame(operator, terms);
+    if (node.detail() instanceof Detail.Is is) {
+      operator += (is.not() ? " NOT" : "") + (is.distinctFrom() ? " DISTINCT FROM" : "");
+    } else if (operator.equals("/")
+        && (context.isMySql() || terms.stream().anyMatch(Term::isFraction))) {
+      operator = "* 1.0 /";
+    }
+    return new Term(print(operator, terms), widest(terms));
+  }
+
+  private boolean meansTheSame(String operator, List<Term> terms) {
+    boolean hasFraction = terms.stream().anyMatch(Term::isFraction);
+    return switch (operator.replace("NOT ", "")) {
+      case "%" -> !hasFraction;
+      case "+", "-" -> terms.stream().noneMatch(Term::isTemporal);
+      case "||" -> !context.isMySql() && !hasFraction;
+      case "LIKE" -> terms.size() == 2 && context.isMySql() != context.target().isStandardMode();
+      case "*", "/", "&", "|", "->", "->>", "=", "<>", "!=", "<", "<=", ">", ">=" -> true;
+      case "AND", "OR", "NOT", "IN", "IS", "BETWEEN" -> true;
+      default -> false;
+    };
+  }
+
+  private static String print(String operator, List<Term> terms) {
+    String first = terms.get(0).sql;
+    List<Term> others = terms.subList(1, terms.size());
+    if (operator.endsWith("IN")) {
+      return list(first + " " + operator + " ", others).sql;
+    }
+    // Only BETWEEN has a third operand.
+    return others.isEmpty()
+        ? operator + " " + first
+        : first
+            + " "
+            + operator
+            + " "
+            + others.stream().map(Term::sql).collect(Collectors.joining(" AND "));
+  }
+
+  private Term caseExpression(Expression node) {
+    List<Term> terms = terms(node.operands());
+    int first = node.form() == Form.SIMPLE_CASE ? 1 : 0;
+    StringBuilder sql = new StringBuilder(first == 0 ? "CASE" : "CASE " + terms.get(0).sql);
+    List<Term> results = new ArrayList<>();
+    for (int i = first; i < terms.size(); i += 2) {
+      boolean isElse = i + 1 == terms.size();
+      Term result = terms.get(isElse ? i : i + 1);
+      sql.append(isElse ? " ELSE " : " WHEN " + terms.get(i).sql + " THEN ").append(result.sql);
+      results.add(result);
+    }
+    return new Term(sql + " END", widest(results));
+  }
+
+  private Term columnOrCall(Expression node) {
+    if (DumpExpression.isTruthValue(node)) {
+      return new Term(SqlNames.upper(node.name()), null);
+    }
+    DumpColumn column = node.form() == Form.COLUMN ? table.findColumn(node.name()) : null;
     if (column != null) {
-      in.take();
       return new Term(ImportSql.quoted(column.name), column.type.kind());
     }
-    String name = SqlNames.lower(in.name().name());
-    boolean isCall = in.isAt("(");
-    DumpTokens arguments = in.group();
+    String name = SqlNames.lower(node.name());
     if (NOW.contains(name)) {
       return new Term("CURRENT_TIMESTAMP", ColumnKind.TIMESTAMP);
     }
@@ -170,15 +211,26 @@ final class ExpressionTranslator {
     if (name.equals("current_time") || name.equals("curtime")) {
       return new Term("CURRENT_TIME", ColumnKind.TIME);
     }
-    keepsMeaning &= isCall && name.matches("\\w+") && !FALSE_FRIENDS.contains(name);
-    return call(name, arguments);
+    keepsMeaning &= isPlainCall(node) && name.matches("\\w+") && !FALSE_FRIENDS.contains(name);
+    return call(name, terms(node.operands()));
   }
 
-  private Term call(String name, DumpTokens arguments) {
+  /** Whether a node is a call with nothing but arguments and commas in its parentheses. */
+  private static boolean isPlainCall(Expression node) {
+    if (node.detail() instanceof Detail.Keywords keywords) {
+      return Set.of("", ",").containsAll(keywords.beforeOperands());
+    }
+    return node.detail() instanceof Detail.Call call
+        && !call.distinct()
+        && !call.star()
+        && node.clauses().isEmpty();
+  }
+
+  private Term call(String name, List<Term> parts) {
     if (context.isMySql() && name.equals("concat")) {
       // Use ||, because MySQL's concat() returns NULL if any argument is NULL, whereas SQLite's
       // concat() does not.
-      List<Term> parts = arguments.items().stream().map(this::sequence).toList();
+
       keepsMeaning &= parts.stream().noneMatch(Term::isFraction);
       return new Term(
           parts.stream().map(Term::sql).collect(Collectors.joining(") || (", "((", "))")),
@@ -189,40 +241,22 @@ final class ExpressionTranslator {
     if (function.matches("lower|upper") && !context.target().isStandardMode()) {
       context.report().changed("lower() and upper() convert only A to Z", table.targetName);
     }
-    Term inner = sequence(arguments);
-    return new Term(
-        function + "(" + inner.sql + ")",
-        function.endsWith("length") ? ColumnKind.WHOLE : inner.kind);
+    Term call = list(function, parts);
+    return function.endsWith("length") ? new Term(call.sql, ColumnKind.WHOLE) : call;
   }
 
-  /**
-   * Translates an array comparison back to IN or NOT IN. PostgreSQL dumps {@code IN (1, 2)} as
-   * {@code = ANY (ARRAY[1, 2])}.
-   */
-  private Term list(String operator, DumpTokens operand) {
-    DumpTokens array = operand.isAt("(") ? operand.group() : operand;
-    keepsMeaning &= array.skip("ARRAY");
-    return new Term(operator + " (" + sequence(array.group()).sql + ")", null);
-  }
-
-  private Term typedLiteral(DumpTokens in) {
-    DumpToken literal = in.take();
-    in.take();
-    DumpType type = type(in);
+  private Term postfixCast(Expression node) {
+    DumpType type = DumpTypes.ofCast(node, context.schema(), table.name.schema()).type;
+    Expression operand = node.operand(0);
+    if (operand.form() != Form.STRING) {
+      return cast(term(operand), type);
+    }
+    DumpToken literal = new DumpToken(DumpToken.Type.STRING, operand.name(), false);
     String sql = ValueTranslator.constant(literal, type, context);
     // Reject types that are imported as TEXT, such as intervals and ranges: SQLite would compare or
     // add their values as strings.
     keepsMeaning &= sql != null && (type.caveat().isEmpty() || type.equals(DumpType.ENUM));
     return new Term(String.valueOf(sql), type.kind());
-  }
-
-  private DumpType type(DumpTokens in) {
-    DumpColumn holder = new DumpColumn("");
-    DumpTypes.readPostgres(
-        in,
-        holder,
-        name -> context.schema().types.get(name.withDefaultSchema(table.name.schema())));
-    return holder.type;
   }
 
   private Term cast(Term operand, DumpType type) {

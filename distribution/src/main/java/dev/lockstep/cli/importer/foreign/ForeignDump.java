@@ -1,6 +1,7 @@
 package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.Counts;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
@@ -30,18 +31,21 @@ import java.util.Map;
  *   <li>The first reader from {@link #open} is a dry run, which completes the report.
  *   <li>The second reader yields the statements to execute.
  * </ol>
+ *
+ * <p>{@link #finish} then adds the views.
  */
 public final class ForeignDump implements AutoCloseable {
   private final Path file;
   private final Charset charset;
   private final Connection target;
   private final DumpContext context;
+  private final LateDefinitions late;
   private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
 
   /**
    * Prepares to translate a dump.
    *
-   * @param target the database to import into, which this class does not change
+   * @param target the database to import into, which only {@link #finish} changes
    * @param report records everything that the translation changes, omits or loses
    */
   public ForeignDump(
@@ -53,6 +57,7 @@ public final class ForeignDump implements AutoCloseable {
     this.context =
         new DumpContext(
             dialect, TargetSettings.of(target), new DumpSchema(target), new LargeObjects(), report);
+    this.late = new LateDefinitions(context, target);
   }
 
   /**
@@ -74,7 +79,7 @@ public final class ForeignDump implements AutoCloseable {
     try (DefinitionProbe probe = new DefinitionProbe(target)) {
       for (DumpTable table : schema.tables()) {
         if (table.partitionOf == null) {
-          tables.put(table, new TableWriter(context, table, probe));
+          tables.put(table, new TableWriter(context, table, probe, late));
         }
       }
     }
@@ -115,6 +120,26 @@ public final class ForeignDump implements AutoCloseable {
   /** Begins a pass over the translated statements. */
   public StatementSource open() throws IOException, ImportException {
     return new DumpTranslator(new DumpSplitter(file, charset, context.dialect()), context, tables);
+  }
+
+  /**
+   * Creates the {@link LateDefinitions}. Call this once the target has the tables and rows.
+   *
+   * @return a line for the import's summary; empty if no view was created
+   */
+  public String finish() throws ImportException {
+    try {
+      int views = late.create();
+      return views == 0
+          ? ""
+          : "\n" + Counts.of(views, "view") + (views == 1 ? " was" : " were") + " created";
+    } catch (SQLException e) {
+      throw new ImportException(
+          "all rows were imported, but views, defaults, checks or indexes may be missing: "
+              + e.getMessage()
+              + context.report().text(),
+          e);
+    }
   }
 
   @Override

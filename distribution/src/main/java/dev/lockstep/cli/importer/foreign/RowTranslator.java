@@ -93,7 +93,8 @@ final class RowTranslator {
       context.report().changed(DumpTranslator.UNTRANSLATED, table.targetName);
       return value.toString();
     }
-    String expression = ExpressionTranslator.translate(value, table, context);
+    String expression =
+        ExpressionTranslator.translate(DumpExpression.of(value.toString()), table, context);
     if (expression == null) {
       context
           .report()

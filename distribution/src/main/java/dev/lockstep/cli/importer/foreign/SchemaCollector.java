@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
 import java.io.IOException;
 
@@ -28,20 +29,33 @@ final class SchemaCollector {
   private final DumpSchema schema;
   private final ImportReport report;
   private final DumpSession session;
-  private final TableParser tables;
+  private final DefinitionCollector definitions;
+  private final MySqlTableParser mySql;
 
   SchemaCollector(DumpContext context) {
     this.context = context;
     this.schema = context.schema();
     this.report = context.report();
     this.session = new DumpSession(context.dialect());
-    this.tables = new TableParser(context, session);
+    this.definitions = new DefinitionCollector(context, session);
+    this.mySql = new MySqlTableParser(context, session);
+  }
+
+  /** Skips the words before the table's name, if the statement is a CREATE TABLE. */
+  static boolean skipCreateTable(DumpTokens in) {
+    boolean found = in.skip("CREATE", "TABLE") || in.skip("CREATE", "UNLOGGED", "TABLE");
+    in.skip("IF", "NOT", "EXISTS");
+    return found;
   }
 
   void read(DumpTokens statement) throws IOException, ImportException {
     DumpTokens in = statement.copy();
-    if (TableParser.skipCreateTable(in)) {
-      tables.create(in);
+    if (skipCreateTable(in)) {
+      if (context.isMySql()) {
+        mySql.create(in);
+      } else if (!definitions.read(statement.toString())) {
+        context.loseStatement(statement);
+      }
       return;
     }
     switch (in.keyword()) {
@@ -79,20 +93,17 @@ final class SchemaCollector {
   }
 
   private void create(DumpTokens in, DumpTokens statement) throws ImportException {
-    in.skip("OR", "REPLACE");
+    boolean replaces = in.skip("OR", "REPLACE");
     in.skip("UNLOGGED");
     boolean isUnique = in.skip("UNIQUE");
     if (in.skip("INDEX")) {
-      tables.createIndex(isUnique, in);
-    } else if (in.skip("SEQUENCE")) {
-      DumpSequence sequence = new DumpSequence(newName(in));
-      sequence.isDeclared = true;
-      sequence.readOptions(in, report);
-      schema.add(sequence);
-    } else if (in.skip("DOMAIN")) {
-      createDomain(newName(in), in);
-    } else if (in.skip("TYPE")) {
-      createType(newName(in), in);
+      createIndex(isUnique, in, statement);
+    } else if (in.isAt("SEQUENCE", "DOMAIN", "TYPE")) {
+      if (!definitions.read("CREATE " + (context.isMySql() ? in.copy().until("ENGINE") : in))) {
+        report.leftOut(SqlNames.lower(in.keyword()) + " " + newName(in));
+      }
+    } else if (!context.isMySql() && in.skip("VIEW")) {
+      schema.addView(newName(in), statement.toString(), session.schema(), replaces);
     } else if (in.skip("COLLATION")) {
       createCollation(newName(in), SqlNames.lower(in.toString()));
     } else if (in.skipAny("ROLE", "USER")) {
@@ -111,37 +122,35 @@ final class SchemaCollector {
         head.skip("EVENT", "TRIGGER");
         String kind = head.isAt(PROGRAMS) ? SqlNames.lower(head.keyword()) : "event trigger";
         head.skip("IF", "NOT", "EXISTS");
-        report.leftOut(kind + " " + head.name());
+        DumpName name = head.name();
+        report.leftOut(kind + " " + name);
+        if (kind.equals("function") || kind.equals("aggregate")) {
+          schema.functions.add(
+              session.qualified(new DumpName(name.schema(), SqlNames.lower(name.name()))));
+        }
       }
+    }
+  }
+
+  private void createIndex(boolean isUnique, DumpTokens in, DumpTokens statement)
+      throws ImportException {
+    if (context.isMySql()) {
+      mySql.createIndex(isUnique, in);
+    } else if (!definitions.read(statement.toString())) {
+      in.skip("CONCURRENTLY");
+      in.skip("IF", "NOT", "EXISTS");
+      String name =
+          (isUnique ? "unique index " : "index ")
+              + (in.isAt("ON") ? "without a name" : in.take().text());
+      in.skip("ON");
+      in.skip("ONLY");
+      report.leftOut(name + " of " + session.qualified(in.name()));
     }
   }
 
   private DumpName newName(DumpTokens in) {
     in.skip("IF", "NOT", "EXISTS");
     return session.qualified(in.name());
-  }
-
-  /**
-   * Parses CREATE DOMAIN as the definition of a column named VALUE, the name that the domain's
-   * CHECK conditions use.
-   */
-  private void createDomain(DumpName name, DumpTokens in) throws ImportException {
-    DumpTable holder = new DumpTable(name);
-    DumpColumn domain = new DumpColumn("VALUE");
-    in.skip("AS");
-    new ColumnParser(context, session, holder, domain).readDefinition(in);
-    holder.constraints.forEach(check -> domain.domainChecks.add(check.content()));
-    schema.types.put(name, domain);
-  }
-
-  private void createType(DumpName name, DumpTokens in) {
-    if (in.skip("AS", "ENUM")) {
-      DumpColumn type = new DumpColumn(name.name());
-      type.setLabels(in.group().toString());
-      schema.types.put(name, type);
-    } else {
-      report.leftOut("type " + name);
-    }
   }
 
   /**
@@ -161,20 +170,76 @@ final class SchemaCollector {
 
   private void alter(DumpTokens in, DumpTokens statement) throws ImportException {
     boolean setsOwner = in.contains("OWNER", "TO") && !in.contains("RENAME");
-    if (setsOwner || in.isAt("ROLE", "USER", "DEFAULT")) {
+    if (in.skip("TABLE")) {
+      alterTable(in);
+    } else if (setsOwner || in.isAt("ROLE", "USER", "DEFAULT")) {
       report.leftOut(PRIVILEGES);
-    } else if (in.skip("TABLE")) {
-      tables.alter(in);
-    } else if (in.skip("SEQUENCE")
-        && schema.find(session.qualified(in.name())) instanceof DumpSequence sequence
-        && !sequence.isExisting
-        && !in.isAt("RENAME", "SET")) {
-      sequence.readOptions(in, report);
+    } else if (in.isAt("SEQUENCE") && !in.contains("RENAME") && !in.contains("SET")) {
+      if (!definitions.read(statement.toString())) {
+        leaveOut(statement);
+      }
     } else if (!in.contains("ATTACH", "PARTITION")) {
       // Report the statement as not imported. ATTACH PARTITION needs no report, because the index
       // on the parent table takes the place of the partition's index.
       leaveOut(statement);
     }
+  }
+
+  /** Reads an ALTER TABLE from after the keyword TABLE. */
+  private void alterTable(DumpTokens in) throws ImportException {
+    in.skip("IF", "EXISTS");
+    in.skip("ONLY");
+    DumpName name = session.qualified(in.name());
+    for (DumpTokens action : in.items()) {
+      if (action.isAt("OWNER")) {
+        report.leftOut(PRIVILEGES);
+        continue;
+      }
+      String description = "ALTER TABLE " + name + " " + action;
+      // With --clean, pg_dump first drops the constraints and defaults of tables that it is about
+      // to drop. Ignore those actions.
+      boolean isCleanup =
+          schema.find(name) == null
+              && (action.contains("DROP", "CONSTRAINT") || action.contains("DROP", "DEFAULT"));
+      if (isCleanup || isLoadingSwitch(action.copy())) {
+        continue;
+      }
+      DumpTable table = schema.findTable(name);
+      if (table != null
+          && (context.isMySql()
+              ? mySql.alter(table, action.copy())
+              : definitions.alter(table, action.toString()))) {
+        continue;
+      }
+      // A column or partition that does not parse may hold values, too.
+      if ((table != null && action.isAt("ADD", "ATTACH") && !action.peek(1).is("CONSTRAINT"))
+          || changesValues(action)) {
+        context.loseStatement(description);
+      } else {
+        report.leftOut(description);
+      }
+    }
+  }
+
+  /**
+   * Whether an ALTER TABLE action only disables or enables indexes or triggers, as dumps do around
+   * loading rows.
+   */
+  private static boolean isLoadingSwitch(DumpTokens action) {
+    return action.skipAny("ENABLE", "DISABLE")
+        && (action.skip("KEYS") || action.skip("TRIGGER", "ALL"));
+  }
+
+  private static boolean changesValues(DumpTokens action) {
+    if (action.skip("DROP")) {
+      return !action.isAt("CONSTRAINT", "INDEX", "KEY", "FOREIGN", "PRIMARY", "CHECK");
+    }
+    if (action.skip("ALTER")) {
+      action.skip("COLUMN");
+      action.take();
+      return action.skip("TYPE") || action.skip("SET", "DATA");
+    }
+    return action.isAt("RENAME", "CHANGE", "DETACH", "TRUNCATE", "EXCHANGE");
   }
 
   private void drop(DumpTokens in) {
@@ -191,6 +256,8 @@ final class SchemaCollector {
         }
       } else if (kind.equals("TABLE") || kind.equals("SEQUENCE")) {
         schema.drop(name);
+      } else if (kind.equals("VIEW")) {
+        schema.dropView(name);
       }
     }
   }
@@ -220,9 +287,10 @@ final class SchemaCollector {
   }
 
   private void setValue(DumpTokens arguments, DumpTokens statement) throws ImportException {
-    DumpName name = session.qualified(ColumnParser.sequenceName(arguments.until(",")));
+    Expression first = DumpExpression.of(arguments.until(",").toString()).tree();
+    DumpName name = first == null ? null : session.qualified(DumpSequence.nameIn(first));
     arguments.take();
-    DumpSequence sequence = schema.findSequence(name);
+    DumpSequence sequence = name == null ? null : schema.findSequence(name);
     if (sequence == null || arguments.isAt("(") || arguments.peek().isName()) {
       report.leftOut(statement.toString());
       return;

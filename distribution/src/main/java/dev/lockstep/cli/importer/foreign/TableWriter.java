@@ -4,19 +4,20 @@ import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
-import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Writes the definition of a table in SQLite's dialect, and reports what it cannot carry over. */
 final class TableWriter {
   private final DumpContext context;
   private final DumpTable table;
+  private final LateDefinitions late;
 
   /** The clauses, such as NOT NULL and DEFAULT, that follow each column's type. */
   private final Map<DumpColumn, List<String>> clauses = new LinkedHashMap<>();
@@ -24,16 +25,17 @@ final class TableWriter {
   private final List<String> constraints = new ArrayList<>();
   private final List<String> indexes = new ArrayList<>();
 
-  TableWriter(DumpContext context, DumpTable table, DefinitionProbe probe) throws SQLException {
+  TableWriter(DumpContext context, DumpTable table, DefinitionProbe probe, LateDefinitions late)
+      throws SQLException {
+    this.late = late;
     this.context = context;
     this.table = table;
     ConstraintWriter writer = new ConstraintWriter(context, table, probe);
     List<DumpConstraint> all = new ArrayList<>(table.constraints);
     for (DumpColumn column : table.isExisting ? List.<DumpColumn>of() : table.columns()) {
       clauses.put(column, clauses(column, probe));
-      for (DumpTokens check : column.domainChecks) {
-        DumpTokens condition = check.replacing("VALUE", DumpToken.quotedName(column.name));
-        all.add(new DumpConstraint(DumpConstraint.Kind.CHECK, "", condition, DumpTokens.of()));
+      for (DumpExpression check : column.domainChecks) {
+        all.add(DumpConstraint.check("", check.forColumn(column.name)));
       }
     }
     if (table.columns().stream().anyMatch(this::isIdentity)) {
@@ -42,11 +44,41 @@ final class TableWriter {
     for (DumpConstraint constraint : all) {
       String sql = writer.write(constraint);
       if (sql == null) {
-        context.report().leftOut(constraint.description() + " of " + table.targetName);
+        defer(
+            constraint.description() + " of " + table.targetName,
+            () -> writer.writeForTarget(constraint));
       } else {
         (constraint.isIndex() ? indexes : constraints).add(sql);
       }
     }
+  }
+
+  /**
+   * Leaves a definition to the target if that computes as PostgreSQL does, and otherwise reports
+   * it.
+   */
+  private void defer(String description, Supplier<String> statement) {
+    String sql =
+        context.target().isStandardMode() && !context.isMySql() && !table.isDropped
+            ? statement.get()
+            : null;
+    if (sql == null) {
+      context.report().leftOut(description);
+    } else {
+      late.add(description, sql, table);
+    }
+  }
+
+  private String defaultForTarget(DumpColumn column) {
+    // A literal without a translation is a value that the column cannot hold.
+    String value =
+        column.defaultLiteral != null || column.type.isSubstitute()
+            ? null
+            : TargetSql.of(column.defaultValue, table, context);
+    return value == null
+        ? null
+        : "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT (%s)"
+            .formatted(table.quotedName(), ImportSql.quoted(column.name), value);
   }
 
   String createTable() {
@@ -129,7 +161,9 @@ final class TableWriter {
       column.translatedDefault = defaultValue(column, probe);
     }
     if (column.translatedDefault == null) {
-      context.report().leftOut("DEFAULT " + column.defaultValue + " of " + table.nameOf(column));
+      defer(
+          "DEFAULT " + column.defaultValue + " of " + table.nameOf(column),
+          () -> defaultForTarget(column));
       return "";
     }
     return column.translatedDefault.equals("NULL") ? "" : "DEFAULT " + column.translatedDefault;
@@ -156,7 +190,7 @@ final class TableWriter {
   }
 
   private String defaultValue(DumpColumn column, DefinitionProbe probe) throws SQLException {
-    DumpToken literal = ValueTranslator.literalOf(column.defaultValue);
+    DumpToken literal = column.defaultLiteral;
     if (literal != null) {
       column.widenFor(literal);
       return literal.type() == DumpToken.Type.WORD

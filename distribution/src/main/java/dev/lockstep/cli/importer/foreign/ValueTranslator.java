@@ -97,17 +97,16 @@ final class ValueTranslator {
     DumpToken token = in.take();
     if (token.is("-") && in.peek().type() == Type.NUMBER) {
       token = new DumpToken(Type.NUMBER, "-" + in.take().text(), false);
-    } else if (value.isAt("DATE", "TIME", "TIMESTAMP") && in.peek().type() == Type.STRING) {
-      token = in.take();
     }
-    if (token.type() != Type.NUMBER && in.skip("::")) {
-      DumpTypes.readPostgres(in, new DumpColumn(""), name -> null);
+    // Only the rare value of several tokens needs the parser.
+    if (!in.isEnd()) {
+      return DumpExpression.of(value.toString()).literal();
     }
     boolean isLiteral =
         token.type() == Type.WORD
             ? value.isAt("NULL", "TRUE", "FALSE")
             : token.type() != Type.SYMBOL;
-    return isLiteral && in.isEnd() ? token : null;
+    return isLiteral ? token : null;
   }
 
   /**

@@ -104,6 +104,7 @@ public final class StatementImport implements Import {
     try (ForeignDump foreign = new ForeignDump(file, charset, dialect, connection, report)) {
       foreign.readSchema(flags.largeObjectColumns, progress);
       return run(new DumpFile(file, charset, foreign), connection, progress)
+          + foreign.finish()
           + report.text()
           + (recommendsMode ? STANDARD_MODE_ADVICE : "");
     } catch (ImportException e) {

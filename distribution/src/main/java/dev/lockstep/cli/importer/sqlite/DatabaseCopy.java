@@ -42,7 +42,7 @@ public final class DatabaseCopy {
   private final String sourceName;
   private final ImportOptions options;
   private final ImportReport report;
-  private final List<Definition> definitions = new ArrayList<>();
+  private final List<SchemaObject> definitions = new ArrayList<>();
 
   /**
    * Reads the source database's schema.
@@ -62,11 +62,11 @@ public final class DatabaseCopy {
         ResultSet rows = statement.executeQuery(DEFINITIONS)) {
       while (rows.next()) {
         definitions.add(
-            new Definition(
+            SchemaObject.of(
                 rows.getString(1), rows.getString(2), rows.getString(3), rows.getString(4)));
       }
     }
-    Definition.sortForCreation(definitions);
+    SchemaObject.sortForCreation(definitions);
   }
 
   /** Copies everything, and returns a summary for the user. */
@@ -82,7 +82,7 @@ public final class DatabaseCopy {
                     + " WHERE s.type = 'table' LIMIT 1")
             .isEmpty();
     List<String> names =
-        definitions.stream().filter(Definition::hasRows).map(Definition::name).toList();
+        definitions.stream().filter(SchemaObject::hasRows).map(SchemaObject::name).toList();
     try (StagedTables staged = new StagedTables(target, names)) {
       checkTarget(target);
       if (hasForeignKeys) {
@@ -123,7 +123,7 @@ public final class DatabaseCopy {
   }
 
   private void checkSource() throws SQLException, ImportException {
-    for (Definition definition : definitions) {
+    for (SchemaObject definition : definitions) {
       if (definition.isWithoutTexts()) {
         throw new ImportException(
             sourceName
@@ -154,7 +154,7 @@ public final class DatabaseCopy {
     if (options.acceptDataLoss() || !TargetSettings.of(target).isStandardMode()) {
       return;
     }
-    for (Definition table : definitions.stream().filter(Definition::hasRows).toList()) {
+    for (SchemaObject table : definitions.stream().filter(SchemaObject::hasRows).toList()) {
       try (SourceRows rows = rows(table, target)) {
         while (rows.next() != null) {
           // Reading is enough: next() converts each value, and adds any that would be rounded or
@@ -165,7 +165,7 @@ public final class DatabaseCopy {
     report.refuseLosses(sourceName);
   }
 
-  private SourceRows rows(Definition table, Connection target) throws SQLException {
+  private SourceRows rows(SchemaObject table, Connection target) throws SQLException {
     StandardValues conversion =
         new StandardValues(TargetSettings.of(target), source, table.name(), report);
     return new SourceRows(source, sourceName, table, new StoredText(options.charset()), conversion);
@@ -189,7 +189,7 @@ public final class DatabaseCopy {
    */
   private void checkTarget(Connection target) throws SQLException, ImportException {
     Map<String, String> present = present(target);
-    for (Definition definition : definitions) {
+    for (SchemaObject definition : definitions) {
       String table = present.get(SqlNames.lower(definition.name()));
       if (table != null) {
         throw new ImportException(
@@ -202,7 +202,7 @@ public final class DatabaseCopy {
     }
     target.setAutoCommit(false);
     try {
-      for (Definition definition : definitions) {
+      for (SchemaObject definition : definitions) {
         create(target, definition);
       }
     } finally {
@@ -211,7 +211,7 @@ public final class DatabaseCopy {
     }
   }
 
-  private static void create(Connection target, Definition definition)
+  private static void create(Connection target, SchemaObject definition)
       throws SQLException, ImportException {
     try (Statement statement = target.createStatement()) {
       statement.setEscapeProcessing(false);
@@ -231,28 +231,28 @@ public final class DatabaseCopy {
   private String copy(Connection target, StagedTables staged, Import.Progress progress)
       throws SQLException, ImportException {
     long rows = 0;
-    List<Definition> tables = definitions.stream().filter(Definition::hasRows).toList();
-    for (Definition table : tables) {
+    List<SchemaObject> tables = definitions.stream().filter(SchemaObject::hasRows).toList();
+    for (SchemaObject table : tables) {
       staged.create(table);
     }
     // Create unique indexes before copying rows, because foreign keys may reference the indexed
     // columns.
-    for (Definition index : definitions) {
+    for (SchemaObject index : definitions) {
       if (index.isUniqueIndex()) {
         staged.create(index);
       }
     }
-    for (Definition table : tables) {
+    for (SchemaObject table : tables) {
       rows += copyRows(target, table, staged.name(table.name()), progress);
     }
-    for (Definition index : definitions) {
+    for (SchemaObject index : definitions) {
       if (index.isIndex() && !index.isUniqueIndex()) {
         progress.at("index " + index.name(), "");
         staged.create(index);
       }
     }
-    staged.finish(statement -> finish(statement, tables));
-    long count = definitions.stream().filter(Definition::isTable).count();
+    staged.finish(this::finish);
+    long count = definitions.stream().filter(SchemaObject::isTable).count();
     return Counts.of(count, "table")
         + " with "
         + Counts.of(rows, "row")
@@ -264,14 +264,13 @@ public final class DatabaseCopy {
    * Creates the remaining schema objects: views, triggers, and virtual tables that store no rows of
    * their own. Then restores the AUTOINCREMENT counters.
    */
-  private void finish(Statement statement, List<Definition> tables)
-      throws SQLException, ImportException {
-    List<Definition> others =
-        definitions.stream().filter(d -> !tables.contains(d) && !d.isIndex()).toList();
-    for (Definition other : others) {
+  private void finish(Statement statement) throws SQLException, ImportException {
+    List<SchemaObject> others =
+        definitions.stream().filter(d -> !d.hasRows() && !d.isIndex()).toList();
+    for (SchemaObject other : others) {
       statement.execute(other.sql());
     }
-    for (Definition other : others) {
+    for (SchemaObject other : others) {
       if (other.isSearch()) {
         String name = ImportSql.quoted(other.name());
         statement.execute("INSERT INTO " + name + "(" + name + ") VALUES ('rebuild')");
@@ -328,7 +327,8 @@ public final class DatabaseCopy {
             + " (SELECT lower(name) FROM sqlite_schema WHERE type = 'table')");
   }
 
-  private long copyRows(Connection target, Definition table, String name, Import.Progress progress)
+  private long copyRows(
+      Connection target, SchemaObject table, String name, Import.Progress progress)
       throws SQLException, ImportException {
     ImportBatch batch = new ImportBatch("rows of " + table.name(), ImportBatch.After.TAKEN_BACK);
     try (SourceRows rows = rows(table, target);

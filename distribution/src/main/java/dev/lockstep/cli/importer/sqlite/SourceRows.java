@@ -48,7 +48,7 @@ final class SourceRows implements AutoCloseable {
   SourceRows(
       Connection source,
       String sourceName,
-      Definition table,
+      SchemaObject table,
       StoredText texts,
       StandardValues conversion)
       throws SQLException {

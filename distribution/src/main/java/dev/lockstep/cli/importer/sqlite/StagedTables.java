@@ -105,7 +105,7 @@ final class StagedTables implements AutoCloseable {
   }
 
   /** Creates a table under its temporary name, or an index on such a table. */
-  void create(Definition definition) throws SQLException {
+  void create(SchemaObject definition) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       statement.execute(definition.with(names));

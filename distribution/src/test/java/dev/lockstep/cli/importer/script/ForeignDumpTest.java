@@ -302,6 +302,12 @@ final class ForeignDumpTest {
         "ALTER TABLE t ADD d int; INSERT INTO t (d) VALUES (1); ALTER TABLE t ALTER c SET DEFAULT"
             + " 1;",
         "ROLLBACK;",
+        "CREATE TABLE u (a int,, b int);",
+        "CREATE TABLE u (LIKE t);",
+        "CREATE TABLE u (a) AS VALUES (1);",
+        "ALTER TABLE t ADD d int[x];",
+        "ALTER TABLE t ALTER c SET DEFAULT 2 ^ 3; INSERT INTO t VALUES (DEFAULT);",
+        "ALTER TABLE t ADD d int GENERATED ALWAYS AS (c ^ 2) STORED; INSERT INTO t (c) VALUES (1);",
         "SELECT lo_create('7');",
         "-- Dumped by pg_dump version 15.4"
       })
@@ -435,6 +441,42 @@ final class ForeignDumpTest {
 
     assertThat(read(dump, "SELECT name || state FROM capital")).containsExactly("BernCH");
     assertThat(remarks).contains("queries of city no longer return the rows");
+  }
+
+  @Test
+  void clauseThatDoesNotParseIsReportedAndTheRestIsKept() throws Exception {
+    String dump =
+        POSTGRESQL
+            + """
+            CREATE TABLE index (set int DEFAULT 2 ^ 3 NOT NULL CHECK (set <-> 1 > 0) UNIQUE,
+              CONSTRAINT k EXCLUDE USING gist (set WITH =), bits bit(2) DEFAULT B'01'::"bit");
+            ALTER TABLE index ADD s text DEFAULT pg_catalog.btrim(' a'), OWNER TO ann;
+            CREATE INDEX i ON index (s COLLATE pg_catalog."C" text_pattern_ops DESC);
+            CREATE UNIQUE INDEX u ON index ((set ^ 2));
+            """;
+    assertThat(read(dump, "SELECT sql FROM sqlite_schema WHERE tbl_name = 'index' AND sql > ''"))
+        .containsExactly(
+            """
+            CREATE TABLE "index" (
+              "set" INTEGER NOT NULL,
+              "bits" TEXT DEFAULT '01',
+              "s" TEXT DEFAULT (trim(' a')),
+              UNIQUE ("set"))\
+            """,
+            "CREATE INDEX \"i\" ON \"index\" (\"s\" DESC)");
+    assertThat(remarks)
+        .contains(
+            "DEFAULT 2 ^ 3 of index.set", "CHECK (set <-> 1 > 0)", "EXCLUDE", "unique index u")
+        .doesNotContain("Lost");
+  }
+
+  @Test
+  void operatorsKeepThePrecedenceOfPostgresql() throws Exception {
+    assertThat(
+            read(
+                POSTGRESQL + "CREATE TABLE t (c text); INSERT INTO t VALUES (2 * 3 || 'x');",
+                "SELECT c FROM t"))
+        .containsExactly("6x");
   }
 
   @Test

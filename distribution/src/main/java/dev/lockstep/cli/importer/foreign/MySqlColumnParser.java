@@ -2,14 +2,12 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.dialect.DumpName;
-import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
-import dev.lockstep.cli.importer.foreign.DumpConstraint.Kind;
-import java.util.Set;
+import java.util.List;
 
-/** Reads the definition of one column or domain. Clauses that it does not know are reported. */
-final class ColumnParser {
+/** Reads the definition of a column of MySQL. Clauses that it does not know are reported. */
+final class MySqlColumnParser {
   /**
    * The keywords that start a clause of a column definition, and thereby end the previous clause.
    */
@@ -22,6 +20,7 @@ final class ColumnParser {
   private final DumpSession session;
   private final DumpTable table;
   private final DumpColumn column;
+  private final ColumnCollector collector;
 
   /**
    * The name from a preceding {@code CONSTRAINT name} clause, to be given to the next constraint;
@@ -29,25 +28,21 @@ final class ColumnParser {
    */
   private String constraintName = "";
 
-  ColumnParser(DumpContext context, DumpSession session, DumpTable table, DumpColumn column) {
+  MySqlColumnParser(DumpContext context, DumpSession session, DumpTable table, DumpColumn column) {
     this.context = context;
     this.session = session;
     this.table = table;
     this.column = column;
+    this.collector = new ColumnCollector(context, session, table, column);
   }
 
   /** Reads everything after the column's name. */
   void readDefinition(DumpTokens in) throws ImportException {
-    if (in.isAt("SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL2", "SERIAL4", "SERIAL8")) {
-      addIdentity(DumpTokens.of());
+    if (in.isAt("SERIAL")) {
+      collector.addIdentity(List.of(), List.of());
     }
-    if (context.isMySql()) {
-      DumpTypes.readMySql(in, column);
-      collate(table.defaultCollation);
-    } else {
-      DumpTypes.readPostgres(
-          in, column, name -> context.schema().types.get(session.qualified(name)));
-    }
+    DumpTypes.readMySql(in, column);
+    collate(table.defaultCollation);
     readClauses(in);
   }
 
@@ -61,39 +56,38 @@ final class ColumnParser {
 
   private boolean readValueClause(DumpTokens in) throws ImportException {
     if (in.skip("DEFAULT")) {
-      setDefault(in.oneOrMoreUntil(CLAUSES));
+      DumpTokens value = in.oneOrMoreUntil(CLAUSES);
+      collector.setDefault(DumpExpression.of(value.toString()));
+      // A string of MySQL may have double quotes or NUL characters.
+      column.defaultLiteral = ValueTranslator.literalOf(value);
     } else if (in.skip("AUTO_INCREMENT")) {
-      addIdentity(DumpTokens.of());
+      collector.addIdentity(List.of(), List.of());
     } else if (in.isAt("GENERATED", "AS")) {
       in.skipPast("AS");
-      if (in.skip("IDENTITY")) {
-        addIdentity(in.group());
-      } else {
-        column.generatedAs = in.group();
-        column.isStored = !in.skip("VIRTUAL") && in.skipAny("STORED", "PERSISTENT");
-      }
+      column.generatedAs = DumpExpression.of(in.group().toString());
+      column.isStored = !in.skip("VIRTUAL") && in.skipAny("STORED", "PERSISTENT");
     } else {
       return false;
     }
     return true;
   }
 
-  private boolean readConstraint(DumpTokens in) {
-    DumpTokens self = DumpTokens.of(DumpToken.quotedName(column.name));
+  private boolean readConstraint(DumpTokens in) throws ImportException {
+    String self = "(" + ImportSql.quoted(column.name) + ")";
     if (in.skip("CONSTRAINT")) {
       constraintName = in.take().text();
     } else if (in.skip("NOT", "NULL")) {
       column.isNotNull = true;
       constraintName = "";
     } else if (in.skip("CHECK")) {
-      constrain(Kind.CHECK, in.group(), DumpTokens.of());
+      constrain("CHECK (" + in.group() + ")");
     } else if (in.skip("PRIMARY", "KEY")) {
-      constrain(Kind.PRIMARY_KEY, self, DumpTokens.of());
+      constrain("PRIMARY KEY " + self);
     } else if (in.skip("UNIQUE")) {
       in.skip("KEY");
-      constrain(Kind.UNIQUE, self, DumpTokens.of());
+      constrain("UNIQUE " + self);
     } else if (in.isAt("REFERENCES")) {
-      constrain(Kind.FOREIGN_KEY, self, references(in));
+      constrain("FOREIGN KEY " + self + " " + references(in));
     } else {
       return in.skip("NULL");
     }
@@ -140,8 +134,8 @@ final class ColumnParser {
     }
   }
 
-  private void constrain(Kind kind, DumpTokens content, DumpTokens options) {
-    table.constraints.add(new DumpConstraint(kind, constraintName, content, options));
+  private void constrain(String rule) throws ImportException {
+    new DefinitionCollector(context, session).addConstraint(table, constraintName, rule);
     constraintName = "";
   }
 
@@ -151,54 +145,9 @@ final class ColumnParser {
    * @param name a collation, or a MySQL character set whose default collation applies
    */
   private void collate(String name) {
-    if (context.isMySql()) {
-      boolean isText = column.type.kind() == ColumnKind.TEXT;
-      boolean isJson = column.type.equals(DumpType.textInPlaceOf("json"));
-      boolean hasCase = name.matches("(?i)binary|.*_(?:bin|cs|cs_ks)");
-      column.collation = isText && !isJson && !hasCase ? "NOCASE" : "";
-    } else if (context.schema().caseInsensitiveCollations.contains(name)) {
-      column.collation = "NOCASE";
-    } else if (!Set.of("C", "POSIX", "default", "ucs_basic").contains(name)) {
-      context.report().leftOut("collation " + name + " of " + table.nameOf(column));
-    }
-  }
-
-  private void setDefault(DumpTokens value) {
-    column.sequence = null;
-    DumpTokens call = value.copy();
-    if (call.name().name().equalsIgnoreCase("nextval")) {
-      DumpName name = sequenceName(call.group());
-      if (call.isEnd()) {
-        column.sequence = context.schema().findSequence(session.qualified(name));
-      }
-    }
-    column.defaultValue = column.sequence == null ? value : null;
-  }
-
-  /**
-   * Parses the sequence name from the first argument of nextval or setval, which is a string in
-   * PostgreSQL and an identifier in MariaDB.
-   */
-  static DumpName sequenceName(DumpTokens argument) {
-    argument.skip("(");
-    // Drop the database qualifier, which MariaDB writes here but not in the dump's CREATE SEQUENCE.
-    return argument.peek().isName()
-        ? new DumpName("", argument.name().name())
-        : DumpName.parse(argument.take().text());
-  }
-
-  private void addIdentity(DumpTokens options) throws ImportException {
-    DumpTokens named = options.copy();
-    DumpName name =
-        named.skipPast("SEQUENCE", "NAME")
-            ? session.qualified(named.name())
-            : new DumpName(table.name.schema(), table.name.name() + "_" + column.name + "_seq");
-    if (context.schema().find(name) instanceof DumpSequence known) {
-      column.sequence = known;
-    } else {
-      column.sequence = new DumpSequence(name);
-      context.schema().add(column.sequence);
-    }
-    column.sequence.readOptions(options, context.report());
+    boolean isText = column.type.kind() == ColumnKind.TEXT;
+    boolean isJson = column.type.equals(DumpType.textInPlaceOf("json"));
+    boolean hasCase = name.matches("(?i)binary|.*_(?:bin|cs|cs_ks)");
+    column.collation = isText && !isJson && !hasCase ? "NOCASE" : "";
   }
 }

@@ -1,9 +1,14 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,8 +22,9 @@ import java.util.Set;
  * @param type table, index, view or trigger
  * @param table the table to which the object belongs, or the table's own name
  * @param sql the definition, without IF NOT EXISTS and without a schema name
+ * @param tree the parsed definition
  */
-record Definition(String type, String name, String table, String sql) {
+record SchemaObject(String type, String name, String table, String sql, StatementTree tree) {
   private static final Set<String> SEARCHES = Set.of("fts3", "fts4", "fts5");
 
   /**
@@ -28,14 +34,22 @@ record Definition(String type, String name, String table, String sql) {
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 
+  static SchemaObject of(String type, String name, String table, String sql) throws SQLException {
+    StatementTree tree = SqlParser.tryParse(sql);
+    if (tree == null) {
+      throw new SQLException("cannot read the definition of " + type + " " + name);
+    }
+    return new SchemaObject(type, name, table, sql, tree);
+  }
+
   /**
    * Sorts schema objects so that each view follows the tables and views that it references, as the
    * standard SQL mode requires. Triggers come last.
    */
-  static void sortForCreation(List<Definition> definitions) {
-    Map<String, Definition> unplaced = new LinkedHashMap<>();
-    List<Definition> sorted = new ArrayList<>();
-    for (Definition definition : definitions) {
+  static void sortForCreation(List<SchemaObject> definitions) {
+    Map<String, SchemaObject> unplaced = new LinkedHashMap<>();
+    List<SchemaObject> sorted = new ArrayList<>();
+    for (SchemaObject definition : definitions) {
       if (definition.type.equals("view")) {
         unplaced.put(SqlNames.lower(definition.name), definition);
       } else if (!definition.type.equals("trigger")) {
@@ -50,14 +64,18 @@ record Definition(String type, String name, String table, String sql) {
   }
 
   private static void placeView(
-      String name, Map<String, Definition> unplaced, List<Definition> sorted) {
-    Definition view = unplaced.remove(SqlNames.lower(name));
+      String name, Map<String, SchemaObject> unplaced, List<SchemaObject> sorted) {
+    SchemaObject view = unplaced.remove(SqlNames.lower(name));
     if (view != null) {
-      for (SqlToken token : SqlTokens.of(view.sql)) {
-        if (token.isName()) {
-          placeView(token.unquoted(view.sql), unplaced, sorted);
+      new TreeWalker<RuntimeException>() {
+        @Override
+        protected void join(QueryTree.Join join) {
+          super.join(join);
+          if (join.source() instanceof QueryTree.Named source) {
+            placeView(source.name(), unplaced, sorted);
+          }
         }
-      }
+      }.statement(view.tree);
       sorted.add(view);
     }
   }
@@ -75,15 +93,9 @@ record Definition(String type, String name, String table, String sql) {
    * object.
    */
   private String module() {
-    List<SqlToken> tokens = SqlTokens.of(sql);
-    if (!isTable() || !tokens.get(1).isWord(sql, "VIRTUAL")) {
-      return "";
-    }
-    int using = 0;
-    while (!tokens.get(using).isWord(sql, "USING")) {
-      using++;
-    }
-    return SqlNames.lower(tokens.get(using + 1).unquoted(sql));
+    return tree instanceof Definition.CreateVirtualTable virtual
+        ? SqlNames.lower(virtual.module())
+        : "";
   }
 
   /** Whether this schema object is a full-text search table. */
@@ -106,6 +118,7 @@ record Definition(String type, String name, String table, String sql) {
 
   /** The {@code content} option of a full-text table, or null if it has none. */
   private String content() {
+    // The arguments of a module are not SQL, so the tree does not take them apart.
     List<SqlToken> tokens = SqlTokens.of(sql);
     for (int i = 0; i + 2 < tokens.size(); i++) {
       if (tokens.get(i).isWord(sql, "content") && tokens.get(i + 1).isSymbol(sql, '=')) {
@@ -117,7 +130,7 @@ record Definition(String type, String name, String table, String sql) {
   }
 
   boolean isUniqueIndex() {
-    return isIndex() && SqlTokens.of(sql).get(1).isWord(sql, "UNIQUE");
+    return tree instanceof Definition.CreateIndex index && index.unique();
   }
 
   /**
@@ -127,29 +140,6 @@ record Definition(String type, String name, String table, String sql) {
    * @param names maps lower-case table names to temporary names
    */
   String with(Map<String, String> names) {
-    List<SqlToken> tokens = SqlTokens.of(sql);
-    int own = 1;
-    while (!tokens.get(own - 1).isWord(sql, isIndex() ? "INDEX" : "TABLE")) {
-      own++;
-    }
-    own += isIndex() ? 2 : 0;
-    StringBuilder text = new StringBuilder();
-    int end = 0;
-    for (int i = own; i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
-      // A table name can appear as the statement's target, after REFERENCES, or before a dot, as in
-      // CHECK (orders.total > 0).
-      boolean isTable =
-          i == own
-              || token.isName()
-                  && (tokens.get(i - 1).isWord(sql, "REFERENCES")
-                      || i + 1 < tokens.size() && tokens.get(i + 1).isSymbol(sql, '.'));
-      String name = isTable ? names.get(SqlNames.lower(token.unquoted(sql))) : null;
-      if (name != null) {
-        text.append(sql, end, token.start()).append(ImportSql.quoted(name));
-        end = token.end();
-      }
-    }
-    return text.append(sql, end, sql.length()).toString();
+    return TableRenamer.renamed(sql, tree, names);
   }
 }
