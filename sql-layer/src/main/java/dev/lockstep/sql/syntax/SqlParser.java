@@ -3,7 +3,6 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -50,14 +49,6 @@ public final class SqlParser {
   /** Reads the text as one expression. */
   public Expression parseExpression() throws StatementException {
     return whole(queries.expressions::expression);
-  }
-
-  /** Reads the text as the options of a sequence. */
-  public List<SequenceOption> parseSequenceOptions() throws StatementException {
-    SequenceParser parser = new SequenceParser(tokens);
-    List<SequenceOption> options = whole(parser::options);
-    tokens.require(parser.clauses.isEmpty());
-    return options;
   }
 
   /** Reads the text as the name of a type. */

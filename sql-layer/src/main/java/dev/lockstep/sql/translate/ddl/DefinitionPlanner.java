@@ -14,7 +14,6 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.translate.UnsupportedDefinitions;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate;
+package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
