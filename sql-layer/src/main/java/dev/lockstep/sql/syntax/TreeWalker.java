@@ -35,6 +35,7 @@ public abstract class TreeWalker<X extends Exception> {
       join(merge.source());
       assignments(merge.assignments());
       optional(merge.values());
+      outputs(merge.returning());
     } else if (tree instanceof Definition definition) {
       definition(definition);
     }

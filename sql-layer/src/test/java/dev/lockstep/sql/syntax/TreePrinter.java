@@ -255,7 +255,8 @@ final class TreePrinter {
                 optional("WHEN MATCHED THEN UPDATE SET %s", n.assignments()),
                 when(n.values() != null, "WHEN NOT MATCHED THEN INSERT"),
                 names("(%s)", n.columns()),
-                n.values()));
+                n.values(),
+                optional("RETURNING %s", n.returning())));
     add(
         StatementTree.Truncate.class,
         n -> join("TRUNCATE", n.table(), when(n.restartsIdentity(), "RESTART IDENTITY")));
