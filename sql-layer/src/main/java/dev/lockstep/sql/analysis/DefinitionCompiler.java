@@ -1,7 +1,5 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -27,24 +25,12 @@ final class DefinitionCompiler {
   /** Analyses a definition of the standard mode, whose expressions have been expanded. */
   List<AnalyzedStatement> analyze(ParsedStatement definition)
       throws StatementException, SQLException {
-    if (CompoundDefinition.isCompound(definition.tree())) {
-      return inParts(definition);
-    }
-    List<String> plan;
-    try {
-      plan = plan(definition);
-    } catch (StatementException e) {
-      if (!SystemStatements.isMeantBy(e.error())) {
-        throw e;
-      }
-      return List.of(
-          SystemStatements.analyze(compiler.connection(), StatementShape.of(definition.sql())));
-    }
+    List<String> plan = plan(definition);
     List<AnalyzedStatement> analyzed = new ArrayList<>();
     try {
       analyzed.addAll(compile(StatementShape.of(plan.get(0))));
     } catch (StatementException e) {
-      throw plan.get(0).equals(definition.sql()) ? e : e.withoutPlace();
+      throw e.tracedBack(plan.get(0), definition.sql());
     }
     plan.stream().skip(1).map(AnalyzedStatement::ofDefinition).forEach(analyzed::add);
     return definition.tree() instanceof StatementTree.Truncate
@@ -55,10 +41,8 @@ final class DefinitionCompiler {
   private List<String> plan(ParsedStatement definition) throws StatementException, SQLException {
     try {
       return planner().plan(definition);
-    } catch (InvalidStatementException e) {
-      throw Refusal.of(e.sqlState(), e.getMessage());
     } catch (UntranslatableException e) {
-      throw Refusal.unsupported("not supported: " + e.getMessage());
+      throw e.asRefusal();
     } catch (SQLException e) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }
@@ -67,7 +51,7 @@ final class DefinitionCompiler {
   private List<AnalyzedStatement> compile(StatementShape planned)
       throws StatementException, SQLException {
     compiler.sqlite().checkText(planned);
-    return compiler.compileOrTranslate(planned);
+    return executable(new Lowering(compiler).ofPlanned(planned));
   }
 
   /**
@@ -88,7 +72,11 @@ final class DefinitionCompiler {
     return CompoundDefinition.isCompound(definition.tree()) ? inParts(definition) : null;
   }
 
-  private List<AnalyzedStatement> inParts(ParsedStatement compound)
+  /**
+   * Analyses each part of a {@link CompoundDefinition} against the schema that the earlier ones
+   * leave.
+   */
+  List<AnalyzedStatement> inParts(ParsedStatement compound)
       throws StatementException, SQLException {
     List<String> parts = CompoundDefinition.split(compound, compiler.mode().catalog());
     return TextAnalysis.ofParts(parts, compiler.connection(), compiler);

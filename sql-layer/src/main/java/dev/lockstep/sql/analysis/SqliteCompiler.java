@@ -162,6 +162,12 @@ public final class SqliteCompiler {
     inlining.check(new SqliteText(shape));
   }
 
+  /** Throws SQLite's error if it rejects a text. */
+  void validate(StatementShape shape) throws StatementException, SQLException {
+    checkSize(shape);
+    connection.prepareStatement(shape.sql()).close();
+  }
+
   /** Returns the exception for an error of SQLite's compiler, with its place and advice. */
   StatementException refusal(StatementShape shape, SqlError error) throws SQLException {
     return new StatementException(

@@ -61,8 +61,34 @@ final class SystemStatements {
     }
   }
 
+  /** Compiles a text in SQLite's dialect, on a connection that has the system tables. */
+  static AnalyzedStatement compile(
+      StatementShape shape, SqliteCompiler sqlite, Connection connection)
+      throws StatementException, SQLException {
+    if (shape.kind() == StatementKind.EXPLAIN) {
+      return sqlite.compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
+    }
+    sqlite.checkSize(shape);
+    Program program = Program.explain(connection, shape.sql());
+    check(shape.kind(), program);
+    AnalyzedStatement analyzed = sqlite.compile(shape);
+    if (analyzed.writes()) {
+      throw stored();
+    }
+    List<String> virtual = sqlite.virtualTables().named(program.virtualTables());
+    return analyzed.withSystemRead(read(shape, program, connection, virtual));
+  }
+
+  /**
+   * Whether a query reads system tables alone. No SQL mode applies then, so that tools get the same
+   * results in both.
+   */
+  static boolean readsNothingElse(AnalyzedStatement query) {
+    return query.systemRead() != null && query.systemRead().content().isEmpty();
+  }
+
   /** Refuses any statement on system tables that is not a read-only query. */
-  static void check(StatementKind kind, Program program) throws StatementException {
+  private static void check(StatementKind kind, Program program) throws StatementException {
     if (kind != StatementKind.QUERY && program.writes() && !program.writesAttached()) {
       throw stored();
     }
@@ -71,7 +97,7 @@ final class SystemStatements {
     }
   }
 
-  static StatementException stored() {
+  private static StatementException stored() {
     return Refusal.unsupported(
         "the tables of the schema "
             + SystemTable.SCHEMA
@@ -85,7 +111,7 @@ final class SystemStatements {
    * @param connection the connection on which the query was compiled
    * @param virtual the names of the virtual tables that the query reads
    */
-  static SystemRead read(
+  private static SystemRead read(
       StatementShape shape, Program program, Connection connection, List<String> virtual)
       throws SQLException {
     return new SystemRead(

@@ -1,5 +1,8 @@
 package dev.lockstep.sql.error;
 
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.Words;
 import java.util.List;
 
 /**
@@ -22,6 +25,33 @@ public record ErrorLocation(int start, int end, List<String> meant) {
 
   public boolean isKnown() {
     return start >= 0;
+  }
+
+  /**
+   * Finds this position of a translation in its source. That is certain if the texts agree up to
+   * the position or from it on, or if the offending token occurs once in the source.
+   */
+  ErrorLocation tracedBack(String translated, String written) {
+    if (!isKnown() || translated.regionMatches(0, written, 0, end)) {
+      return this;
+    }
+    int shift = written.length() - translated.length();
+    if (end > translated.length()) {
+      return new ErrorLocation(-1, -1, meant);
+    } else if (translated.regionMatches(
+        start, written, start + shift, translated.length() - start)) {
+      return new ErrorLocation(start + shift, end + shift, meant);
+    }
+    Words offending = Words.of(translated.substring(start, end));
+    List<SqlToken> found =
+        SqlTokens.withCasts(written).stream()
+            .filter(
+                token ->
+                    offending.size() == 1 && token.unquoted(written).equals(offending.unquoted(0)))
+            .toList();
+    return found.size() == 1
+        ? new ErrorLocation(found.get(0).start(), found.get(0).end(), meant)
+        : new ErrorLocation(-1, -1, meant);
   }
 
   /**

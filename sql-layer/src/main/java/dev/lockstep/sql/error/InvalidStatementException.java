@@ -14,4 +14,9 @@ public final class InvalidStatementException extends UntranslatableException {
   public String sqlState() {
     return sqlState;
   }
+
+  @Override
+  public StatementException asRefusal() {
+    return Refusal.of(sqlState(), getMessage());
+  }
 }

@@ -93,6 +93,11 @@ public final class StatementException extends Exception {
         error, probe, new ErrorLocation(part.start(), part.end(), place.meant()));
   }
 
+  /** Returns a copy whose position refers to the text from which the failed one was translated. */
+  public StatementException tracedBack(String translated, String written) {
+    return new StatementException(error, probe, place.tracedBack(translated, written));
+  }
+
   public ErrorLocation place() {
     return place;
   }

@@ -7,4 +7,8 @@ public class UntranslatableException extends Exception {
   public UntranslatableException(String reason) {
     super(reason);
   }
+
+  public StatementException asRefusal() {
+    return Refusal.unsupported("not supported: " + getMessage());
+  }
 }

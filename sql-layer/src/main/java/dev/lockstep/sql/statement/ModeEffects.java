@@ -43,17 +43,6 @@ public record ModeEffects(
         null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), List.of());
   }
 
-  /** Creates effects without result types. */
-  public ModeEffects(
-      String originalSql,
-      List<ParameterCoercion> parameters,
-      List<ParameterCheck> checks,
-      List<String> warnings,
-      List<OneTimeWarning> oneTimeWarnings,
-      List<AssumedType> assumed) {
-    this(originalSql, parameters, checks, warnings, oneTimeWarnings, assumed, List.of());
-  }
-
   public boolean isRewritten() {
     return originalSql != null;
   }

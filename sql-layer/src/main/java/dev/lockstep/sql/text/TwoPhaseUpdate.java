@@ -10,15 +10,13 @@ public final class TwoPhaseUpdate {
   /** A FROM clause of one row. The new values then ignore the changes of triggers too. */
   public static final String FROM = "FROM (SELECT 1 AS lockstep_one)";
 
+  private static final Pattern ADDED =
+      Pattern.compile(FROM, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+
   private TwoPhaseUpdate() {}
 
   /** Returns the statement without {@link #FROM}, with which SQLite accepts aggregates in SET. */
   public static String without(String sql) {
-    return sql.replaceAll("(?i)" + Pattern.quote(FROM), "");
-  }
-
-  /** Whether the SELECT at a token index is that of {@link #FROM}. */
-  public static boolean hasAdded(StatementShape shape, int select) {
-    return shape.word(select + 3).equals("LOCKSTEP_ONE");
+    return ADDED.matcher(sql).replaceAll("");
   }
 }

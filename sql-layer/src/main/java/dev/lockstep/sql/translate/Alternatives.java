@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate;
 
+import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Suggests replacements for common SQL constructs that cannot be translated. */
-final class Alternatives {
+public final class Alternatives {
   /**
    * Advice on what to write instead of one unsupported SQL construct.
    *
@@ -23,18 +24,17 @@ final class Alternatives {
   private static final List<Alternative> ALL =
       List.of(
           new Alternative(
-              ".*", " ILIKE ", "ILIKE needs the standard mode; LIKE ignores the case of A to Z"),
+              "ILIKE|['?].*",
+              " ILIKE ",
+              "ILIKE needs the standard mode; LIKE ignores the case of A to Z"),
           new Alternative(
               "ON", " ON CONFLICT ON CONSTRAINT ", "name the columns: ON CONFLICT (a, b)"),
           new Alternative("DEFAULT", " = DEFAULT", "write the default value in place of DEFAULT"),
-          new Alternative("MERGE", " KEY \\(", "use INSERT ... ON CONFLICT (key) DO UPDATE"),
+          new Alternative(
+              "MERGE|KEY|\\(", "^MERGE .* KEY \\(", "use INSERT ... ON CONFLICT (key) DO UPDATE"),
           new Alternative("DUPLICATE", " ON DUPLICATE KEY ", "use ON CONFLICT (key) DO UPDATE"),
           new Alternative(
               "ON", " DISTINCT ON \\(", "use QUALIFY row_number() OVER (PARTITION BY ...) = 1"),
-          new Alternative(
-              "RESTART",
-              "^ALTER TABLE ",
-              "use UPDATE sqlite_sequence SET seq = <next number - 1> WHERE name = '<table>'"),
           new Alternative(
               "MODIFY|CHANGE",
               "^ALTER TABLE ",
@@ -42,12 +42,9 @@ final class Alternatives {
           new Alternative(
               "CONSTRAINT", " RENAME CONSTRAINT ", "drop the constraint and add it again"),
           new Alternative("INDEX", "^ALTER INDEX ", "drop the index and create it again"),
-          new Alternative(".*", " INDEX CONCURRENTLY ", "leave out CONCURRENTLY"),
           new Alternative(",", "^DROP ", "drop each object with a statement of its own"),
           new Alternative(
-              "TRUNCATE",
-              "^TRUNCATE ",
-              "truncate one table at a time without CASCADE, or use DELETE"),
+              ".*", "^TRUNCATE ", "truncate one table at a time without CASCADE, or use DELETE"),
           new Alternative(
               "TYPE|DOMAIN",
               "^CREATE (TYPE|DOMAIN) ",
@@ -67,11 +64,22 @@ final class Alternatives {
               "[-+]",
               " DEFAULT .{0,40} INTERVAL ",
               "write such a default as (datetime('now', '+1 day'))"),
+          new Alternative(
+              "\\[.*", " ARRAY \\[", "arrays are not supported; use IN (...), or json_array()"),
+          new Alternative("\\[.*", "", "subscripts are not supported; for JSON, use -> or ->>"),
           new Alternative("~|!", "~ (\\* )?[?']", "use REGEXP for regular expressions"));
 
   private static final Pattern NEAR = Pattern.compile("near \"(.*)\": syntax error");
 
   private Alternatives() {}
+
+  /** Returns the error with advice on what to write instead, if there is any. */
+  public static SqlError addedTo(SqlError error, Words statement) {
+    String advice = advice(statement, error.message());
+    return advice == null
+        ? error
+        : new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice);
+  }
 
   /**
    * Returns advice for a statement that SQLite rejected with {@code message}, or null if there is

@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Translates standard SQL into SQLite's dialect. */
+/** Translates the standard SQL that SQLite has rejected, for a database in SQLite's mode. */
 public final class StandardSql {
   private static final Logger LOG = LoggerFactory.getLogger(StandardSql.class);
 
@@ -50,8 +51,7 @@ public final class StandardSql {
    *     follow-up statements, which must be executed unchanged
    * @throws StatementException if the statement is invalid as standard SQL, or has no translation
    */
-  public static List<String> translate(
-      String sql, SqlError error, SchemaReader schema, ColumnTyping typing)
+  public static List<String> translate(String sql, SqlError error, SchemaReader schema)
       throws StatementException, SQLException {
     try {
 
@@ -63,7 +63,7 @@ public final class StandardSql {
       if (words.size() > TOKENS_MAX || isNoToken(error)) {
         return null;
       }
-      return translate(words, error, schema, typing);
+      return translate(words, error, schema);
     } catch (InvalidStatementException e) {
       throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
     } catch (UntranslatableException e) {
@@ -78,17 +78,7 @@ public final class StandardSql {
     }
   }
 
-  /**
-   * Translates like {@link #translate(String, SqlError, SchemaReader, ColumnTyping)}, for a
-   * database in SQLite's mode, which adds no type checks.
-   */
-  public static List<String> translate(String sql, SqlError error, Connection connection)
-      throws StatementException, SQLException {
-    return translate(sql, error, new SchemaReader(connection), ColumnTyping.NONE);
-  }
-
-  private static List<String> translate(
-      Words words, SqlError error, SchemaReader schema, ColumnTyping typing)
+  private static List<String> translate(Words words, SqlError error, SchemaReader schema)
       throws UntranslatableException, StatementException, SQLException {
     String sql = words.sql();
     ParsedStatement statement;
@@ -96,7 +86,8 @@ public final class StandardSql {
       statement = ParsedStatement.of(sql, Dialect.EXTENDED);
     } catch (StatementException e) {
       // SQLite stops at valid words such as IF EXISTS, so the parser's error is the real one.
-      if ((words.are(0, "ALTER", "TABLE") || words.are(0, "CREATE", "OR", "REPLACE", "VIEW"))
+      if (words.isOneOf(0, "CREATE", "ALTER")
+          && error.sqlState().equals(Refusal.SYNTAX)
           && !e.error().message().equals(error.message())) {
         throw new StatementException(withAdvice(sql, e.error()), null, e.place());
       }
@@ -112,7 +103,8 @@ public final class StandardSql {
     }
     if (DefinitionPlanner.plans(statement.tree())) {
       ExpressionTranslator expressions = (table, value) -> expression(table, value, schema);
-      List<String> plan = new DefinitionPlanner(schema, typing, expressions).plan(statement);
+      List<String> plan =
+          new DefinitionPlanner(schema, ColumnTyping.NONE, expressions).plan(statement);
       if (!plan.equals(List.of(called))) {
         return plan;
       }
@@ -129,7 +121,7 @@ public final class StandardSql {
 
   private static List<String> query(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    String query = QueryTranslation.translate(words, schema);
+    String query = QueryTranslation.translateRejected(words.sql(), schema);
     return query == null ? null : List.of(query);
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.LocalSqlite;
 import dev.lockstep.cli.importer.core.StatementSource;
+import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
@@ -92,7 +93,9 @@ final class ScratchDatabase implements AutoCloseable {
     } catch (SQLException e) {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
-          error.sqlState().startsWith("42") ? StandardSql.translate(sql, error, connection) : null;
+          error.sqlState().startsWith("42")
+              ? StandardSql.translate(sql, error, new SchemaReader(connection))
+              : null;
       // SQLite rejected the statement, so try its translation from standard SQL, if that differs.
       // Give up if the translation has several statements: these may edit sqlite_schema, which
       // would interfere with the dump.

@@ -98,6 +98,8 @@ public final class Expander extends TreeWalker<StatementException> {
     } else if (tree instanceof StatementTree.SearchedChange change) {
       keepLabels(change.returning());
       limit(change.limit());
+    } else if (tree instanceof StatementTree.Merge merge) {
+      keepLabels(merge.returning());
     }
   }
 
@@ -132,21 +134,6 @@ public final class Expander extends TreeWalker<StatementException> {
       }
     }
     height--;
-  }
-
-  /** Removes the parentheses of {@code GROUP BY (a, b)}, which SQLite would take for one value. */
-  @Override
-  protected void select(QueryTree.Select select) throws StatementException {
-    super.select(select);
-    for (Expression key : select.groupBy()) {
-      if (key.form() == Form.ROW
-          && !key.operands().isEmpty()
-          && text.charAt(key.span().start()) == '(') {
-        replace(
-            key.span(),
-            " " + text.current(new Span(key.span().start() + 1, key.span().end() - 1)) + " ");
-      }
-    }
   }
 
   @Override

@@ -67,10 +67,7 @@ public final class StandardSyntax {
   private static String cast(Expression node, EditedText text) throws StatementException {
     String operand = text.current(node.operand(0).span());
     String type = SqlNames.upper(node.name());
-    if (type.equals("REGCLASS")) {
-      // It names a sequence, and goes when the enclosing nextval() is translated.
-      return null;
-    } else if (type.endsWith("]")) {
+    if (type.endsWith("]")) {
       throw refusal(node, "a cast to an array", "keep the list as JSON");
     }
     return type.startsWith("INTERVAL")

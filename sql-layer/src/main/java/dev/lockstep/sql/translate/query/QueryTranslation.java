@@ -8,7 +8,6 @@ import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.query.QueryTranslator.Scope;
 import java.sql.SQLException;
 import java.util.List;
@@ -86,18 +85,6 @@ public final class QueryTranslation {
       LOG.debug("Calcite failed", e);
     }
     return null;
-  }
-
-  /** Returns the statement in SQLite's dialect, or null if it is not standard SQL. */
-  public static String translate(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    try {
-      return schema.convertsValues()
-          ? translate(ParsedStatement.of(words.sql(), Dialect.EXTENDED), schema)
-          : translateRejected(words.sql(), schema);
-    } catch (StatementException e) {
-      return null;
-    }
   }
 
   /**

@@ -7,11 +7,8 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -113,24 +110,5 @@ public final class ScalarSubquery {
         query.span(),
         "WITH lockstep_scalar (%s) AS (%s) SELECT %s FROM (SELECT * FROM lockstep_scalar LIMIT 2)"
             .formatted(String.join(", ", names), context.text.current(query.span()), values));
-  }
-
-  /**
-   * Finds the SELECT keywords that the user did not write, and returns their token indexes. {@link
-   * #addCheck} adds such keywords when it wraps a subquery in a check of its row count.
-   */
-  public static Set<Integer> addedSelects(StatementShape shape) {
-    Set<Integer> added = new HashSet<>();
-    int[] ends = shape.endsOfParentheses();
-    for (int i = 0; i < ends.length; i++) {
-      if (shape.word(i).equals("LOCKSTEP_SCALAR")) {
-        // addCheck writes the name lockstep_scalar twice. The added SELECT follows the name in
-        // "lockstep_scalar (columns) AS (query) SELECT", and precedes it in "SELECT * FROM
-        // lockstep_scalar".
-        int query = shape.isSymbol(i + 1, '(') ? ends[i + 1] + 2 : i;
-        added.add(shape.isSymbol(query, '(') ? ends[query] + 1 : i - 3);
-      }
-    }
-    return added;
   }
 }

@@ -3,18 +3,22 @@ package dev.lockstep.sql.translate.rewrite;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -53,22 +57,26 @@ public final class StatementRewriter {
    * Rewrites a query, a DML statement, or CREATE VIEW, TRIGGER or INDEX. Other statements are
    * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's
    * semantics.
-   *
-   * @param sql one statement after {@code StandardSyntax.desugar}
    */
-  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
+  public RewrittenStatement rewrite(ParsedStatement statement)
+      throws StatementException, SQLException {
+    String sql = statement.sql();
+    StatementTree tree = statement.tree().explained();
     try {
-      SqlParser parser = new SqlParser(sql, Dialect.UNAMBIGUOUS_SQLITE);
-      StatementTree tree = parser.parseStatement().explained();
       if (tree instanceof StatementTree.Read
-          && readsOnlySchema(parser.sources())
+          && readsOnlySchema(sourcesOf(tree))
           && !callsNodeFunctions(sql)) {
         return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
       }
       return rewrite(sql, tree, Set.of());
     } catch (StackOverflowError e) {
-      throw tooDeep();
+      throw Refusal.tooDeep();
     }
+  }
+
+  /** Parses a text in SQLite's dialect, and rewrites it. */
+  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
+    return rewrite(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
   }
 
   private RewrittenStatement rewrite(String sql, StatementTree tree, Set<Integer> unconverted)
@@ -138,7 +146,7 @@ public final class StatementRewriter {
         context.put(expressions.casts.assign(value, type, table.name() + "." + targetColumn, true));
       }
     } catch (StackOverflowError e) {
-      throw tooDeep();
+      throw Refusal.tooDeep();
     }
     String sql = context.text.current();
     return new RewrittenExpression(sql, callsNodeFunctions(sql));
@@ -179,6 +187,21 @@ public final class StatementRewriter {
     return Relation.UNKNOWN;
   }
 
+  /** Returns the lower-case table names in all FROM clauses. */
+  private static Set<String> sourcesOf(StatementTree tree) {
+    Set<String> names = new HashSet<>();
+    new TreeWalker<RuntimeException>() {
+      @Override
+      protected void join(QueryTree.Join join) {
+        if (join.source() instanceof QueryTree.Named table) {
+          names.add(SqlNames.lower(table.name()));
+        }
+        super.join(join);
+      }
+    }.statement(tree);
+    return names;
+  }
+
   private boolean readsOnlySchema(Set<String> sources) throws SQLException {
     boolean readsSchema = false;
     for (String name : sources) {
@@ -201,9 +224,5 @@ public final class StatementRewriter {
       }
     }
     return false;
-  }
-
-  private static StatementException tooDeep() {
-    return Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
   }
 }

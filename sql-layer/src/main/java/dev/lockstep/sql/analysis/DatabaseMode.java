@@ -1,0 +1,135 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.TableDigests;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.ddl.ColumnTyping;
+import dev.lockstep.sql.translate.mode.ModeSwitch;
+import dev.lockstep.sql.translate.mode.ModeWarnings;
+import dev.lockstep.sql.translate.mode.TypedDefinitions;
+import dev.lockstep.sql.translate.rewrite.StatementRewriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A database's SQL mode, with the catalog that its translations share and the digests that tie them
+ * to the schema. An instance is valid until the schema changes.
+ */
+final class DatabaseMode {
+
+  private final Connection connection;
+  private final SqlCatalog catalog;
+  private final boolean standard;
+  private final ModeWarnings warnings;
+  private final StatementRewriter rewriter;
+  private final TypedDefinitions definitions;
+
+  /** The cached schema digest; 0 until first computed. */
+  private int schemaDigest;
+
+  /** The cached {@link TableDigests}, or null. */
+  private Map<String, Integer> tableDigests;
+
+  DatabaseMode(Connection connection, ModeWarnings warnings) throws SQLException {
+    this.catalog = new SqlCatalog(connection, SqlMode.isStandard(connection));
+    this.connection = connection;
+
+    this.warnings = warnings;
+    this.standard = catalog.convertsValues();
+    this.rewriter = new StatementRewriter(catalog);
+    this.definitions = new TypedDefinitions(connection, catalog, rewriter);
+  }
+
+  ModeWarnings warnings() {
+    return warnings;
+  }
+
+  boolean isStandard() {
+    return standard;
+  }
+
+  SqlCatalog catalog() {
+    return catalog;
+  }
+
+  StatementRewriter rewriter() {
+    return rewriter;
+  }
+
+  TypedDefinitions definitions() {
+    return definitions;
+  }
+
+  ColumnTyping typing() {
+    return standard ? definitions : ColumnTyping.NONE;
+  }
+
+  /**
+   * Returns a checksum of the schema, which keeps statements that were rewritten for one schema
+   * from running under another. Returns 0 if none of the statements depends on the schema.
+   */
+  int schemaDigest(List<AnalyzedStatement> text) throws SQLException {
+    if (text.stream().noneMatch(this::reliesOnSchema)) {
+      return 0;
+    }
+    if (schemaDigest == 0) {
+      schemaDigest = SqlMode.schemaDigest(connection);
+    }
+    return schemaDigest;
+  }
+
+  /**
+   * Returns the digest of the table that a write was translated for, or 0 if it needs none. In the
+   * standard mode, the {@link #schemaDigest} serves instead.
+   */
+  int tableDigest(String typed, AnalyzedStatement analyzed) throws SQLException {
+    boolean writes = analyzed.kind() == StatementKind.DML || analyzed.kind() == StatementKind.DDL;
+    if (standard || !writes || analyzed.sql().equals(typed)) {
+      return 0;
+    }
+    String table = TableDigests.reliedOnBy(StatementShape.of(typed));
+    if (table == null) {
+      return 0;
+    }
+    if (tableDigests == null) {
+      tableDigests = TableDigests.ofAllTables(connection);
+    }
+    return tableDigests.getOrDefault(table, 0);
+  }
+
+  private boolean reliesOnSchema(AnalyzedStatement statement) {
+    if (!standard) {
+      return DatabaseSettings.isSwitch(statement.sql());
+    }
+    return switch (statement.kind()) {
+      case DML, DDL -> true;
+      // After these, as after DDL, only the digest guards the queries of a transaction.
+      case PRAGMA_WRITE, MAINTENANCE, ACCESS -> true;
+      default -> false;
+    };
+  }
+
+  /**
+   * Returns the statements to run for {@code change}, a statement that changes users or settings.
+   * Normally that is only {@code change} itself. If it enables the standard SQL mode, the
+   * statements that convert the database come first.
+   */
+  List<AnalyzedStatement> withSwitch(AnalyzedStatement change)
+      throws StatementException, SQLException {
+    if (standard || !DatabaseSettings.isSwitch(change.sql())) {
+      return List.of(change);
+    }
+    return Stream.concat(
+            ModeSwitch.statements(connection).stream().map(AnalyzedStatement::ofDefinition),
+            Stream.of(change))
+        .toList();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
+import dev.lockstep.sql.translate.rewrite.StatementRewriter;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The last stages of the standard mode: binds and lowers a statement in SQLite's dialect, and has
+ * SQLite compile the result.
+ */
+record Lowering(StatementCompiler compiler) {
+
+  /** Lowers a query, a change of rows, or EXPLAIN. */
+  AnalyzedStatement ofStatement(ParsedStatement statement) throws StatementException, SQLException {
+    try {
+      return compiler.hasSystem() ? withSystem(statement) : bound(statement);
+    } catch (StatementException | SQLException | RuntimeException failure) {
+      // The binder presumes a valid statement. If this one is not, SQLite knows the cause and its
+      // place.
+      compiler.compileOrRefuse(StatementShape.of(statement.sql()));
+      if (failure instanceof SQLException e) {
+        throw new StatementException(SqliteCompiler.statementError(e));
+      }
+      throw failure;
+    }
+  }
+
+  /** Lowers the first statement of a definition's plan, and returns those to run in its place. */
+  List<AnalyzedStatement> ofPlanned(StatementShape shape) throws StatementException, SQLException {
+    if (shape.kind() != StatementKind.DDL) {
+      return List.of(ofStatement(ParsedStatement.of(shape.sql(), Dialect.SQLITE)));
+    }
+    AnalyzedStatement compiled = compiler.compileOrRefuse(shape);
+    try {
+      return definition(shape, compiled);
+    } catch (SQLException e) {
+      throw new StatementException(SqliteCompiler.statementError(e));
+    }
+  }
+
+  private List<AnalyzedStatement> definition(StatementShape shape, AnalyzedStatement compiled)
+      throws StatementException, SQLException {
+    compiler.mode().definitions().checkDependents(shape.sql(), TextRules.definedName(shape));
+    List<String> parts = compiler.mode().definitions().rewrite(shape.sql());
+    if (parts == null) {
+      return List.of(bound(ParsedStatement.of(shape.sql(), Dialect.UNAMBIGUOUS_SQLITE)));
+    }
+    if (compiled.parameterCount() > 0) {
+      throw Refusal.unsupported(
+          "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
+    }
+    return Stream.concat(
+            Stream.of(
+                compiler.compile(StatementShape.of(parts.get(0))).withPlain(compiled.plain())),
+            parts.stream().skip(1).map(AnalyzedStatement::ofDefinition))
+        .toList();
+  }
+
+  private AnalyzedStatement withSystem(ParsedStatement query)
+      throws StatementException, SQLException {
+    AnalyzedStatement compiled = compiler.compile(StatementShape.of(query.sql()));
+    return SystemStatements.readsNothingElse(compiled)
+        ? compiled
+        : bound(query).withSystemRead(compiled.systemRead());
+  }
+
+  private AnalyzedStatement bound(ParsedStatement statement)
+      throws StatementException, SQLException {
+    StatementRewriter rewriter = compiler.mode().rewriter();
+    SqliteCompiler sqlite = compiler.sqlite();
+    RewrittenStatement lowered = rewriter.rewrite(statement);
+    String plain =
+        statement.tree() instanceof StatementTree.Update
+            ? TwoPhaseUpdate.without(statement.sql())
+            : statement.sql();
+    if (!lowered.sql().equals(plain)) {
+      // Lowering can hide an error, such as an aggregate in SET.
+      sqlite.validate(StatementShape.of(plain));
+    }
+    AnalyzedStatement compiled =
+        lowered.sql().equals(statement.sql())
+            ? sqlite.compile(statement)
+            : sqlite.compile(StatementShape.of(lowered.sql()));
+    return new BoundStatement(statement.sql(), lowered, rewriter.assumptions()).appliedTo(compiled);
+  }
+}
