@@ -64,6 +64,9 @@ final class SqliteModeCompiler {
 
   private List<AnalyzedStatement> analyzeRejected(StatementShape shape, SqlError error)
       throws StatementException, SQLException {
+    if (!compiler.hasSystem() && SystemStatements.isMeantBy(error)) {
+      throw new StatementException(error);
+    }
     List<AnalyzedStatement> parts = definitions.ifCompound(shape);
     if (parts != null) {
       return parts;

@@ -220,8 +220,11 @@ final class ExpressionParser {
     } else if (!followsPostgres()) {
       return operator == Form.CONCATENATION ? COLLATE : level + 1;
     }
-    // A key such as 'n' is no number, so doc -> 'n' + 1 can only mean (doc -> 'n') + 1.
-    if (operator == Form.JSON_PATH && tokens.type() != SqlToken.Type.STRING) {
+    // PostgreSQL reads list -> n - 1 as list -> (n - 1). After a constant key, as in doc -> 'n' -
+    // 1,
+    // SQLite's reading is the one that makes sense.
+    boolean atName = tokens.type() == SqlToken.Type.WORD || tokens.type() == SqlToken.Type.QUOTED;
+    if (operator == Form.JSON_PATH && atName) {
       return CONCATENATED;
     }
     return level + 1;

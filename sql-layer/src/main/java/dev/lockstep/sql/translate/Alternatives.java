@@ -29,7 +29,6 @@ public final class Alternatives {
               "ILIKE needs the standard mode; LIKE ignores the case of A to Z"),
           new Alternative(
               "ON", " ON CONFLICT ON CONSTRAINT ", "name the columns: ON CONFLICT (a, b)"),
-          new Alternative("DEFAULT", " = DEFAULT", "write the default value in place of DEFAULT"),
           new Alternative(
               "MERGE|KEY|\\(", "^MERGE .* KEY \\(", "use INSERT ... ON CONFLICT (key) DO UPDATE"),
           new Alternative("DUPLICATE", " ON DUPLICATE KEY ", "use ON CONFLICT (key) DO UPDATE"),

@@ -48,6 +48,7 @@ final class ExpanderTest {
           a IS NULL < b            => (a IS NULL) < b
           a -> b + 1               => a -> (b + 1)
           a ->> 'b' + 1            => a ->> 'b' + 1
+          a ->> 0 * 2              => a ->> 0 * 2
           a || b ->> 'c'           => a || b ->> 'c'
           NOT a = -b AND c OR d    => NOT a = -b AND c OR d
           """)
