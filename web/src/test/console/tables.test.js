@@ -86,6 +86,19 @@ test("filters compare by the column's type, and take values literally", async ()
   assert.equal(await shown(), "1 4");
 });
 
+test("a table shows its comments and constraints, but no generated checks", async () => {
+  await connect(CONSOLE_URL)(
+    "CREATE TABLE seat (code VARCHAR(9) UNIQUE, tier INTEGER CHECK (tier < 4))",
+    "COMMENT ON TABLE seat IS 'Of the <b>hall'",
+    "COMMENT ON COLUMN seat.tier IS 'From the stage'",
+  );
+  await open("seat");
+  await see(card(page, "Columns"), "Of the <b>hall");
+  await see(card(page, "Columns"), "From the stage");
+  await see(card(page, "Definition"), "code VARCHAR(9) UNIQUE");
+  await see(card(page, "Definition"), "INTEGER CHECK (tier < 4)");
+});
+
 test("a view keeps its order, and its computed columns can be filtered and sorted", async () => {
   await open("computed");
   assert.equal(await shown(), "4 3 2 1");

@@ -17,7 +17,7 @@ final class StandardModeRedefinedColumnIT extends RedefinedColumnIT {
   void valuesKeepFittingTheirType() {
     client.run("ALTER TABLE club ALTER COLUMN rival TO rival integer NOT NULL");
 
-    assertThat(client.run("SELECT sql FROM sqlite_schema WHERE name = 'club'"))
+    assertThat(client.run("SELECT sql FROM sqlite_schema AS stored_schema WHERE name = 'club'"))
         .containsPattern("rival integer[^,]*CHECK");
     assertThat(client.stream().error("UPDATE club SET rival = 'x'")).endsWith("22P02");
     assertThat(client.attempt("ALTER TABLE club ALTER COLUMN note TO note integer").body())

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -51,7 +52,9 @@ public final class CompoundDefinition {
     String probe = Words.name(catalog.scratchName(name.name() + "_check"));
     List<String> parts = new ArrayList<>();
     parts.add("DROP VIEW IF EXISTS " + view);
-    parts.add("CREATE " + text.from(text.tokenBefore(name.span())));
+    String create = "CREATE " + text.from(text.tokenBefore(name.span()));
+    CatalogTable old = CommentOn.usableView(name.name(), catalog);
+    parts.add(old == null ? create : ViewComments.inherited(create, old.view()));
     // Query the new view to validate it. Otherwise SQLite would let a view with unknown names
     // replace a working view.
     parts.add("CREATE TABLE " + probe + " AS SELECT 1 FROM " + view + " LIMIT 0");

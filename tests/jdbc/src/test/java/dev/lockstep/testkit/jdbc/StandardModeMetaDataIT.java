@@ -1,8 +1,13 @@
 package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.Secret;
+import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.junit.LockstepExtension;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,6 +71,103 @@ final class StandardModeMetaDataIT {
         .containsExactly("It's sent");
     assertThat(rows(meta.getColumns(null, null, "parcel", null), "COLUMN_NAME", "REMARKS"))
         .containsExactly("id null", "weight In grams, (net", "note null");
+  }
+
+  @Test
+  void viewsKeepTheirRemarksAndTheirText() throws SQLException {
+    run(
+        "CREATE TABLE sale (amount DECIMAL(8,2))",
+        "CREATE VIEW gross AS SELECT amount * 1.19 AS total, 1 AS one FROM sale",
+        "COMMENT ON COLUMN gross.TOTAL IS 'With tax'",
+        "COMMENT ON COLUMN gross.one IS 'Gone'",
+        "COMMENT ON VIEW gross IS 'Old'",
+        "COMMENT ON COLUMN gross.one IS NULL",
+        "CREATE OR REPLACE VIEW gross AS SELECT amount * 1.07 AS total, 1 AS one FROM sale",
+        "COMMENT ON VIEW gross IS 'For */ bills'",
+        "ALTER TABLE sale ALTER COLUMN amount TYPE DECIMAL(9,3)");
+
+    assertThat(rows(meta.getTables(null, null, "gross", null), "REMARKS"))
+        .containsExactly("For * / bills");
+    assertThat(rows(meta.getColumns(null, null, "gross", null), "REMARKS"))
+        .containsExactly("With tax", "null");
+    try (Statement statement = connection.createStatement()) {
+      assertThat(
+              rows(
+                      statement.executeQuery("SELECT sql FROM sqlite_schema WHERE name = 'gross'"),
+                      "sql")
+                  .get(0))
+          .contains("amount * 1.07 AS total");
+    }
+    assertThatThrownBy(() -> run("COMMENT ON COLUMN gross.net IS 'No'"))
+        .hasFieldOrPropertyWithValue("SQLState", "42703");
+  }
+
+  @Test
+  void searchForRemarksDoesNotKeepABrokenViewFromBeingReplaced(@TempDir Path directory)
+      throws Exception {
+    // Only SQLite's mode lets a view outlive its table.
+    try (LocalCluster node = LocalCluster.start(directory, 1);
+        Connection plain = DriverManager.getConnection(node.jdbcUrl())) {
+      run(
+          plain,
+          "CREATE TABLE gone (a)",
+          "CREATE VIEW broken AS SELECT a FROM gone",
+          "DROP TABLE gone",
+          "CREATE OR REPLACE VIEW broken AS SELECT 1 AS b");
+
+      assertThat(rows(plain.getMetaData().getColumns(null, null, "broken", null), "COLUMN_NAME"))
+          .containsExactly("b");
+    }
+  }
+
+  @Test
+  void indexesShowTheirWrittenExpressions() throws SQLException {
+    run(
+        "CREATE TABLE member (email TEXT, since DATE)",
+        "CREATE INDEX by_email ON member (lower(email) DESC) WHERE since > DATE '2020-01-01'");
+
+    assertThat(
+            rows(
+                meta.getIndexInfo(null, null, "member", false, true),
+                "COLUMN_NAME",
+                "FILTER_CONDITION"))
+        .containsExactly("lower(email) since > DATE '2020-01-01'");
+  }
+
+  /** Replicas repeat the queries of a writing transaction, and must get the same results. */
+  @Test
+  void userWithoutRightsOnATableReadsItsMetadataWhileWriting(@TempDir Path directory)
+      throws Exception {
+    NodeSecurity secret =
+        new NodeSecurity(null, new Secret("the secret of these three nodes"), null, false);
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 3, node -> node.withSecurity(secret))) {
+      String url = cluster.jdbcUrl() + "?sqlMode=standard";
+      try (Connection first = DriverManager.getConnection(url)) {
+        run(first, "CREATE USER ann SUPERUSER PASSWORD 'secret'");
+      }
+      try (Connection ann = DriverManager.getConnection(url, "ann", "secret")) {
+        run(
+            ann,
+            "CREATE TABLE pay (id SERIAL PRIMARY KEY, a INTEGER CONSTRAINT once UNIQUE)",
+            "COMMENT ON COLUMN pay.a IS 'Net'",
+            "CREATE TABLE log (a INTEGER)",
+            "CREATE USER ben PASSWORD 'secret'",
+            "GRANT INSERT ON log TO ben");
+      }
+      try (Connection ben = DriverManager.getConnection(url, "ben", "secret")) {
+        ben.setAutoCommit(false);
+        run(ben, "INSERT INTO log VALUES (1)");
+        DatabaseMetaData seen = ben.getMetaData();
+
+        assertThat(rows(seen.getColumns(null, null, "pay", "a"), "REMARKS")).containsExactly("Net");
+        assertThat(rows(seen.getIndexInfo(null, null, "pay", true, true), "INDEX_NAME"))
+            .containsExactly("once");
+        assertThat(rows(seen.getPrimaryKeys(null, null, "pay"), "PK_NAME"))
+            .containsExactly("PK_pay");
+        ben.commit();
+      }
+    }
   }
 
   @Test
@@ -162,7 +265,11 @@ final class StandardModeMetaDataIT {
   }
 
   private static void run(String... statements) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+    run(connection, statements);
+  }
+
+  private static void run(Connection user, String... statements) throws SQLException {
+    try (Statement statement = user.createStatement()) {
       for (String sql : statements) {
         statement.execute(sql);
       }

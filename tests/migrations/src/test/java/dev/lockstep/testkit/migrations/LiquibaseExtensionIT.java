@@ -233,6 +233,16 @@ final class LiquibaseExtensionIT {
         .hasMessageContaining("late");
   }
 
+  @Test
+  void renamedViewKeepsItsText() throws Exception {
+    rows("CREATE VIEW taxed AS SELECT id * 1.19 AS gross FROM crew");
+
+    update("renameView: {oldViewName: taxed, newViewName: billed}");
+
+    assertThat(rows("SELECT sql FROM sqlite_schema WHERE name = 'billed'").get(0))
+        .endsWith("AS SELECT id * 1.19 AS gross FROM crew}");
+  }
+
   /** A change set that was applied with Liquibase's own classes must stay valid. */
   @ParameterizedTest
   @EnumSource(names = {"V8", "V9"})
