@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** A call that is being expanded. See {@link FunctionCalls#expand} for the components. */
 record Call(SqlFunction function, Expression node, EditedText text, boolean portable) {
+  /** Bounds the memory of nested calls, each of which may multiply the length of its operands. */
+  private static final int CHARACTERS_MAX = 16 << 20;
+
   private static final Pattern PLACEHOLDER = Pattern.compile("\\?(\\d+)");
   private static final Detail.Call NO_OPTIONS = new Detail.Call(false, false, false, false);
 
@@ -124,15 +127,23 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
     return verbatim(template, ResultType.TEXT, this::sql);
   }
 
-  private static String verbatim(String template, ResultType result, IntFunction<String> operand) {
+  private static String verbatim(String template, ResultType result, IntFunction<String> operand)
+      throws StatementException {
     return Verbatim.typed(
         substitute(template, place -> Verbatim.argument(operand.apply(index(place)))), result);
   }
 
-  private static String substitute(String template, Function<MatchResult, String> operand) {
-    return PLACEHOLDER
-        .matcher(template)
-        .replaceAll(place -> Matcher.quoteReplacement(operand.apply(place)));
+  private static String substitute(String template, Function<MatchResult, String> operand)
+      throws StatementException {
+    StringBuilder sql = new StringBuilder();
+    Matcher place = PLACEHOLDER.matcher(template);
+    while (place.find()) {
+      place.appendReplacement(sql, "");
+      if (sql.append(operand.apply(place)).length() > CHARACTERS_MAX) {
+        throw Refusal.tooDeep();
+      }
+    }
+    return place.appendTail(sql).toString();
   }
 
   /** Returns the index of the operand that a placeholder stands for. */

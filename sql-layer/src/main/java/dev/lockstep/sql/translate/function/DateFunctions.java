@@ -102,7 +102,7 @@ final class DateFunctions {
               .partlyPortable(),
           field("quarter", "The quarter, from 1 to 4", "(strftime('%m', ?1) + 2) / 3"),
           scalar("second(value)", REAL, "The second, with milliseconds", "second(seen)")
-              .expandedBy(call -> call.fillVerbatim("strftime('%f', ?1)", REAL)),
+              .verbatim("strftime('%f', ?1)"),
           scalar(
               "strftime([pattern, ...])",
               TEXT,
@@ -139,8 +139,7 @@ final class DateFunctions {
    * Returns an entry such as that of {@code year(x)}, which SQLite's mode translates as EXTRACT.
    */
   private static SqlFunction field(String name, String description, String template) {
-    return scalar(name + "(value)", INTEGER, description, name + "(seen)")
-        .expandedBy(call -> call.fillVerbatim(template, INTEGER));
+    return scalar(name + "(value)", INTEGER, description, name + "(seen)").verbatim(template);
   }
 
   /**

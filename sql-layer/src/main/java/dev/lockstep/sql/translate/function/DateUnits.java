@@ -45,7 +45,8 @@ final class DateUnits {
 
   /** The months from ?2 to ?3, without a last one that is incomplete. */
   private static final String WHOLE_MONTHS =
-      "(%1$s - CASE WHEN %1$s > 0 AND %3$s < %2$s THEN 1 WHEN %1$s < 0 AND %3$s > %2$s THEN -1 ELSE 0 END)"
+      ("(%1$s - CASE WHEN %1$s > 0 AND %3$s < %2$s THEN 1"
+              + " WHEN %1$s < 0 AND %3$s > %2$s THEN -1 ELSE 0 END)")
           .formatted(
               "(strftime('%Y', ?3) - strftime('%Y', ?2)) * 12 + strftime('%m', ?3) - strftime('%m',"
                   + " ?2)",

@@ -49,7 +49,7 @@ final class NumberFunctions {
           scalar("cot(x)", REAL, "The cotangent", "cot(qty + 0.5)")
               .inSqliteMode("(1.0 / tan(?1))")
               // Unlike a division, the power is infinite at 0.
-              .expandedBy(call -> call.fillVerbatim("pow(tan(?1), -1)", REAL)),
+              .verbatim("pow(tan(?1), -1)"),
           scalar("degrees(x)", REAL, "Radians as degrees", "degrees(x)")
               .with(Rule.FINITE)
               .partlyPortable(),

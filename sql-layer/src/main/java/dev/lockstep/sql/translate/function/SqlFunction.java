@@ -117,12 +117,11 @@ public final class SqlFunction {
   }
 
   /**
-   * Like {@link #template}, but the template is {@link Verbatim}: it has SQLite's meaning in both
-   * modes.
+   * Defines the function for the standard mode by a {@link Verbatim} template, which has SQLite's
+   * meaning.
    */
-  SqlFunction verbatim(String... byArgumentCount) {
-    return inSqliteMode(byArgumentCount)
-        .expandedBy(call -> call.fillVerbatim(call.template(), result));
+  SqlFunction verbatim(String template) {
+    return expandedBy(call -> call.fillVerbatim(template, result));
   }
 
   /** Gives templates that the standard mode uses only if its {@link Expansion} asks for them. */

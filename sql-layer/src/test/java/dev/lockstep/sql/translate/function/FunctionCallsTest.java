@@ -47,6 +47,13 @@ final class FunctionCallsTest {
   }
 
   @Test
+  void nestedTemplatesCannotGrowWithoutBound() throws SQLException {
+    String nested = "cbrt(".repeat(30) + "x" + ")".repeat(30);
+
+    assertThat(database.answer("SELECT " + nested + " FROM item")).startsWith("54001");
+  }
+
+  @Test
   void storedTriggerWithAnUnknownFunctionSurvivesACopyOfItsTable() throws Exception {
     database.keep("CREATE TABLE old (a INTEGER, b TEXT)");
     database.writer.execute(

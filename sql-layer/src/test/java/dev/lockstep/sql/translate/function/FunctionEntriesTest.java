@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -90,6 +91,32 @@ final class FunctionEntriesTest {
           .assertThat(call.isVolatileCall())
           .as(name)
           .isEqualTo(FunctionTable.isCallOf(call, SqlFunction::isVolatile));
+    }
+  }
+
+  @Test
+  void everyTemplateIsOneOperand() throws StatementException {
+    for (Example example : examples(function -> true)) {
+      for (int count = 0; count <= 4; count++) {
+        for (boolean isVolatile : List.of(false, true)) {
+          if (example.function().hasTemplate(count)) {
+            String template =
+                example
+                    .function()
+                    .templateFor(Collections.nCopies(count, new Argument(isVolatile, "0", true)));
+            softly
+                .assertThat(parse(template).form())
+                .as(template)
+                .isIn(
+                    Form.CALL,
+                    Form.CAST,
+                    Form.GROUP,
+                    Form.NOW,
+                    Form.SEARCHED_CASE,
+                    Form.SIMPLE_CASE);
+          }
+        }
+      }
     }
   }
 

@@ -17,14 +17,62 @@ import org.junit.jupiter.api.io.TempDir;
 final class InvalidCallsPropertyTest {
   private static final List<String> VALUES =
       List.of(
-          "name; qty; price; x; paid; due; seen; doc; ?; NULL; ''; -1; 1e999; x'00'; 0xfffffffffffffffff; DAY; DEFAULT; (); (1, 2); (SELECT 1, 2); (SELECT z.*); (seen - seen); random(); count(*)"
-              .split("; "));
+          "name",
+          "qty",
+          "price",
+          "x",
+          "paid",
+          "due",
+          "seen",
+          "doc",
+          "?",
+          "NULL",
+          "''",
+          "-1",
+          "1e999",
+          "x'00'",
+          "0xfffffffffffffffff",
+          "DAY",
+          "DEFAULT",
+          "()",
+          "(1, 2)",
+          "(SELECT 1, 2)",
+          "(SELECT z.*)",
+          "(seen - seen)",
+          "random()",
+          "count(*)");
 
-  /** In the following forms, # stands for an expression, and ƒ for a function. */
+  /** In the following forms, # stands for an expression, and @ for a function. */
   private static final List<String> EXPRESSIONS =
       List.of(
-          "ƒ(); ƒ(*); ƒ(#); ƒ(#); ƒ(#, #); ƒ(#, #); ƒ(#, #, #); ƒ(#, #, #, #); ƒ(DISTINCT #); ƒ(# ORDER BY #); ƒ(#) OVER w; ƒ(#) FILTER (WHERE #); ƒ(#) WITHIN GROUP (ORDER BY #); # * #; # - #; - #; # || #; # = #; # IN (#); # IN (); # IN item; # LIKE # ESCAPE #; CASE # WHEN # THEN # END; CAST(# AS DATE); (SELECT # FROM item); trim(# FROM # FROM #); substring(# FOR #); floor(# TO DAY)"
-              .split("; "));
+          "@()",
+          "@(*)",
+          "@(#)",
+          "@(#)",
+          "@(#, #)",
+          "@(#, #)",
+          "@(#, #, #)",
+          "@(#, #, #, #)",
+          "@(DISTINCT #)",
+          "@(# ORDER BY #)",
+          "@(#) OVER w",
+          "@(#) FILTER (WHERE #)",
+          "@(#) WITHIN GROUP (ORDER BY #)",
+          "# * #",
+          "# - #",
+          "- #",
+          "# || #",
+          "# = #",
+          "# IN (#)",
+          "# IN ()",
+          "# IN item",
+          "# LIKE # ESCAPE #",
+          "CASE # WHEN # THEN # END",
+          "CAST(# AS DATE)",
+          "(SELECT # FROM item)",
+          "trim(# FROM # FROM #)",
+          "substring(# FOR #)",
+          "floor(# TO DAY)");
 
   private static final List<String> STATEMENTS =
       List.of(
@@ -67,7 +115,7 @@ final class InvalidCallsPropertyTest {
 
   private String fill(String form, int depth) {
     return Pattern.compile("#")
-        .matcher(form.replace("ƒ", pick(names)))
+        .matcher(form.replace("@", pick(names)))
         .replaceAll(
             place ->
                 depth == 0 || random.nextInt(4) == 0
