@@ -3,6 +3,7 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -10,6 +11,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
+import dev.lockstep.sql.translate.ddl.IgnoredClauses;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,11 @@ final class DefinitionCompiler {
       analyzed.addAll(compile(StatementShape.of(plan.get(0))));
     } catch (StatementException e) {
       throw e.tracedBack(plan.get(0), definition.sql());
+    }
+    List<String> warnings = IgnoredClauses.warnings(definition.tree());
+    if (!warnings.isEmpty()) {
+      analyzed.set(
+          0, analyzed.get(0).withMode(ModeEffects.ofWarnings(warnings, List.of()), List.of()));
     }
     plan.stream().skip(1).map(AnalyzedStatement::ofDefinition).forEach(analyzed::add);
     return definition.tree() instanceof StatementTree.Truncate

@@ -160,11 +160,9 @@ final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
             || (rule instanceof Constraint.PrimaryKey primary && primary.onConflict() != null),
         "ON CONFLICT for an added key; write it in CREATE TABLE or in the INSERT");
     if (rule instanceof Constraint.ForeignKey key) {
-      // SQLite treats every key as MATCH SIMPLE. For one column, MATCH FULL means the same.
-      String match = key.match() == null ? "SIMPLE" : SqlNames.upper(key.match());
       refuseIf(
-          !match.equals("SIMPLE") && !(match.equals("FULL") && key.columns().size() == 1),
-          "MATCH " + match + "; use a CHECK constraint to limit which columns may be NULL");
+          IgnoredClauses.ignoresMatch(key),
+          "MATCH " + key.match() + "; use a CHECK constraint to limit which columns may be NULL");
       refuseIf(
           key.reactions().stream().anyMatch(each -> each.event() == Definition.Event.INSERT),
           "ON INSERT in a foreign key");

@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -117,5 +118,35 @@ final class DefinitionPlannerTest {
     assertThat(catalog.dependent("P")).isEqualTo("v");
     assertThat(catalog.hasInsertTrigger("t")).isFalse();
     assertThat(catalog.hasInsertTrigger("p")).isTrue();
+  }
+
+  @Test
+  void clausesWithoutEffectGetAWarning() throws Exception {
+    assertThat(warnings("CREATE TABLE n (a, b, FOREIGN KEY (a, b) REFERENCES p MATCH FULL)"))
+        .singleElement()
+        .asString()
+        .startsWith("MATCH FULL is ignored");
+    assertThat(warnings("CREATE TABLE n (a UNIQUE DEFERRABLE)"))
+        .singleElement()
+        .asString()
+        .contains("checked at once");
+    assertThat(warnings("ALTER TABLE t ALTER a TYPE TIMESTAMP(3) WITH TIME ZONE"))
+        .singleElement()
+        .asString()
+        .endsWith("write TIMESTAMPTZ(3)");
+    assertThat(warnings("ALTER TABLE t ALTER a TYPE TIMESTAMP(6) WITH TIME ZONE")).isEmpty();
+    assertThat(warnings("CREATE TABLE n (a REFERENCES p MATCH FULL DEFERRABLE)")).isEmpty();
+  }
+
+  @Test
+  void conditionsDoNotHideAnUnknownSchema() {
+    assertThatThrownBy(() -> analyzer.analyze("ALTER TABLE archive.t ADD IF NOT EXISTS a INT"))
+        .hasMessageContaining("no such table: archive.t");
+  }
+
+  private static List<String> warnings(String sql) throws Exception {
+    return analyzer.analyze(sql).statements().stream()
+        .flatMap(each -> each.mode().warnings().stream())
+        .toList();
   }
 }
