@@ -106,18 +106,17 @@ final class SystemStatementsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "42P01 | SELECT a FROM lockstep.nodez ORDER BY a FETCH FIRST 1 ROWS WITH TIES",
-        "42703 | SELECT prt FROM lockstep.nodes FETCH FIRST 1 ROW ONLY",
-        "0AL01 | INSERT INTO t(id) SELECT port FROM lockstep.nodes FETCH FIRST 1 ROW ONLY"
+        "42P01 | offset 23 | SELECT a FROM lockstep.nodez ORDER BY a FETCH FIRST 1 ROWS WITH TIES",
+        "42703 | offset 7 | SELECT prt FROM lockstep.nodes FETCH FIRST 1 ROW ONLY",
+        "0AL01 | a write | INSERT INTO t(id) SELECT port FROM lockstep.nodes FETCH FIRST 1 ROW ONLY"
       })
-  void standardSqlWithThemIsCheckedAlike(String sqlState, String sql) {
+  void standardSqlWithThemIsCheckedAlike(String sqlState, String detail, String sql) {
     StatementException refused =
         catchThrowableOfType(StatementException.class, () -> analyzer.analyze(sql));
 
     assertThat(refused).isNotNull();
     assertThat(refused.error().sqlState()).as("%s", refused).isEqualTo(sqlState);
-    // Of the translation nobody knows where it stands in the text.
-    assertThat(refused.error().message()).doesNotContain("offset");
+    assertThat(refused.error().message()).contains(detail);
   }
 
   @Test

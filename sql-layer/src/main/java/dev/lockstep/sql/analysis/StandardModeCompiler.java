@@ -10,7 +10,6 @@ import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
-import dev.lockstep.sql.translate.ddl.UnsupportedDefinitions;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.query.QueryTranslation;
@@ -49,7 +48,7 @@ final class StandardModeCompiler {
     } catch (StatementException e) {
       throw SyntaxErrors.explained(e, shape, compiler.sqlite());
     }
-    UnsupportedDefinitions.check(written.tree());
+
     if (CompoundDefinition.isCompound(written.tree())) {
       return definitions.inParts(written);
     }

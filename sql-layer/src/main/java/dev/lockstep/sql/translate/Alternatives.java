@@ -24,7 +24,7 @@ public final class Alternatives {
   private static final List<Alternative> ALL =
       List.of(
           new Alternative(
-              "ILIKE|['?].*",
+              "ILIKE|NOT|['?].*",
               " ILIKE ",
               "ILIKE needs the standard mode; LIKE ignores the case of A to Z"),
           new Alternative(

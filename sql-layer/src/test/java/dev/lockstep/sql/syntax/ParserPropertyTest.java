@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -78,6 +79,25 @@ final class ParserPropertyTest {
       }
     }
     assertThat(compared).isGreaterThan(CASES / 4);
+  }
+
+  @Test
+  void expandedTextIsGroupedAsTheTreeSays() throws Exception {
+    Grammar grammar = new Grammar(Dialect.SQLITE, random);
+    TreePrinter withParentheses = new TreePrinter(true);
+    int regrouped = 0;
+    for (int i = 0; i < CASES; i++) {
+      String sql = "SELECT 1 FROM t WHERE " + grammar.text("<e>");
+      if (bytecode(sql) != null) {
+        ParsedStatement written = ParsedStatement.of(sql, Dialect.EXTENDED);
+        String expanded = Expander.expand(written);
+        assertThat(bytecode(expanded))
+            .as(sql)
+            .isEqualTo(bytecode(withParentheses.print(written.tree())));
+        regrouped += expanded.equals(sql) ? 0 : 1;
+      }
+    }
+    assertThat(regrouped).isPositive();
   }
 
   @Test

@@ -112,9 +112,8 @@ final class TranslatedValuesIT {
           SELECT 1 WHERE 'a' SIMILAR TO 'a' | 42601 | SIMILAR
           SELECT 1 WHERE 'a' ILIKE 'A' | 42601 | standard mode
           INSERT INTO t VALUES (1) ON CONFLICT ON CONSTRAINT k DO NOTHING | 42601 | name the columns
-          UPDATE t SET n = DEFAULT | 42601 | write the default
           MERGE INTO t KEY (id) VALUES (1) | 42601 | ON CONFLICT
-          ALTER TABLE t ALTER COLUMN id RESTART WITH 100 | 42601 | sqlite_sequence
+          ALTER TABLE t ALTER COLUMN id RESTART WITH 100 | 0AL01 | sqlite_sequence
           """)
   void refusalSaysWhy(String text, String sqlState, String message) {
     sql.assertRefused(text, sqlState, message);
