@@ -87,8 +87,12 @@ final class ChangeParser {
     QueryTree rows = tokens.accept("DEFAULT", "VALUES") ? null : queries.query();
     Span source = tokens.since(start);
     List<Upsert> upserts = new ArrayList<>();
-    while (tokens.accept("ON", "CONFLICT")) {
-      upserts.add(upsert());
+    // SQLite ends the list after DEFAULT VALUES, and after a clause that names no key.
+    boolean takesUpsert = rows != null;
+    while ((takesUpsert || tokens.isExtended()) && tokens.accept("ON", "CONFLICT")) {
+      Upsert upsert = upsert();
+      upserts.add(upsert);
+      takesUpsert = upsert.key() != null;
     }
     return new StatementTree.Insert(target, columns, source, rows, upserts, returning());
   }

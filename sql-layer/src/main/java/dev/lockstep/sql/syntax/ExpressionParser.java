@@ -337,7 +337,7 @@ final class ExpressionParser {
       return tokens.isExtended() ? standard.difference(group, aliasMayFollow) : group;
     } else if (tokens.peek(1).equals("(") && queries.acceptSynonym("", "ROW")) {
       return row(start);
-    } else if (tokens.peek(1).equals(".")) {
+    } else if (tokens.peek(1).equals(".") && (tokens.isExtended() || isQualifier(word))) {
       return tokens.isDump() && tokens.peek(3).equals("(") ? calls.call() : column();
     }
     Expression value = literal();
@@ -390,6 +390,11 @@ final class ExpressionParser {
       return calls.raise();
     }
     return tokens.peek(1).equals("(") ? calls.call() : column();
+  }
+
+  private boolean isQualifier(String word) {
+    boolean isBlob = tokens.type() == SqlToken.Type.STRING && !tokens.atCharacters("'");
+    return tokens.isName(0) && !isBlob && !word.matches("CURRENT_(DATE|TIME|TIMESTAMP)");
   }
 
   private Expression column() throws StatementException {

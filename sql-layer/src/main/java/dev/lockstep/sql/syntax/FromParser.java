@@ -85,7 +85,8 @@ final class FromParser {
   private Join aliased(int start, QueryTree.Source source) throws StatementException {
     String alias = queries.alias();
     List<String> columns = alias != null && tokens.isExtended() ? queries.names.list() : List.of();
-    IndexHint hint = indexHint();
+    IndexHint hint =
+        source instanceof QueryTree.Named named && named.arguments().isEmpty() ? indexHint() : null;
     return new Join(tokens.since(start), Set.of(), source, alias, columns, hint, null, List.of());
   }
 

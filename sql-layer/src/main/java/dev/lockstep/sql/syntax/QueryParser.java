@@ -74,6 +74,10 @@ final class QueryParser {
         break;
       }
     }
+    if (!tokens.isExtended() && selects.get(selects.size() - 1).isValues()) {
+      return new QueryTree(
+          tokens.since(start), with, selects, connectors, List.of(), Limit.NONE, List.of());
+    }
     List<Expression> orderBy = expressions.orderBy();
     // PostgreSQL accepts locking clauses before or after the limit.
     List<LockingClause> locks = new ArrayList<>(endings.locks());
