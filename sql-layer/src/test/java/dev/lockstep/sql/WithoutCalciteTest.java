@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,20 @@ final class WithoutCalciteTest {
         assertThatThrownBy(() -> analyzer.analyze("SELECT n FROM t FETCH FIRST 1 ROW ONLY"))
             .isInstanceOf(StatementException.class)
             .hasMessageContaining("syntax error");
+      }
+    }
+  }
+
+  @Test
+  void standardModeLacksOnlyAnalyticalForms() throws Exception {
+    Path file = directory.resolve("data.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      SqlMode.markStandard(writer.connection());
+      writer.execute("CREATE TABLE t (n INTEGER)");
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        assertThat(analyzer.analyze("(TABLE t) MINUS VALUES 1").statements()).hasSize(1);
+        assertThatThrownBy(() -> analyzer.analyze("SELECT n FROM t GROUP BY ROLLUP (n)"))
+            .hasMessageContaining("ROLLUP without the module lockstep-calcite");
       }
     }
   }

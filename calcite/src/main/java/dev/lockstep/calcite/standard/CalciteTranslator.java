@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.translate.query.QueryTranslator;
@@ -9,7 +9,7 @@ import java.sql.SQLException;
 /** Translates standard SQL to SQLite's dialect, with rules that rewrite Apache Calcite's tree. */
 public final class CalciteTranslator implements QueryTranslator {
   @Override
-  public String translate(ParsedStatement statement, Scope scope, SchemaReader schema)
+  public String translate(ParsedStatement statement, Scope scope, Catalog schema)
       throws UntranslatableException, SQLException {
     return new StatementTranslation(statement, scope, schema).translate();
   }

@@ -65,9 +65,6 @@ final class Functions {
       case "least" -> extreme("min", call);
       case "listagg" -> groupConcat(call);
       case "date_trunc" -> dateTrunc(call);
-      case "is unknown" -> Nodes.isNull(call.operand(0));
-      case "is not unknown" ->
-          SqlStdOperatorTable.IS_NOT_NULL.createCall(Nodes.POS, (SqlNode) call.operand(0));
 
       default -> call;
     };
@@ -157,10 +154,7 @@ final class Functions {
           case TRAILING -> "rtrim";
           default -> "trim";
         };
-    SqlNode characters = call.operand(1);
-    return characters == null
-        ? Nodes.call(name, (SqlNode) call.operand(2))
-        : Nodes.call(name, call.operand(2), characters);
+    return Nodes.call(name, call.operand(2), call.operand(1));
   }
 
   private static SqlNode extreme(String name, SqlCall call) {

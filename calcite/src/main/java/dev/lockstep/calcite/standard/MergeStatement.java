@@ -1,7 +1,8 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Bridge;
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -38,7 +39,7 @@ final class MergeStatement {
   private final String condition;
   private final String table;
   private final String alias;
-  private final List<SchemaReader.TableColumn> columns = new ArrayList<>();
+  private final List<CatalogTable.Column> columns = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
   private boolean withoutRowid;
 
@@ -61,8 +62,8 @@ final class MergeStatement {
   }
 
   private void readTable() throws UntranslatableException, SQLException {
-    SchemaReader schema = rewriter.schema();
-    List<SchemaReader.TableColumn> all = schema.columns(table);
+    Catalog schema = rewriter.schema();
+    List<CatalogTable.Column> all = schema.columnsOf(table);
     if (all.isEmpty()) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_TABLE.code(), "no such table: " + table);
@@ -72,7 +73,7 @@ final class MergeStatement {
           SqlState.WRONG_OBJECT_TYPE.code(), "MERGE needs a table, which " + table + " is not");
     }
     List<String> primaryKey = new ArrayList<>();
-    for (SchemaReader.TableColumn column : all) {
+    for (CatalogTable.Column column : all) {
       if (!column.generated()) {
         columns.add(column);
       }
@@ -89,8 +90,7 @@ final class MergeStatement {
     }
   }
 
-  private static String rowid(List<SchemaReader.TableColumn> columns)
-      throws UntranslatableException {
+  private static String rowid(List<CatalogTable.Column> columns) throws UntranslatableException {
     for (String name : List.of("rowid", "_rowid_", "oid")) {
       if (columns.stream().noneMatch(column -> SqlNames.same(column.name(), name))) {
         return name;
@@ -119,7 +119,7 @@ final class MergeStatement {
       if (assignment.columns().size() > 1) {
         throw new UntranslatableException("MERGE that sets a list of columns");
       }
-      SchemaReader.TableColumn column = column(assignment.columns().get(0));
+      CatalogTable.Column column = column(assignment.columns().get(0));
       if (keys.contains(column.name())) {
         throw new UntranslatableException("MERGE that sets the key " + column.name());
       }
@@ -140,7 +140,7 @@ final class MergeStatement {
     if (merge.values() == null) {
       return null;
     }
-    List<SchemaReader.TableColumn> targets = new ArrayList<>();
+    List<CatalogTable.Column> targets = new ArrayList<>();
     if (merge.columns().isEmpty()) {
       targets.addAll(columns);
     } else {
@@ -168,8 +168,8 @@ final class MergeStatement {
     throw new UntranslatableException("MERGE that inserts a query");
   }
 
-  private SchemaReader.TableColumn column(String simple) throws UntranslatableException {
-    for (SchemaReader.TableColumn column : columns) {
+  private CatalogTable.Column column(String simple) throws UntranslatableException {
+    for (CatalogTable.Column column : columns) {
       if (SqlNames.same(column.name(), simple)) {
         return column;
       }
@@ -178,7 +178,7 @@ final class MergeStatement {
         SqlState.UNDEFINED_COLUMN.code(), "table " + table + " has no column named " + simple);
   }
 
-  private String value(Expression value, SchemaReader.TableColumn column)
+  private String value(Expression value, CatalogTable.Column column)
       throws UntranslatableException, SQLException {
     return value.form() == Form.KEYWORD ? defaultOf(column) : translated(value);
   }
@@ -187,7 +187,7 @@ final class MergeStatement {
     return rewriter.write(rewriter.rewrite(bridge.expression(value)));
   }
 
-  private static String defaultOf(SchemaReader.TableColumn column) {
+  private static String defaultOf(CatalogTable.Column column) {
     return column.defaultText() == null ? "NULL" : "(" + column.defaultText() + ")";
   }
 
@@ -210,7 +210,7 @@ final class MergeStatement {
   private String upsert(Map<String, String> updated, Map<String, String> inserted) {
     List<String> names = new ArrayList<>(keys);
     columns.stream()
-        .map(SchemaReader.TableColumn::name)
+        .map(CatalogTable.Column::name)
         .filter(name -> !keys.contains(name))
         .forEach(names::add);
     StringBuilder rows = new StringBuilder();
@@ -322,7 +322,7 @@ final class MergeStatement {
     String type =
         columns.stream()
             .filter(column -> column.name().equals(key) && rewriter.schema().convertsValues())
-            .map(SchemaReader.TableColumn::declaredType)
+            .map(CatalogTable.Column::declaration)
             .findFirst()
             .orElse("");
     return switch (ColumnType.of(type).kind()) {
@@ -334,7 +334,7 @@ final class MergeStatement {
   }
 
   private String ofNewRow(String name) {
-    for (SchemaReader.TableColumn column : columns) {
+    for (CatalogTable.Column column : columns) {
       if (column.name().equals(name)) {
         // Use NULL rather than the default for an INTEGER PRIMARY KEY: SQLite generates the value
         // of such a column and ignores its default.

@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Operators;
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -39,7 +39,7 @@ final class Rewriter {
 
   private final SqliteDialect dialect = new SqliteDialect();
   private final boolean translatesScalars;
-  private final SchemaReader schema;
+  private final Catalog schema;
   private final ExpansionBudget budget = new ExpansionBudget();
   private final CommonTables commonTables = new CommonTables(this);
   private int depth;
@@ -50,7 +50,7 @@ final class Rewriter {
    * @param translatesScalars whether functions and date arithmetic are translated too. The standard
    *     mode has rules of its own for them
    */
-  Rewriter(SchemaReader schema, boolean translatesScalars) {
+  Rewriter(Catalog schema, boolean translatesScalars) {
     this.translatesScalars = translatesScalars;
     this.schema = schema;
   }
@@ -304,7 +304,7 @@ final class Rewriter {
     return dialect.write(node);
   }
 
-  SchemaReader schema() {
+  Catalog schema() {
     return schema;
   }
 

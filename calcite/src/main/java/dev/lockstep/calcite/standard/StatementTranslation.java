@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Bridge;
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
@@ -44,7 +44,7 @@ final class StatementTranslation {
   /** Whether a quantified comparison in the current SET clause reads a table. */
   private boolean comparesWithQuery;
 
-  StatementTranslation(ParsedStatement statement, Scope scope, SchemaReader schema) {
+  StatementTranslation(ParsedStatement statement, Scope scope, Catalog schema) {
     this.statement = statement;
     this.scope = scope;
     this.text = new EditedText(statement.sql());

@@ -18,6 +18,7 @@ import dev.lockstep.sql.types.Nullability;
 import dev.lockstep.sql.types.ParameterTypes;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.UntypedException;
+import dev.lockstep.sql.types.ValueType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,7 +240,7 @@ final class CalciteTypes implements ExpressionTypes {
             boolean never = found.nullability() == Nullability.NEVER;
             row.add(column.name(), new ValueRelType(found.type(), !never));
           } else if (!column.hidden()) {
-            row.add(column.name(), new ValueRelType(column.type(), !column.notNull()));
+            row.add(column.name(), new ValueRelType(ValueType.of(column), !column.notNull()));
           }
         }
         return row.build();

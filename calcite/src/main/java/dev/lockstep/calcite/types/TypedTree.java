@@ -397,7 +397,7 @@ final class TypedTree {
       hidden = column != null && column.hidden() ? column : hidden;
     }
     if (!declared && hidden != null) {
-      return TypedOperator.constant(hidden.type(), true);
+      return TypedOperator.constant(ValueType.of(hidden), true);
     }
     if (identifier.isSimple()
         && !identifier.isComponentQuoted(0)

@@ -22,6 +22,8 @@ final class ParenthesesTest {
         new ArrayList<>(
             List.of(
                 "-#",
+                "~#",
+                "# COLLATE NOCASE",
                 "NOT #",
                 "# IS NULL",
                 "# IS NOT TRUE",
@@ -38,6 +40,7 @@ final class ParenthesesTest {
             "%",
             "&",
             "<<",
+            "|",
             "+",
             "-",
             "<",

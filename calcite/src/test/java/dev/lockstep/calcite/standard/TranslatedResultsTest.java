@@ -50,7 +50,7 @@ final class TranslatedResultsTest {
     }
   }
 
-  private static String rowsOf(String sql, SqliteWriter writer) throws SQLException {
+  static String rowsOf(String sql, SqliteWriter writer) throws SQLException {
     StringJoiner all = new StringJoiner(", ").setEmptyValue("no rows");
     try (ResultSet rows = writer.prepare(sql).executeQuery()) {
       while (rows.next()) {

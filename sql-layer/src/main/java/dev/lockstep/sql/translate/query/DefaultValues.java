@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.query;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -31,14 +32,14 @@ import java.util.stream.IntStream;
  */
 final class DefaultValues {
   private final EditedText text;
-  private final SchemaReader schema;
+  private final Catalog schema;
 
-  private DefaultValues(String sql, SchemaReader schema) {
+  private DefaultValues(String sql, Catalog schema) {
     this.text = new EditedText(sql);
     this.schema = schema;
   }
 
-  static String replace(ParsedStatement statement, SchemaReader schema)
+  static String replace(ParsedStatement statement, Catalog schema)
       throws UntranslatableException, SQLException {
     DefaultValues defaults = new DefaultValues(statement.sql(), schema);
     for (StatementTree step : statement.steps()) {
@@ -76,7 +77,7 @@ final class DefaultValues {
     if (rows.stream().flatMap(List::stream).noneMatch(DefaultValues::isDefault)) {
       return;
     }
-    List<SchemaReader.TableColumn> columns = columns(insert.target(), insert.columns());
+    List<CatalogTable.Column> columns = columns(insert.target(), insert.columns());
     for (List<Expression> row : rows) {
       substitute(row, columns);
     }
@@ -102,7 +103,7 @@ final class DefaultValues {
     }
   }
 
-  private void substitute(List<Expression> values, List<SchemaReader.TableColumn> columns)
+  private void substitute(List<Expression> values, List<CatalogTable.Column> columns)
       throws InvalidStatementException {
     if (values.size() != columns.size()) {
       throw new InvalidStatementException(
@@ -111,13 +112,14 @@ final class DefaultValues {
     }
     for (int i = 0; i < values.size(); i++) {
       if (isDefault(values.get(i))) {
-        text.replace(values.get(i).span(), expressionOf(columns.get(i).defaultText()));
+        text.replace(values.get(i).span(), expressionOf(columns.get(i)));
       }
     }
   }
 
-  private static String expressionOf(String declared) {
-    if (declared == null) {
+  private static String expressionOf(CatalogTable.Column column) {
+    String declared = column.defaultText();
+    if (declared == null || column.rowid()) {
       return "NULL";
     }
     List<SqlToken> tokens = SqlTokens.of(declared);
@@ -137,16 +139,16 @@ final class DefaultValues {
   }
 
   /** Returns the named columns, or all that can be written if no names are given. */
-  private List<SchemaReader.TableColumn> columns(Target target, List<String> names)
+  private List<CatalogTable.Column> columns(Target target, List<String> names)
       throws UntranslatableException, SQLException {
-    List<SchemaReader.TableColumn> all = schema.columns(target.table());
+    List<CatalogTable.Column> all = schema.columnsOf(target.table());
     if (all.isEmpty()) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_TABLE.code(), "no such table: " + target.table());
     } else if (names.isEmpty()) {
-      return all.stream().filter(column -> !column.generated()).toList();
+      return all.stream().filter(column -> !column.generated() && !column.hidden()).toList();
     }
-    List<SchemaReader.TableColumn> chosen = new ArrayList<>();
+    List<CatalogTable.Column> chosen = new ArrayList<>();
     for (String name : names) {
       chosen.add(
           all.stream()

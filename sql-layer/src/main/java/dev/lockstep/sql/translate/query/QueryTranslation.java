@@ -125,6 +125,9 @@ public final class QueryTranslation {
   }
 
   private static boolean hasTail(StatementTree tree) {
+    if (tree instanceof StatementTree.Merge merge) {
+      return !merge.returning().isEmpty();
+    }
     return tree instanceof StatementTree.Insert insert
         ? !insert.upserts().isEmpty() || !insert.returning().isEmpty()
         : tree instanceof StatementTree.SearchedChange change && !change.returning().isEmpty();

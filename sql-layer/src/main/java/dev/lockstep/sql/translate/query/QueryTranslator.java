@@ -1,6 +1,6 @@
 package dev.lockstep.sql.translate.query;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import java.sql.SQLException;
@@ -25,6 +25,6 @@ public interface QueryTranslator {
    *
    * @throws UntranslatableException if a part has no equivalent in SQLite
    */
-  String translate(ParsedStatement statement, Scope scope, SchemaReader schema)
+  String translate(ParsedStatement statement, Scope scope, Catalog schema)
       throws UntranslatableException, SQLException;
 }
