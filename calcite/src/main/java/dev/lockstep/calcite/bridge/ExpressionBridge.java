@@ -28,15 +28,13 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /** Builds Calcite's nodes for expressions. Parentheses leave no node. */
 final class ExpressionBridge {
-  /** Bounds the time of Calcite's work, parts of which grow quadratically. */
-  private static final int NODES_MAX = 32_768;
 
   /** SQLite itself allows expressions half as deep. */
   private static final int DEPTH_MAX = 2_000;
 
   private final Bridge queries;
   private final CallBridge calls;
-  private int nodes;
+
   private int depth;
 
   ExpressionBridge(String sql, Bridge queries) {
@@ -48,12 +46,7 @@ final class ExpressionBridge {
   SqlNode of(Expression node) throws UntranslatableException {
     if (node == null) {
       return null;
-    } else if (++nodes > NODES_MAX) {
-      throw new InvalidStatementException(
-          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
-          "the translated parts of a statement have at most "
-              + NODES_MAX
-              + " values and operators");
+
     } else if (++depth > DEPTH_MAX) {
       throw new InvalidStatementException(
           SqlState.STATEMENT_TOO_COMPLEX.code(), "the statement is nested too deeply");

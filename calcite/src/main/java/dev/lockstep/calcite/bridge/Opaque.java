@@ -15,8 +15,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * so that equal constructs have equal names.
  */
 public final class Opaque extends SqlSpecialOperator {
-  /** A precedence at which every operation and query is printed in parentheses. */
-  static final int ATOM = 100;
+  /** A precedence at which every operation and query is printed in parentheses, but no call. */
+  public static final int ATOM = 90;
 
   /** The text before each operand, and after the last. */
   private final List<String> words;

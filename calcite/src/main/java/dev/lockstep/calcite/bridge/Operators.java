@@ -24,10 +24,10 @@ public final class Operators {
 
   /** {@code f(x ORDER BY keys)}. The operands are the call and the list of keys. */
   public static final SqlOperator ORDERED_CALL =
-      new SqlSpecialOperator("ORDER BY", SqlKind.WITHIN_GROUP, Opaque.ATOM);
+      new SqlSpecialOperator("ORDER BY", SqlKind.WITHIN_GROUP, SqlOperator.MDX_PRECEDENCE);
 
   /** Below addition, which has 40 in Calcite, and above predicates, which have up to 32. */
-  static final int BITS = 36;
+  public static final int BITS = 36;
 
   /** Calcite's precedence of a unary minus. */
   private static final int SIGN = 80;

@@ -1,5 +1,7 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
@@ -202,6 +204,7 @@ final class GroupingSets {
     private final List<SqlNode> set;
     private final List<SqlNode> all;
     private String unknown;
+    private boolean hasWindow;
 
     Substitution(List<SqlNode> set, List<SqlNode> all) {
       this.set = set;
@@ -210,8 +213,14 @@ final class GroupingSets {
 
     SqlNode in(SqlNode expression) throws UntranslatableException {
       SqlNode result = expression.accept(this);
-      if (unknown != null) {
-        throw new UntranslatableException(unknown + " is not grouped by");
+      if (hasWindow) {
+        throw new UntranslatableException("windows over grouping sets");
+      } else if (unknown != null) {
+        String reason = unknown + " is not grouped by";
+        // In SQLite's mode, the reason is added to the error with which SQLite rejected the query.
+        throw rewriter.schema().convertsValues()
+            ? new InvalidStatementException(SqlState.GROUPING_ERROR.code(), reason)
+            : new UntranslatableException(reason);
       }
       return result;
     }
@@ -247,7 +256,7 @@ final class GroupingSets {
         return Nodes.number(bits);
       }
       if (call.getKind() == SqlKind.OVER) {
-        unknown = "a window";
+        hasWindow = true;
         return call;
       }
       if (contains(set, call) || isAggregate(call)) {

@@ -1,11 +1,12 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Opaque;
+import dev.lockstep.calcite.bridge.Operators;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDialect;
-import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
@@ -24,6 +25,9 @@ import org.apache.calcite.sql.pretty.SqlPrettyWriter;
 final class SqliteDialect extends SqliteSqlDialect {
   private static final SqlDialect.Context CONTEXT =
       SqliteSqlDialect.DEFAULT_CONTEXT.withIdentifierQuoteString("`");
+
+  /** The operators that Calcite, SQLite and PostgreSQL rank differently. */
+  private static final Set<String> DISPUTED = Set.of("||", "->", "->>", "~");
 
   SqliteDialect() {
     super(CONTEXT);
@@ -119,19 +123,35 @@ final class SqliteDialect extends SqliteSqlDialect {
   }
 
   /**
-   * Keeps the parentheses of {@code (a * b) || c}: unlike Calcite, SQLite binds {@code ||} and the
-   * JSON operators first.
+   * Sets {@link #DISPUTED} operators apart from arithmetic and bit operators by parentheses, so
+   * that every dialect reads the same tree.
    */
   private void writeOther(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
-    SqlOperator operator = call.getOperator();
-    if (Set.of("||", "->", "->>").contains(operator.getName())
-        && call.operand(0).isA(SqlKind.BINARY_ARITHMETIC)) {
-      call.operand(0).unparse(writer, 100, 100);
-      writer.keyword(operator.getName());
-      call.operand(1).unparse(writer, operator.getRightPrec(), rightPrecedence);
-    } else {
+    if (!isDisputed(call)) {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
+      return;
     }
+    boolean isOperand = Math.max(leftPrecedence, rightPrecedence) >= Operators.BITS;
+    SqlWriter.Frame frame = writer.startList(isOperand ? "(" : "", isOperand ? ")" : "");
+    if (call.operandCount() == 2) {
+      // All dialects read a chain of one operator from left to right.
+      boolean isChain =
+          call.operand(0) instanceof SqlCall left && left.getOperator().equals(call.getOperator());
+      int precedence = isChain ? 0 : Opaque.ATOM;
+      call.operand(0).unparse(writer, precedence, precedence);
+    }
+    writer.literal(call.getOperator().getName());
+    SqlNode last = call.operand(call.operandCount() - 1);
+    boolean isCollated = last.getKind() == Operators.COLLATE;
+    SqlWriter.Frame operand = writer.startList(isCollated ? "(" : "", isCollated ? ")" : "");
+    last.unparse(writer, Opaque.ATOM, Opaque.ATOM);
+    writer.endList(operand);
+    writer.endList(frame);
+  }
+
+  private static boolean isDisputed(SqlCall call) {
+    return !(call.getOperator() instanceof SqlFunction)
+        && DISPUTED.contains(call.getOperator().getName());
   }
 
   /**

@@ -75,6 +75,18 @@ final class BothModesTest {
         .hasMessageContaining("CHECK constraint failed");
   }
 
+  @Test
+  void ungroupedColumnIsAGroupingError() {
+    assertThatThrownBy(() -> run(true, "SELECT b FROM t GROUP BY ROLLUP (a)"))
+        .hasMessageEndingWith("[42803]");
+  }
+
+  @Test
+  void longAnalyticalQueryIsRefused() {
+    assertThatThrownBy(() -> run(true, "SELECT 1 = ALL (1" + ", 1".repeat(33_000) + ")"))
+        .hasMessageEndingWith("[54000]");
+  }
+
   private String run(boolean standard, String script) throws StatementException, SQLException {
     Path file = directory.resolve("data.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {

@@ -3,7 +3,11 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -88,13 +92,18 @@ final class ParenthesesTest {
           String query = "SELECT group_concat(quote(" + expression + ")) FROM t";
           String translated =
               analyzer.analyze(query + " FETCH FIRST ROW ONLY").statements().get(0).sql();
-          if (!valueOf(translated, writer).equals(valueOf(query, writer))) {
+          if (!valueOf(translated, writer).equals(valueOf(query, writer))
+              || !treeOf(translated, Dialect.SQLITE).equals(treeOf(translated, Dialect.EXTENDED))) {
             different.add(expression);
           }
         }
       }
     }
     assertThat(different).isEmpty();
+  }
+
+  private static StatementTree treeOf(String sql, Dialect dialect) throws StatementException {
+    return ParsedStatement.of(sql, dialect).tree();
   }
 
   private static String valueOf(String query, SqliteWriter writer) throws SQLException {

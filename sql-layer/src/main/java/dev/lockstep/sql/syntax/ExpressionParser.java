@@ -26,6 +26,7 @@ import java.util.Set;
 final class ExpressionParser {
 
   private static final Set<String> NEGATABLE = Keywords.setOf("BETWEEN IN LIKE GLOB MATCH REGEXP");
+  private static final Set<String> QUANTIFIERS = Keywords.setOf("ALL ANY SOME");
   private static final Set<String> OPERAND_STARTS = Keywords.setOf("( - + ~ NOT NULL CASE EXISTS");
 
   final CallParser calls;
@@ -195,17 +196,20 @@ final class ExpressionParser {
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
     for (Operator operator : Precedence.OPERATORS) {
       if (tokens.atCharacters(operator.symbol())) {
-        int level = operator.levelIn(tokens.dialect);
+        int length = operator.symbol().length();
+        boolean isQuantified =
+            tokens.isExtended()
+                && operator.form() == Form.COMPARISON
+                && QUANTIFIERS.contains(tokens.peek(length))
+                && tokens.peek(length + 1).equals("(");
+        int level =
+            isQuantified && !followsPostgres() ? MEMBERSHIP : operator.levelIn(tokens.dialect);
         if (level < precedenceMin
             || (operator.form() == Form.JSON_PATH && precedenceMin == CONCATENATED)) {
           return null;
         }
-        tokens.skip(operator.symbol().length());
-        boolean isQuantified =
-            tokens.isExtended()
-                && operator.form() == Form.COMPARISON
-                && tokens.atAny("ALL", "ANY", "SOME")
-                && tokens.peek(1).equals("(");
+        tokens.skip(length);
+
         Expression right =
             isQuantified ? quantified() : expression(rightLevel(operator.form(), level));
         return node(operator.form(), left.span().start(), operator.symbol(), left, right);
@@ -300,7 +304,7 @@ final class ExpressionParser {
       case "IN" -> operands.addAll(members());
       default -> {
         form = word.endsWith("LIKE") ? Form.LIKE : Form.PREDICATE;
-        operands.add(expression(level(ORDER, BITS)));
+        operands.add(expression(followsPostgres() ? BITS : ORDER));
         if (tokens.accept("ESCAPE")) {
           operands.add(expression(level(ORDER, BITS)));
         }

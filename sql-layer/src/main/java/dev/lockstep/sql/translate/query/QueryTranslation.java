@@ -1,13 +1,15 @@
 package dev.lockstep.sql.translate.query;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.translate.query.QueryTranslator.Scope;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueryTranslation {
   private static final Logger LOG = LoggerFactory.getLogger(QueryTranslation.class);
+
+  /** Bounds Calcite's time, which can grow quadratically. The tokens of expanded calls count. */
+  private static final int TOKENS_MAX = 65_536;
 
   /** The query translator, or null if the class path has none. */
   private static final QueryTranslator QUERIES =
@@ -41,7 +46,7 @@ public final class QueryTranslation {
    *
    * @return SQL in SQLite's dialect; the same text if nothing needs translating
    */
-  public static String translate(ParsedStatement statement, SchemaReader schema)
+  public static String translate(ParsedStatement statement, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     ParsedStatement edited = withSimpleEdits(statement, Dialect.EXTENDED, schema);
     String form = AnalyticalForms.firstIn(edited.tree());
@@ -49,6 +54,10 @@ public final class QueryTranslation {
       return UpsertSource.terminate(edited);
     } else if (!hasQueries()) {
       throw withoutModule(form);
+    } else if (SqlTokens.of(edited.sql()).size() > TOKENS_MAX) {
+      throw Refusal.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          form + " is translated only in statements of up to " + TOKENS_MAX + " tokens");
     }
     try {
       return byTranslator(edited, Scope.ANALYTICAL_FORMS, schema);
@@ -66,7 +75,7 @@ public final class QueryTranslation {
    *
    * @return SQL in SQLite's dialect, or null if the statement is not standard SQL either
    */
-  public static String translateRejected(String sql, SchemaReader schema)
+  public static String translateRejected(String sql, Catalog schema)
       throws UntranslatableException, SQLException {
     try {
       ParsedStatement statement = ParsedStatement.of(sql, Dialect.EXTENDED_SQLITE);
@@ -93,14 +102,14 @@ public final class QueryTranslation {
    * @param frame a prefix, such as {@code SELECT}, that turns the fragment into a complete
    *     statement
    */
-  public static String fragment(String frame, String part, SchemaReader schema)
+  public static String fragment(String frame, String part, Catalog schema)
       throws UntranslatableException, SQLException {
     String translated = translateRejected(frame + " " + part, schema);
     return translated == null ? part : translated.substring(frame.length() + 1);
   }
 
   private static ParsedStatement withSimpleEdits(
-      ParsedStatement statement, Dialect dialect, SchemaReader schema)
+      ParsedStatement statement, Dialect dialect, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     ParsedStatement respelled = statement.withText(Spellings.respell(statement), dialect);
     return respelled.withText(DefaultValues.replace(respelled, schema), dialect);
@@ -110,7 +119,7 @@ public final class QueryTranslation {
    * Translates ON CONFLICT and RETURNING only if they need it, and the rest unless that breaks it.
    * A part that stays as written keeps SQLite's precedence, and its strings in double quotes.
    */
-  private static String asFarAsNeeded(ParsedStatement statement, SchemaReader schema)
+  private static String asFarAsNeeded(ParsedStatement statement, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     if (!hasTail(statement.tree().explained())) {
       return byTranslator(statement, Scope.EVERYTHING, schema);
@@ -133,7 +142,7 @@ public final class QueryTranslation {
         : tree instanceof StatementTree.SearchedChange change && !change.returning().isEmpty();
   }
 
-  private static String byTranslator(ParsedStatement statement, Scope scope, SchemaReader schema)
+  private static String byTranslator(ParsedStatement statement, Scope scope, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     String translated = QUERIES.translate(statement, scope, schema);
     return UpsertSource.in(statement).isEmpty()
