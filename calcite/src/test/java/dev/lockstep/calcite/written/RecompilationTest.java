@@ -49,6 +49,17 @@ final class RecompilationTest {
   }
 
   @Test
+  void commentsStay() throws Exception {
+    db.run(TABLE + "CREATE VIEW twice AS SELECT a * 2 AS x FROM t");
+    db.run("COMMENT ON VIEW twice IS 'both'; COMMENT ON COLUMN t.a IS 'price'");
+    db.run(WIDEN);
+    assertThat(db.texts())
+        .containsExactly(
+            "CREATE TABLE t (a /* COMMENT price */ DECIMAL(8,4), b INT)",
+            "CREATE VIEW twice /* COMMENT both */ AS SELECT a * 2 AS x FROM t");
+  }
+
+  @Test
   void triggersKeepTheirOrder() throws Exception {
     String trigger =
         "CREATE TRIGGER g%1$s AFTER INSERT ON u BEGIN INSERT INTO log SELECT %1$s %2$s; END;";

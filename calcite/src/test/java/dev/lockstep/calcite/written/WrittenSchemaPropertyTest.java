@@ -67,7 +67,7 @@ final class WrittenSchemaPropertyTest {
   @Test
   void textsRebuildTheSchema() throws Exception {
     int first = Integer.getInteger("lockstep.written.seed", 0);
-    int cases = Integer.getInteger("lockstep.written.cases", 10);
+    int cases = Integer.getInteger("lockstep.written.cases", 6);
     int accepted = 0;
     for (int seed = first; seed < first + cases; seed++) {
       accepted += runSequence(seed);

@@ -71,6 +71,7 @@ final class WrittenTextTest {
           (b BOOL DEFAULT 'yes') | ALTER b TYPE INT | (b INT DEFAULT 1)
           (d DATE) | ALTER d SET DEFAULT CURRENT_DATE + 7 | (d DATE DEFAULT (CURRENT_DATE + 7))
           (a DEC(5,2)) | ADD CHECK (a * 2 < 9), ADD b INT | (a DEC(5,2), b INT, CHECK (a * 2 < 9))
+          (a INT DEFAULT 1.2) | ALTER a SET DEFAULT 1.4 | (a INT DEFAULT 1.4)
           (a, b) | ALTER a TYPE DATE | (a DATE, b)
           (date DATE CHECK (t.date > DATE '2020-01-01')) | RENAME date TO "a b" | ("a b" DATE CHECK (t."a b" > DATE '2020-01-01'))
           (a INT UNIQUE, FOREIGN KEY (a) REFERENCES t (a)) | RENAME a TO b | (b INT UNIQUE, FOREIGN KEY (b) REFERENCES t (b))
@@ -92,6 +93,7 @@ final class WrittenTextTest {
         "VIEW x AS WITH t AS (SELECT $C * 2 AS a FROM main.$T) SELECT t.a FROM t",
         "VIEW x AS SELECT $T.*, $C::text AS s FROM $T FETCH FIRST 2 ROWS ONLY",
         "VIEW x AS SELECT $C AS k FROM $T QUALIFY rank() OVER (ORDER BY $C) = 1",
+        "VIEW x AS SELECT $C AS k, lpad(sum($C)::text, 9) AS s FROM $T GROUP BY ROLLUP ($C)",
         "INDEX x ON $T (($C * 2)) WHERE $C > 1",
         "TABLE x (a DECIMAL(5,2) REFERENCES $T ($C), t DATE)",
         "TRIGGER x AFTER UPDATE OF b, $C ON $T BEGIN UPDATE u SET a = a + new.$C / 3; END",

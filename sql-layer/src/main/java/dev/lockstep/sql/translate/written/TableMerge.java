@@ -11,6 +11,7 @@ import dev.lockstep.sql.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -56,8 +57,7 @@ final class TableMerge {
               || set.value().form() == Form.NUMBER
               || Words.of(value).size() == 1;
       newExpressions.put(
-          new TableText.Place(SqlNames.lower(set.column()), Constraint.Default.class),
-          standsAlone ? value : "(" + value + ")");
+          TableText.Place.ofDefault(set.column()), standsAlone ? value : "(" + value + ")");
     }
     return this;
   }
@@ -83,6 +83,7 @@ final class TableMerge {
     List<WrittenTable.Computation> old = before.at(place);
     for (int i = 0; i < constraints.size(); i++) {
       String stored = after.expressionText(constraints.get(i));
+      String name = constraints.get(i).name();
       String written;
       if (i == constraints.size() - 1 && newExpressions.containsKey(place)) {
         written = newExpressions.get(place);
@@ -91,6 +92,7 @@ final class TableMerge {
       } else {
         written =
             old.stream()
+                .filter(each -> Objects.equals(name, each.constraint().name()))
                 .filter(each -> SqlTexts.areAlike(each.stored(), stored))
                 .map(WrittenTable.Computation::written)
                 .findFirst()
@@ -111,7 +113,9 @@ final class TableMerge {
     if (stored == null || written == null || (!keepsKey && before.stored.isInKey(stored))) {
       return;
     }
-    if (SqlTexts.areAlike(declarationOf(stored, before.stored), declarationOf(column, after))) {
+    boolean hasNewDefault = newExpressions.containsKey(TableText.Place.ofDefault(column.name()));
+    if (!hasNewDefault
+        && SqlTexts.areAlike(declarationOf(stored, before.stored), declarationOf(column, after))) {
       merged.replace(TableText.declaration(column), declarationOf(written, before.written));
     } else if (stored.type().text().equals(column.type().text())) {
       merged.replace(column.type().span(), written.type().span().in(before.written.sql()));

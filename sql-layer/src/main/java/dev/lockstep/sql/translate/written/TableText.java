@@ -22,7 +22,11 @@ record TableText(String sql, Definition.CreateTable tree) {
    * @param column in lower case; null for the constraints of the table
    * @param rule the class of a check, default or generated column
    */
-  record Place(String column, Class<?> rule) {}
+  record Place(String column, Class<?> rule) {
+    static Place ofDefault(String column) {
+      return new Place(SqlNames.lower(column), Constraint.Default.class);
+    }
+  }
 
   static TableText written(String sql) throws StatementException {
     return parse(sql, Dialect.EXTENDED);

@@ -175,8 +175,7 @@ final class TypeChange {
    * the new type, the converted one stays, and takes its place in the text.
    */
   private String recompileDefault() throws SQLException {
-    TableText.Place place =
-        new TableText.Place(SqlNames.lower(column.name()), Constraint.Default.class);
+    TableText.Place place = TableText.Place.ofDefault(column.name());
     int last = table.at(place).size() - 1;
     WrittenTable.Computation value = last < 0 ? null : table.at(place).get(last);
     if (value == null || SqlTexts.areAlike(value.stored(), value.written())) {

@@ -59,7 +59,7 @@ public final class WrittenSchema {
     } else if (tree instanceof Definition.AlterTable alter) {
       alter(sql, alter);
     } else if (tree instanceof Definition.Comment) {
-      change(sql, null, null);
+      change(sql, null);
     } else {
       workspace.add(workspace.compile(sql));
       if (tree instanceof Definition.Drop) {
@@ -130,9 +130,9 @@ public final class WrittenSchema {
     if (alter.actions().size() > 1) {
       alterInSteps(sql, alter);
     } else if (action instanceof Alteration.SetType type) {
-      changeType(sql, alter.name().name(), type);
+      changeType(sql, alter, type);
     } else {
-      change(sql, action, Rename.of(alter, sql));
+      change(sql, alter);
     }
   }
 
@@ -150,11 +150,12 @@ public final class WrittenSchema {
     }
   }
 
-  private void changeType(String sql, String table, Alteration.SetType action)
+  private void changeType(String sql, Definition.AlterTable alter, Alteration.SetType action)
       throws StatementException, SQLException {
+    String table = alter.name().name();
     StoredDefinition old = objects().get(key("table", table));
     if (old == null || !TypeChange.isNeeded(old, action)) {
-      change(sql, action, null);
+      change(sql, alter);
       return;
     }
     String text = new TypeChange(old, action, texts, workspace).run(sql);
@@ -165,9 +166,11 @@ public final class WrittenSchema {
     }
   }
 
-  /** Adds a statement that changes stored forms. The action and the rename may be null. */
-  private void change(String sql, Alteration action, Rename rename)
+  /** Adds an ALTER TABLE with one action, or a COMMENT ON if {@code alter} is null. */
+  private void change(String sql, Definition.AlterTable alter)
       throws StatementException, SQLException {
+    Alteration action = alter == null ? null : alter.actions().get(0);
+    Rename rename = alter == null ? null : Rename.of(alter, sql);
     Map<String, StoredDefinition> before = objects();
     workspace.add(workspace.compile(sql));
     Map<String, StoredDefinition> after = objectsUnlessFailed();
@@ -179,7 +182,7 @@ public final class WrittenSchema {
     for (StoredDefinition old : before.values()) {
       StoredDefinition now =
           after.get(key(old.type(), rename == null ? old.name() : rename.nameOf(old)));
-      if (now == null || now.sql().equals(old.sql())) {
+      if (now == null || (now.sql().equals(old.sql()) && !respells(alter, old))) {
         continue;
       }
       String text = texts.find(old);
@@ -195,6 +198,13 @@ public final class WrittenSchema {
         texts.record(now.sql(), text);
       }
     }
+  }
+
+  /** Whether an ALTER may give a table another text with the same stored form. */
+  private static boolean respells(Definition.AlterTable alter, StoredDefinition object) {
+    Alteration action = alter == null ? null : alter.actions().get(0);
+    return (action instanceof Alteration.SetDefault || action instanceof Alteration.Redefine)
+        && key("table", alter.name().name()).equals(key(object.type(), object.name()));
   }
 
   /** Follows a new comment after an object's name. Returns null after any other change. */
