@@ -257,8 +257,12 @@ final class QueryParser {
     Expression value = expressions.beforeAlias();
     boolean hasBareBrackets = tokens.atCharacters("[");
     // In "tags[1] AS first", the cause of the error is the subscript, not what follows it.
-    tokens.require(
-        !(hasBareBrackets && tokens.isExtended() && AFTER_VALUE.contains(tokens.peek(1))));
+    if (hasBareBrackets
+        && tokens.dialect == Dialect.EXTENDED
+        && AFTER_VALUE.contains(tokens.peek(1))) {
+      throw Refusal.unsupported("arrays and subscripts are not supported; for JSON, use -> or ->>")
+          .at(value.span());
+    }
     String alias = alias();
     return new Output(tokens.since(start), value, hasBareBrackets, alias);
   }
