@@ -28,7 +28,8 @@ final class RestoredSchemasIT {
       "CREATE TABLE log AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <"
           + " 500) SELECT CAST(i / 7.0 AS REAL) AS x, CAST(i AS TEXT) AS s FROM n;";
   private static final String DEFINITIONS =
-      "SELECT group_concat(sql ORDER BY name) FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'";
+      "SELECT group_concat(sql ORDER BY name) FROM sqlite_schema AS stored_schema WHERE name NOT"
+          + " GLOB 'sqlite_*'";
 
   @TempDir private Path directory;
 
