@@ -42,10 +42,30 @@ final class Database implements AutoCloseable {
     analyzer = StatementAnalyzer.open(file);
   }
 
-  /** Runs a statement and keeps its effects. */
-  void run(String sql) throws StatementException, SQLException {
-    execute(analyzer.analyze(sql).statements());
+  /** Runs a statement and keeps its effects. Returns the SQL that SQLite has executed. */
+  List<String> run(String sql) throws StatementException, SQLException {
+    List<AnalyzedStatement> statements = analyzer.analyze(sql).statements();
+    writer.control("BEGIN");
+    try {
+      execute(statements);
+    } catch (SQLException e) {
+      writer.control("ROLLBACK");
+      throw e;
+    }
+    writer.commit();
     analyzer.schemaChanged(writer.schemaVersion());
+    return statements.stream().map(AnalyzedStatement::sql).toList();
+  }
+
+  /** Executes SQL without translating it, as a replica does. */
+  void apply(String sql) throws SQLException {
+    execute(List.of(AnalyzedStatement.ofDefinition(sql)));
+    analyzer.schemaChanged(writer.schemaVersion());
+  }
+
+  /** Translates a query and returns its rows. */
+  List<String> query(String sql) throws StatementException, SQLException {
+    return rows(analyzer.analyze(sql).statements().get(0).sql());
   }
 
   /** Returns what the SQL layer makes of a statement, one fact a line. Changes nothing. */

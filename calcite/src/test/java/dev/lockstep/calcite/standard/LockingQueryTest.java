@@ -7,6 +7,7 @@ import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.statement.RowLock.WhenTaken;
 import java.nio.file.Path;
@@ -137,5 +138,17 @@ final class LockingQueryTest {
     assertThatThrownBy(() -> analyze(sql))
         .isInstanceOfSatisfying(
             StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("0AL01"));
+  }
+
+  @Test
+  void syntaxThatOnlySqliteHasCanBeLocked() throws Exception {
+    assertThat(analyze("SELECT id [the id] FROM job FOR UPDATE LIMIT 1").lock().withKeys(Map.of()))
+        .isEqualToIgnoringWhitespace("SELECT id [the id], `job`.`id` FROM job LIMIT 1");
+    assertThat(
+            analyze("DELETE FROM job WHERE id = (SELECT id [the id] FROM job FOR UPDATE)")
+                .lock()
+                .write()
+                .use())
+        .isEqualTo(LockingWrite.Use.VALUE);
   }
 }
