@@ -1,7 +1,7 @@
 -- The database that ReleasedFileTest opens. shop-0.2.0.sql has what the release executed for it.
 CREATE TABLE item (id INTEGER PRIMARY KEY, name VARCHAR(20), price DECIMAL(8,2) CHECK (price >= 0), qty INTEGER, due DATE, doc JSONB, note VARCHAR(5))
 CREATE TABLE audit (id BIGSERIAL PRIMARY KEY, item_id INTEGER REFERENCES item, amount DECIMAL(10,2))
-CREATE INDEX by_total ON item (price * qty)
+CREATE INDEX by_gross ON item (price * 1.2)
 CREATE INDEX by_name ON item (lower(name))
 CREATE INDEX by_prefix ON item (substr(name, 1, 2))
 CREATE INDEX by_reminder ON item (due + 7)

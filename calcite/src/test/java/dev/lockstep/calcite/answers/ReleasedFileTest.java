@@ -15,13 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Works with a database in the standard mode whose definitions 0.2.0 has stored. */
 final class ReleasedFileTest {
-  /** For each index, a condition that it must serve. */
+  /** For each index that 0.2.0 searches, a condition that it must still serve. */
   private static final Map<String, String> CONDITIONS =
       Map.of(
-          "by_total", "price * qty = 30.30",
+          "by_gross", "price * 1.2 = 12.12",
           "by_name", "lower(name) = 'piano'",
           "by_prefix", "substr(name, 1, 2) = 'Pi'",
-          "by_reminder", "due + 7 = DATE '2026-03-22'",
           "by_year", "EXTRACT(YEAR FROM due) = 2026",
           "by_size", "(doc ->> 'size')::int = 4",
           "by_label", "name || '-' || qty = 'Piano-3'",

@@ -151,4 +151,17 @@ final class LockingQueryTest {
                 .use())
         .isEqualTo(LockingWrite.Use.VALUE);
   }
+
+  @Test
+  void queryInParenthesesLocksItsRows() throws Exception {
+    assertThat(analyze("(SELECT id FROM job FOR NO KEY UPDATE LIMIT 1)").lock().keys()).hasSize(1);
+  }
+
+  @Test
+  void explainedQueryLocksNothing() throws Exception {
+    AnalyzedStatement explain = analyze("EXPLAIN QUERY PLAN SELECT id FROM job FOR UPDATE");
+
+    assertThat(explain.sql()).isEqualTo("EXPLAIN QUERY PLAN SELECT id FROM job");
+    assertThat(explain.lock()).isNull();
+  }
 }

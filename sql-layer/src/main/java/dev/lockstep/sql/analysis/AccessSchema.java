@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.statement.RequiredRights;
@@ -35,7 +36,7 @@ import java.util.Set;
 final class AccessSchema implements AutoCloseable {
   /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
   private static final Set<String> FREE =
-      Set.of("sqlite_schema", "sqlite_lockstep_written", "sqlite_sequence");
+      Set.of("sqlite_schema", WrittenTexts.TABLE, "sqlite_sequence");
 
   /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS =

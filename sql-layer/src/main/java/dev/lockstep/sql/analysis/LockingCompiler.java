@@ -79,10 +79,15 @@ final class LockingCompiler {
     LockRequest request = LockRequest.of(clauses);
     String sql = without(clauses, statement.sql());
     if (statement.tree().explained() instanceof StatementTree.Read read
-        && read.query().span().equals(query.span())) {
+        && isSame(read.query(), query)) {
       return lockRows(unlocked.analyze(sql), request);
     }
-    if (request == null || !(statement.tree() instanceof StatementTree.SearchedChange change)) {
+    if (request == null) {
+      throw Refusal.unsupported(
+          "FOR SHARE in a subquery; leave it out, because a commit fails if its reads have"
+              + " changed");
+    }
+    if (!(statement.tree() instanceof StatementTree.SearchedChange change)) {
       throw LockRequest.inSubquery();
     }
     SubqueryLock subquery = SubqueryLock.of(change, query, request);
@@ -125,6 +130,16 @@ final class LockingCompiler {
     return innermost == null || clauses.isEmpty()
         ? null
         : analyze(new ParsedStatement(sql, rest.tree()), innermost, clauses);
+  }
+
+  /** Whether two queries are the same, apart from parentheses around the second. */
+  private static boolean isSame(QueryTree outer, QueryTree inner) {
+    List<QueryTree.Join> from = outer.selects().get(0).from();
+    return outer.span().equals(inner.span())
+        || (from.size() == 1
+            && from.get(0).span().equals(outer.span())
+            && from.get(0).source() instanceof QueryTree.Derived derived
+            && isSame(derived.query(), inner));
   }
 
   private AnalyzedStatement lockRows(AnalyzedStatement query, LockRequest request)

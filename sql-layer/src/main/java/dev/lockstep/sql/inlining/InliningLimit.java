@@ -5,10 +5,10 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.SqliteText;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
  * <p>An instance is valid until the schema changes, apart from added objects. Not thread-safe.
  */
 public final class InliningLimit {
-  private static final List<String> RECURSIVE_WORDS = List.of("INTERSECT", "EXCEPT", "OVER");
 
   private final Connection connection;
   private final StoredSources stored;
@@ -84,15 +83,18 @@ public final class InliningLimit {
 
   private boolean mayRecurseDeeply(StatementShape shape) {
     int count = shape.tokens().size();
-    return (count > CompoundDepth.HARMLESS_TOKENS || namesView(shape))
-        && (shape.word(1).equals("VIEW")
-            || IntStream.range(0, count).anyMatch(i -> causesRecursion(shape, i)));
+    return (shape.word(1).equals("VIEW")
+            || IntStream.range(0, count).anyMatch(i -> causesRecursion(shape, i)))
+        && (count > CompoundDepth.HARMLESS_TOKENS || namesView(shape));
   }
 
   private static boolean causesRecursion(StatementShape shape, int index) {
-    String word = shape.word(index);
-    return RECURSIVE_WORDS.contains(word)
-        || (word.equals("UNION") && shape.word(index + 1).equals("ALL"));
+    SqlToken token = shape.tokens().get(index);
+    String sql = shape.sql();
+    return token.isWord(sql, "OVER")
+        || token.isWord(sql, "INTERSECT")
+        || token.isWord(sql, "EXCEPT")
+        || (token.isWord(sql, "UNION") && shape.word(index + 1).equals("ALL"));
   }
 
   private boolean namesView(StatementShape shape) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.sqlite.core.CoreStatement;
 
 /**
  * One SQLite bytecode instruction, as listed by EXPLAIN. The programs of triggers and foreign key
@@ -92,24 +93,28 @@ public record Instruction(
       }
       try (ResultSet row = statement.executeQuery()) {
         for (int at = 0; row.next(); at++) {
-          reader.accept(read(at, row));
+          reader.accept(read(at, (CoreStatement) statement));
         }
       }
     }
   }
 
-  private static Instruction read(int at, ResultSet row) throws SQLException {
-    String opcode = row.getString(2);
-    return new Instruction(
-        at,
-        at - row.getInt(1),
-        opcode,
-        row.getInt(3),
-        row.getInt(4),
-        row.getInt(5),
-        row.getString(6),
-        row.getInt(7),
-        TRAITS.get(opcode));
+  /** Reads the current row directly, which is faster than the getters of a result set. */
+  private static Instruction read(int at, CoreStatement explain) throws SQLException {
+    return explain.pointer.safeRun(
+        (database, row) -> {
+          String opcode = database.column_text(row, 1);
+          return new Instruction(
+              at,
+              at - database.column_int(row, 0),
+              opcode,
+              database.column_int(row, 2),
+              database.column_int(row, 3),
+              database.column_int(row, 4),
+              database.column_text(row, 5),
+              database.column_int(row, 6),
+              TRAITS.get(opcode));
+        });
   }
 
   /** Returns the instruction's index in its own program. */
