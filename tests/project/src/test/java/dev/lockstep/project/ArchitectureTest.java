@@ -2,6 +2,7 @@ package dev.lockstep.project;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureTest {
 
   private static final JavaClasses CLASSES = ProjectClasses.ALL;
+  private static final String SQL = "dev.lockstep.sql.";
 
   /** Stands beside its configuration, where programs import it, but is above the node's parts. */
   private static final DescribedPredicate<JavaClass> NODE_FACADE =
@@ -44,6 +46,75 @@ final class ArchitectureTest {
   @Test
   void sqlLayerKnowsNoOtherModule() {
     noOtherModuleFrom("dev.lockstep.sql..").check(CLASSES);
+  }
+
+  /**
+   * The SQL layer's packages from the ground up: each may use those before it, so there is no
+   * cycle.
+   */
+  @Test
+  void packagesOfTheSqlLayerUseOnlyLowerOnes() {
+    String[] floors = {
+      "text",
+      "error",
+      // What replicas execute.
+      "runtime.value",
+      "runtime.stored",
+      "runtime.failure",
+      "runtime.compute",
+      "runtime.function",
+      "program",
+      "system",
+      "runtime.connection",
+      "runtime.feed",
+      // What the stages hand each other.
+      "syntax",
+      "catalog",
+      "types",
+      "statement",
+      // The stages of a translation.
+      "translate.function",
+      "translate.expand",
+      "translate.query",
+      "translate.ddl",
+      "translate.rewrite",
+      "translate.mode",
+      "translate.written",
+      "translate",
+      // The checks and facts of the translated text.
+      "inlining",
+      "rules",
+      "rows",
+      // What drives the stages.
+      "analysis",
+      "file"
+    };
+    checkFloors(SQL, floors);
+    classes()
+        .that(resideInAPackage(SQL + "."))
+        .and()
+        .doNotHaveSimpleName("package-info")
+        .should()
+        .resideInAnyPackage(Arrays.stream(floors).map(SQL::concat).toArray(String[]::new))
+        .because("each package needs a floor")
+        .check(CLASSES);
+  }
+
+  /** The package {@code state.snapshot} is left out: it converts the file of a new cluster. */
+  @Test
+  void replicasUseNoTranslator() {
+    noClasses()
+        .that(
+            resideInAnyPackage(
+                "dev.lockstep.server.execute..",
+                "dev.lockstep.server.apply..",
+                "dev.lockstep.server.state",
+                "dev.lockstep.server.compare.."))
+        .should()
+        .transitivelyDependOnClassesThat(
+            resideInAnyPackage(SQL + "translate..", SQL + "analysis..", SQL + "catalog.."))
+        .because("a translation may change in any release, but the result of a log entry may not")
+        .check(CLASSES);
   }
 
   @Test
@@ -174,14 +245,16 @@ final class ArchitectureTest {
       "cli.admin",
       "cli"
     };
+    checkFloors("dev.lockstep.server.", floors);
+  }
+
+  private static void checkFloors(String prefix, String[] floors) {
     for (int i = 0; i < floors.length; i++) {
       String[] higher =
-          Arrays.stream(floors, i + 1, floors.length)
-              .map("dev.lockstep.server."::concat)
-              .toArray(String[]::new);
+          Arrays.stream(floors, i + 1, floors.length).map(prefix::concat).toArray(String[]::new);
       if (higher.length > 0) {
         noClasses()
-            .that(resideInAPackage("dev.lockstep.server." + floors[i]))
+            .that(resideInAPackage(prefix + floors[i]))
             .and(DescribedPredicate.not(NODE_FACADE))
             .should()
             .dependOnClassesThat(resideInAnyPackage(higher))
