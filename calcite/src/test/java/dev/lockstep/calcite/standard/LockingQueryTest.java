@@ -164,4 +164,12 @@ final class LockingQueryTest {
     assertThat(explain.sql()).isEqualTo("EXPLAIN QUERY PLAN SELECT id FROM job");
     assertThat(explain.lock()).isNull();
   }
+
+  @Test
+  void errorAfterTheClauseHasItsPlace() {
+    assertThatThrownBy(
+            () ->
+                analyze("DELETE FROM job WHERE id IN (SELECT id FROM job FOR UPDATE) AND missing"))
+        .hasMessageContaining("at \"missing\"");
+  }
 }

@@ -77,10 +77,10 @@ final class LockingCompiler {
       ParsedStatement statement, QueryTree query, List<LockingClause> clauses)
       throws StatementException, SQLException {
     LockRequest request = LockRequest.of(clauses);
-    String sql = without(clauses, statement.sql());
+
     if (statement.tree().explained() instanceof StatementTree.Read read
         && isSame(read.query(), query)) {
-      return lockRows(unlocked.analyze(sql), request);
+      return lockRows(analyzeWithout(clauses, statement.sql()), request);
     }
     if (request == null) {
       throw Refusal.unsupported(
@@ -91,7 +91,7 @@ final class LockingCompiler {
       throw LockRequest.inSubquery();
     }
     SubqueryLock subquery = SubqueryLock.of(change, query, request);
-    AnalyzedStatement write = unlocked.analyze(sql);
+    AnalyzedStatement write = analyzeWithout(clauses, statement.sql());
     return write.withLock(subquery.lock(write.sql(), connection));
   }
 
@@ -140,6 +140,16 @@ final class LockingCompiler {
             && from.get(0).span().equals(outer.span())
             && from.get(0).source() instanceof QueryTree.Derived derived
             && isSame(derived.query(), inner));
+  }
+
+  private AnalyzedStatement analyzeWithout(List<LockingClause> clauses, String sql)
+      throws StatementException, SQLException {
+    String rest = without(clauses, sql);
+    try {
+      return unlocked.analyze(rest);
+    } catch (StatementException e) {
+      throw e.tracedBack(rest, sql);
+    }
   }
 
   private AnalyzedStatement lockRows(AnalyzedStatement query, LockRequest request)
