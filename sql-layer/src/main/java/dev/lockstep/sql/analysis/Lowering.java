@@ -71,7 +71,7 @@ record Lowering(StatementCompiler compiler) {
   private AnalyzedStatement withSystem(ParsedStatement query)
       throws StatementException, SQLException {
     AnalyzedStatement compiled = compiler.compile(StatementShape.of(query.sql()));
-    return SystemStatements.readsNothingElse(compiled)
+    return SystemStatements.readsNothingElse(compiled) && !StatementRewriter.needsLowering(query)
         ? compiled
         : bound(query).withSystemRead(compiled.systemRead());
   }

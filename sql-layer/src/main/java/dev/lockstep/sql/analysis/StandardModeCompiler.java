@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -109,7 +110,8 @@ final class StandardModeCompiler {
     try {
       return ParsedStatement.of(sql, Dialect.EXTENDED);
     } catch (StatementException failure) {
-      ParsedStatement statement = inSqlitesDialect(sql);
+      ParsedStatement statement =
+          failure.error().sqlState().equals(Refusal.SYNTAX) ? inSqlitesDialect(sql) : null;
       if (statement == null) {
         throw failure;
       }

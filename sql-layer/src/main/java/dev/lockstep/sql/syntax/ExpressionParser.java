@@ -13,6 +13,7 @@ import static dev.lockstep.sql.syntax.Precedence.ORDER;
 import static dev.lockstep.sql.syntax.Precedence.PREFIX;
 import static dev.lockstep.sql.syntax.Precedence.SUM;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Precedence.Operator;
@@ -54,7 +55,10 @@ final class ExpressionParser {
   private Expression expression(int precedenceMin) throws StatementException {
     tokens.descend();
     Expression left = prefix();
-    while (true) {
+    for (int operators = 0; ; operators++) {
+      if (operators > TokenCursor.DEPTH_MAX && tokens.dialect == Dialect.EXTENDED) {
+        throw Refusal.tooDeep();
+      }
       Expression longer = infix(left, precedenceMin);
       if (longer == null) {
         tokens.ascend();

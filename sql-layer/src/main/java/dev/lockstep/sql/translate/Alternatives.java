@@ -63,9 +63,6 @@ public final class Alternatives {
               "[-+]",
               " DEFAULT .{0,40} INTERVAL ",
               "write such a default as (datetime('now', '+1 day'))"),
-          new Alternative(
-              "\\[.*", " ARRAY \\[", "arrays are not supported; use IN (...), or json_array()"),
-          new Alternative("\\[.*", "", "subscripts are not supported; for JSON, use -> or ->>"),
           new Alternative("~|!", "~ (\\* )?[?']", "use REGEXP for regular expressions"));
 
   private static final Pattern NEAR = Pattern.compile("near \"(.*)\": syntax error");
@@ -92,6 +89,9 @@ public final class Alternatives {
         && words.isOneOf(0, "CREATE", "ALTER")
         && words.sql().contains("::")) {
       return "in tables, indexes and triggers, :: needs the standard mode";
+    }
+    if (SqlNames.same(message, "no such column: ARRAY")) {
+      return "arrays are not supported; use json_array()";
     }
     Matcher near = NEAR.matcher(message);
     if (!near.matches()) {

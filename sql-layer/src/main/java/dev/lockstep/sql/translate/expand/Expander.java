@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.expand;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
@@ -185,6 +186,12 @@ public final class Expander extends TreeWalker<StatementException> {
   private void limit(QueryTree.Limit limit) throws StatementException {
     if (limit.standardSpelling() == null || limit.withTies()) {
       return;
+    }
+    for (Expression rows : limit.expressions()) {
+      if (rows.form() == Form.NUMBER && rows.name().startsWith("-")) {
+        throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "a number of rows cannot be negative")
+            .at(rows.span());
+      }
     }
     String count = limit.count() == null ? "-1" : text.current(limit.count().span());
     String offset = limit.offset() == null ? "" : " OFFSET " + text.current(limit.offset().span());

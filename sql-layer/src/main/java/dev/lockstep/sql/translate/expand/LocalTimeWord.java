@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -38,6 +39,22 @@ public final class LocalTimeWord extends TreeWalker<RuntimeException> {
       text.replace(node.span(), "CURRENT_TIME");
     }
     super.expression(node);
+  }
+
+  @Override
+  public void query(QueryTree query) {
+    super.query(query);
+    QueryTree.Select first = query.selects().get(0);
+    for (QueryTree.Output output : first.outputs()) {
+      if (uses > 0
+          && !first.isValues()
+          && output.alias() == null
+          && output.expression().contains(part -> StandardSyntax.isWord(part, WORD))) {
+        text.replace(
+            output.span(),
+            text.current(output.span()) + " AS " + SqlNames.quoted(text.original(output.span())));
+      }
+    }
   }
 
   private boolean mayBeColumn(String sql, Catalog catalog) throws SQLException {

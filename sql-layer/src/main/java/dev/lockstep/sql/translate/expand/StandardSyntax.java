@@ -5,6 +5,8 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.Objects;
@@ -46,7 +48,10 @@ public final class StandardSyntax {
               ? cast(node, text)
               : null;
       case INTERVAL -> IntervalSyntax.of(node, text);
-      case STRING -> text.charAt(node.span().start()) == '\'' ? null : Words.string(node.name());
+      case STRING ->
+          Character.toUpperCase(text.charAt(node.span().start())) == 'N'
+              ? Words.string(node.name())
+              : null;
       case LIKE -> node.name().endsWith("ILIKE") ? ilike(node, text) : null;
       case COLUMN -> isWord(node, "LOCALTIMESTAMP") ? "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)" : null;
       case OPERATOR -> throw refusal(node, "the operator " + node.name(), adviceFor(node.name()));
@@ -89,12 +94,16 @@ public final class StandardSyntax {
   }
 
   private static String ilike(Expression node, EditedText text) {
-    return "%s %s %s() || %s"
+    Expression pattern = node.operand(1);
+    // Without parentheses, the marker would become a part of the JSON document.
+    boolean hasPath = pattern.contains(part -> part.form() == Form.JSON_PATH);
+    return (hasPath ? "%s %s %s() || (%s)%s" : "%s %s %s() || %s%s")
         .formatted(
             text.current(node.operand(0).span()),
             node.name().replace("ILIKE", "LIKE"),
             ILIKE_MARKER,
-            text.current(node.operand(1).span().through(node.span())));
+            text.current(pattern.span()),
+            text.current(new Span(pattern.span().end(), node.span().end())));
   }
 
   private static String adviceFor(String operator) {

@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
@@ -55,7 +56,11 @@ final class CallRules {
   Operand call(Expression node, List<Operand> arguments) throws StatementException {
 
     if (context.isNewViewOrTrigger()) {
-      FunctionCalls.requireValid(node);
+      try {
+        FunctionCalls.requireValid(node);
+      } catch (StatementException e) {
+        throw e.at(node.span());
+      }
     }
     // An invalid call stays as it is, so that SQLite reports it.
     return FunctionCalls.isValid(node)

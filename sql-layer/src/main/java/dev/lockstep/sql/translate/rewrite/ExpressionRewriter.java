@@ -154,7 +154,8 @@ final class ExpressionRewriter {
     boolean mayPassForText = node.qualifier() == null && sql.startsWith("\"");
     if (column == null) {
       String advice = mayPassForText ? "; a text needs single quotes" : "";
-      throw Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + sql + advice);
+      throw context.located(
+          Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + sql + advice), node);
     } else if (mayPassForText && context.destination != Destination.TABLE) {
       // Replace the double quotes with backticks. SQLite treats an unknown "name" as a string
       // literal, but rejects an unknown `name`. SQLite thus catches typos even for tables whose

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
@@ -122,6 +123,11 @@ final class RewriteContext {
   String renamed(Expression call, String function) {
     String sql = text.current(call.span());
     return function + sql.substring(SqlTokens.of(sql).get(0).end());
+  }
+
+  /** Gives an error the position of a node, if the text is the client's whole statement. */
+  StatementException located(StatementException error, Expression node) {
+    return isNewViewOrTrigger() ? error.at(node.span()) : error;
   }
 
   void noteParameter(Expression parameter) {

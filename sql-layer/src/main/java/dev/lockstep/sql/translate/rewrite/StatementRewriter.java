@@ -7,17 +7,21 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.system.CancelFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +33,14 @@ import java.util.Set;
  * is not thread-safe.
  */
 public final class StatementRewriter {
+
+  /** The types whose values SQLite's CAST would cut to their leading digits. */
+  private static final Set<ColumnType.Kind> TAKEN_FOR_NUMBERS =
+      Set.of(
+          ColumnType.Kind.DATE,
+          ColumnType.Kind.TIME,
+          ColumnType.Kind.TIMESTAMP,
+          ColumnType.Kind.UUID);
 
   private final SchemaTypes schema;
   private final boolean isForStored;
@@ -65,7 +77,7 @@ public final class StatementRewriter {
     try {
       if (tree instanceof StatementTree.Read
           && readsOnlySchema(sourcesOf(tree))
-          && !callsNodeFunctions(sql)) {
+          && !needsLowering(statement)) {
         return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
       }
       return rewrite(sql, tree, Set.of());
@@ -187,6 +199,21 @@ public final class StatementRewriter {
     return Relation.UNKNOWN;
   }
 
+  /** Whether a statement makes no sense by SQLite's rules, as with ILIKE or a cast to DATE. */
+  public static boolean needsLowering(ParsedStatement statement) {
+    Set<ColumnType.Kind> targets = EnumSet.noneOf(ColumnType.Kind.class);
+    new TreeWalker<RuntimeException>() {
+      @Override
+      public void expression(Expression node) {
+        if (node.form() == Expression.Form.CAST) {
+          targets.add(ColumnType.of(node.name()).kind());
+        }
+        super.expression(node);
+      }
+    }.statement(statement.tree());
+    return callsNodeFunctions(statement.sql()) || !Collections.disjoint(targets, TAKEN_FOR_NUMBERS);
+  }
+
   /** Returns the lower-case table names in all FROM clauses. */
   private static Set<String> sourcesOf(StatementTree tree) {
     Set<String> names = new HashSet<>();
@@ -219,6 +246,8 @@ public final class StatementRewriter {
       // Look for a call of a lockstep_ function. Only lower case may match, because upper-case
       // LOCKSTEP_ names are types in casts, not functions.
       if (sql.startsWith("lockstep_", tokens.get(i).start())
+          && !tokens.get(i).isWord(sql, CancelFunction.CANCEL)
+          && !tokens.get(i).isWord(sql, CancelFunction.TERMINATE)
           && sql.startsWith("(", tokens.get(i).end())) {
         return true;
       }

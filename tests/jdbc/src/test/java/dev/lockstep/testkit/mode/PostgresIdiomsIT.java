@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,5 +120,39 @@ final class PostgresIdiomsIT {
                 "SELECT (settings ->> 'a') || '!', settings::text || '!', name || settings,"
                     + " tags AS [t], name [n] FROM device"))
         .containsExactly("1! {\"a\":1}! n{\"a\":1} {red} n");
+  }
+
+  @Test
+  void standardSyntaxKeepsItsMeaningBesideSystemTablesAndTheSchema() throws SQLException {
+    for (String table : List.of("lockstep.nodes", "sqlite_schema")) {
+      assertThat(sql.run("SELECT DISTINCT '2026-03-04'::date FROM " + table))
+          .containsExactly("2026-03-04");
+      assertThat(sql.run("SELECT DISTINCT 'Ab' ILIKE 'a%' FROM " + table)).containsExactly("true");
+    }
+  }
+
+  @Test
+  void patternCanComeFromJson() throws SQLException {
+    assertThat(sql.run("SELECT name FROM device WHERE '1' ILIKE settings ->> 'a'"))
+        .containsExactly("n");
+  }
+
+  @Test
+  void columnNamedLocalTimeIsNotTheClock() throws SQLException {
+    sql.run("CREATE TABLE alarm AS SELECT 7 AS localTime");
+    assertThat(sql.run("SELECT localTime FROM alarm")).containsExactly("7");
+    assertThat(sql.run("SELECT LOCALTIME = CURRENT_TIME")).containsExactly("true");
+  }
+
+  @Test
+  void errorPointsAtItsCauseInTheWrittenText() {
+    sql.assertRefused("42601", "SELECT 1::int, FROM device").hasMessageContaining("offset 15");
+    sql.assertRefused("42703", "SELECT lpad(nmae, 3) FROM device")
+        .hasMessageContaining("offset 12; did you mean name?");
+    sql.assertRefused("42703", "CREATE VIEW v AS SELECT 1::int, nmae FROM device")
+        .hasMessageContaining("offset 32");
+    sql.assertRefused("0AL01", "SELECT name ~ 'a' FROM device").hasMessageContaining("REGEXP");
+    sql.assertRefused("22023", "SELECT 1 FETCH FIRST -1 ROWS ONLY")
+        .hasMessageContaining("offset 21");
   }
 }
