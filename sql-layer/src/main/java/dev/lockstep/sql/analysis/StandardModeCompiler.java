@@ -47,7 +47,12 @@ final class StandardModeCompiler {
     try {
       written = parse(shape.sql());
     } catch (StatementException e) {
-      throw SyntaxErrors.explained(e, shape, compiler.sqlite());
+      // The text may be in SQLite's dialect, apart from a locking clause.
+      AnalyzedStatement locking = locks.analyze(shape);
+      if (locking == null) {
+        throw SyntaxErrors.explained(e, shape, compiler.sqlite());
+      }
+      return List.of(locking);
     }
 
     if (CompoundDefinition.isCompound(written.tree())) {

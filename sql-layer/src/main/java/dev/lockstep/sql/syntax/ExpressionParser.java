@@ -89,12 +89,13 @@ final class ExpressionParser {
 
   /** Parses a column's default, after which COLLATE and NOT NULL are constraints. */
   Expression columnDefault() throws StatementException {
-    Expression value = operand();
-    while (tokens.isExtended()) {
-      Expression longer = symbolic(value, BITS);
-      if (longer == null) {
-        break;
-      }
+    return tokens.isExtended() ? withSymbols(operand(), BITS) : operand();
+  }
+
+  /** Continues an expression over operators that are written with symbols, but over no words. */
+  private Expression withSymbols(Expression first, int precedenceMin) throws StatementException {
+    Expression value = first;
+    for (Expression longer = first; longer != null; longer = symbolic(value, precedenceMin)) {
       value = longer;
     }
     return value;
@@ -228,9 +229,8 @@ final class ExpressionParser {
     } else if (!followsPostgres()) {
       return operator == Form.CONCATENATION ? COLLATE : level + 1;
     }
-    // PostgreSQL reads list -> n - 1 as list -> (n - 1). After a constant key, as in doc -> 'n' -
-    // 1,
-    // SQLite's reading is the one that makes sense.
+    // PostgreSQL reads list -> n - 1 as list -> (n - 1). After a constant key, only SQLite's
+    // reading makes sense: (doc -> 'n') - 1.
     boolean atName = tokens.type() == SqlToken.Type.WORD || tokens.type() == SqlToken.Type.QUOTED;
     if (operator == Form.JSON_PATH && atName) {
       return CONCATENATED;
@@ -251,7 +251,7 @@ final class ExpressionParser {
       case "IS", "ISNULL", "NOTNULL" -> level(EQUALITY, IS);
       case "BETWEEN", "IN", "LIKE", "ILIKE" -> level(EQUALITY, MEMBERSHIP);
       case "GLOB", "RLIKE", "REGEXP" ->
-          tokens.dialect == Dialect.EXTENDED_SQLITE ? MEMBERSHIP : EQUALITY;
+          tokens.dialect == Dialect.EXTENDED_SQLITE ? MEMBERSHIP : level(EQUALITY, IS);
       default -> EQUALITY;
     };
   }
@@ -283,16 +283,12 @@ final class ExpressionParser {
       case "ISNULL", "NOTNULL", "NULL" -> form = Form.PREDICATE;
       case "IS" -> {
         Detail.Is is = new Detail.Is(tokens.accept("NOT"), tokens.accept("DISTINCT", "FROM"));
-        int right =
-            is.distinctFrom()
-                ? (followsPostgres() ? EQUALITY : ORDER)
-                : tokens.atAny("NULL", "TRUE", "FALSE") ? COLLATE : ORDER;
         int start = tokens.start();
         boolean isUnknown =
             !is.distinctFrom()
                 && !tokens.peek(1).equals(".")
                 && queries.acceptSynonym("NULL", "UNKNOWN");
-        operands.add(isUnknown ? node(Form.NULL, start, "NULL") : expression(level(ORDER, right)));
+        operands.add(isUnknown ? node(Form.NULL, start, "NULL") : afterIs(is));
         detail = is;
       }
       case "BETWEEN" -> {
@@ -308,7 +304,8 @@ final class ExpressionParser {
       case "IN" -> operands.addAll(members());
       default -> {
         form = word.endsWith("LIKE") ? Form.LIKE : Form.PREDICATE;
-        operands.add(expression(followsPostgres() ? BITS : ORDER));
+        operands.add(
+            followsPostgres() && form == Form.LIKE ? expression(BITS) : afterOperatorOfSqlite());
         if (tokens.accept("ESCAPE")) {
           operands.add(expression(level(ORDER, BITS)));
         }
@@ -316,6 +313,22 @@ final class ExpressionParser {
     }
     return Expression.of(form, tokens.since(left.span().start()), not + word, operands)
         .with(detail);
+  }
+
+  private Expression afterIs(Detail.Is is) throws StatementException {
+    if (is.distinctFrom()) {
+      return expression(followsPostgres() ? EQUALITY : ORDER);
+    }
+    return tokens.atAny("NULL", "TRUE", "FALSE")
+        ? expression(level(ORDER, COLLATE))
+        : afterOperatorOfSqlite();
+  }
+
+  /**
+   * Parses the right side of GLOB or a general IS, which takes in {@code <}, but not LIKE or IN.
+   */
+  private Expression afterOperatorOfSqlite() throws StatementException {
+    return followsPostgres() ? withSymbols(expression(BITS), ORDER) : expression(ORDER);
   }
 
   /** Parses the right side of IN: a list, a subquery or a table name. */

@@ -49,6 +49,8 @@ final class ExpanderTest {
           a -> b + 1               => a -> (b + 1)
           a ->> 'b' + 1            => a ->> 'b' + 1
           a ->> 0 * 2              => a ->> 0 * 2
+          a GLOB b < c             => a GLOB b < c
+          a IS b LIKE c            => a IS b LIKE c
           a || b ->> 'c'           => a || b ->> 'c'
           NOT a = -b AND c OR d    => NOT a = -b AND c OR d
           """)
