@@ -1,9 +1,9 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.rows.TableUse;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.types;
 
 import dev.lockstep.calcite.bridge.Bridge;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
@@ -66,11 +66,11 @@ final class CalciteTypes implements ExpressionTypes {
 
   private static final CalciteConnectionConfigImpl CASE_INSENSITIVE = caseInsensitive();
 
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final Map<String, List<ResultColumn>> views = new HashMap<>();
   private final Set<String> viewsInProgress = new HashSet<>();
 
-  CalciteTypes(SqlCatalog catalog) {
+  CalciteTypes(Catalog catalog) {
     this.catalog = catalog;
   }
 

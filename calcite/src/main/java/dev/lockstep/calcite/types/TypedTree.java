@@ -4,8 +4,8 @@ import dev.lockstep.calcite.bridge.Operators;
 import dev.lockstep.calcite.types.TypedOperator.Arguments;
 import dev.lockstep.calcite.types.TypedOperator.Result;
 import dev.lockstep.calcite.types.TypedOperator.Rule;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.ParameterTypes;
 import dev.lockstep.sql.types.UntypedException;
@@ -46,7 +46,7 @@ final class TypedTree {
 
   private static final BigDecimal INTEGER_END = BigDecimal.valueOf(1L << 31);
 
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final ParameterTypes parameters;
   private final OperatorRules rules;
   private final boolean conditioned;
@@ -65,7 +65,7 @@ final class TypedTree {
    *
    * @param conditioned whether to analyse conditions too, to infer the types of their parameters
    */
-  TypedTree(SqlCatalog catalog, ParameterTypes parameters, boolean conditioned) {
+  TypedTree(Catalog catalog, ParameterTypes parameters, boolean conditioned) {
     this.catalog = catalog;
     this.conditioned = conditioned;
     this.parameters = parameters;

@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.answers;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;

@@ -3,7 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 
 /** A failure of which one node cannot tell whether the entry or the node has caused it. */

@@ -2,7 +2,7 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.thread.DaemonThreads;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;

@@ -1,11 +1,11 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.program.RowidRisk;
 import dev.lockstep.sql.runtime.connection.GreatestRowid;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 
 /**

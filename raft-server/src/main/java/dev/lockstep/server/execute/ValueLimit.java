@@ -4,10 +4,10 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.List;
 

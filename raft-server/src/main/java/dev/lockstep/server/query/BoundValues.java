@@ -4,7 +4,7 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 
 /** A failure local to this node, such as an I/O error. The node stops serving the database. */

@@ -1,12 +1,12 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyDigests;
 import dev.lockstep.sql.runtime.connection.ReusableStatement;
 import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedCapture;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.function.NextValueFunction;

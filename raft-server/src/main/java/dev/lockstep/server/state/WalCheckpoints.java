@@ -1,11 +1,11 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.thread.DaemonThreads;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
 import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
 import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,11 +2,11 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.List;
 

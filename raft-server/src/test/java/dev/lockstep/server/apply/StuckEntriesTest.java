@@ -22,7 +22,7 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.SkippedEntries;
-import dev.lockstep.sql.error.NoHeapException;
+import dev.lockstep.sql.runtime.failure.NoHeapException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

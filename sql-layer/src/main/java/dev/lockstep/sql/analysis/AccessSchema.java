@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
@@ -12,6 +11,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.ReusableStatement;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.statement.Analysis;
@@ -138,7 +138,7 @@ final class AnalysisConnection implements AutoCloseable {
   DescribedStatement describe(String text, int number) throws StatementException, SQLException {
     Analysis analysis = analyze(text);
     if (describer == null) {
-      describer = new StatementDescriber(connection);
+      describer = new StatementDescriber(connection, compiler.mode().catalog());
     }
     return describer.describe(analysis, number);
   }

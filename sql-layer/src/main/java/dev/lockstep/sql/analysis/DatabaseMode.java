@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class DatabaseMode {
 
   private final Connection connection;
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final boolean standard;
   private final ModeWarnings warnings;
   private final StatementRewriter rewriter;
@@ -39,7 +39,7 @@ final class DatabaseMode {
   private Map<String, Integer> tableDigests;
 
   DatabaseMode(Connection connection, ModeWarnings warnings) throws SQLException {
-    this.catalog = new SqlCatalog(connection, SqlMode.isStandard(connection));
+    this.catalog = new Catalog(connection);
     this.connection = connection;
 
     this.warnings = warnings;
@@ -56,7 +56,7 @@ final class DatabaseMode {
     return standard;
   }
 
-  SqlCatalog catalog() {
+  Catalog catalog() {
     return catalog;
   }
 

@@ -2,8 +2,8 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.ErrorLocation;
 import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.text.NearestNames;
 import dev.lockstep.sql.text.SqlNames;

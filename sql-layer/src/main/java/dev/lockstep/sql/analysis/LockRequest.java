@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.RowLock;
@@ -110,7 +110,7 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
             select.where() == null ? "" : select.where().span().in(sql),
             fromFirstToken(sql.substring(select.span().end(), tree.span().end())),
             null);
-    if (keys.isEmpty() || !new SchemaReader(connection).compiles(lock.withKeys(Map.of()))) {
+    if (keys.isEmpty() || !new Catalog(connection).compiles(lock.withKeys(Map.of()))) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
     }
     return lock;

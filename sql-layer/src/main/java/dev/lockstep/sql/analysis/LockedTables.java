@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.InsertTarget;
@@ -93,7 +93,7 @@ final class LockedTables {
     String selected = expression;
     if (!source.hasIntegerKey()
         && !source.hasColumn("rowid")
-        && !new SchemaReader(connection).isWithoutRowid(table)) {
+        && !new Catalog(connection).isWithoutRowid(table)) {
       // Selecting the key itself could rule out a covering index. The query would then get another
       // plan, and other rows for its LIMIT. Every index has the rowid.
       selected =

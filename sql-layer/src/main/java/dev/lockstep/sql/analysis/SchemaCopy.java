@@ -1,9 +1,9 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.text.Words;

@@ -1,11 +1,11 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;

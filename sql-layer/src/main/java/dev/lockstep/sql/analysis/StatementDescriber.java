@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
@@ -20,9 +20,13 @@ final class StatementDescriber implements AutoCloseable {
   private final TypeInference inference;
   private SchemaCopy copy;
 
-  StatementDescriber(Connection source) {
+  StatementDescriber(Connection source) throws SQLException {
+    this(source, new Catalog(source));
+  }
+
+  StatementDescriber(Connection source, Catalog catalog) {
     this.source = source;
-    this.inference = new TypeInference(new SqlCatalog(source), this::copy);
+    this.inference = new TypeInference(catalog, this::copy);
   }
 
   private Connection copy() throws SQLException {

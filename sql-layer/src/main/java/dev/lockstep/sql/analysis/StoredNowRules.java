@@ -1,9 +1,9 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqliteText;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;
@@ -73,7 +73,7 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
     }
     // On its own, the subquery would take an outer column in double quotes for a text.
     String strict = withBackticks(subquery);
-    SchemaReader schema = new SchemaReader(connection);
+    Catalog schema = new Catalog(connection);
     if (!strict.equals(subquery)
         && !schema.compiles(strict)
         && schema.compiles(before + strict + after)) {

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * and then cached, so objects may be added to the schema meanwhile, but none altered or dropped.
  * The catalog compiles statements, and never executes them. Not thread-safe.
  */
-public class Catalog {
+public final class Catalog {
 
   /** An index or trigger. {@code sql} is its CREATE statement. */
   public record SchemaObject(String type, String name, String sql) {
@@ -51,12 +51,8 @@ public class Catalog {
   private final boolean standard;
 
   public Catalog(Connection connection) throws SQLException {
-    this(connection, SqlMode.isStandard(connection));
-  }
-
-  Catalog(Connection connection, boolean standard) {
     this.connection = connection;
-    this.standard = standard;
+    this.standard = SqlMode.isStandard(connection);
   }
 
   /** Whether values are converted to their columns' types, as in the standard mode. */

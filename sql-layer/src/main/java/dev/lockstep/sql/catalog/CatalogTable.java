@@ -1,7 +1,6 @@
 package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.types.ValueType;
 import java.util.List;
 
 /**
@@ -39,11 +38,7 @@ public record CatalogTable(
       boolean hidden,
       boolean generated,
       int primaryKey,
-      String defaultText) {
-    public ValueType type() {
-      return rowid ? ValueType.BIGINT : ValueType.declared(declaration);
-    }
-  }
+      String defaultText) {}
 
   public CatalogTable {
     columns = List.copyOf(columns);

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.MathFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;

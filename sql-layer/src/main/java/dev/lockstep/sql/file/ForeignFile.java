@@ -2,9 +2,9 @@ package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.analysis.TextAnalysis;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import java.nio.file.Path;

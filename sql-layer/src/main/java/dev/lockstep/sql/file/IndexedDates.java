@@ -1,7 +1,7 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.SqlNames;

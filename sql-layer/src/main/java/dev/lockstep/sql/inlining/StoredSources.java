@@ -1,7 +1,7 @@
 package dev.lockstep.sql.inlining;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.inlining.SourceSize.Column;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.Connection;

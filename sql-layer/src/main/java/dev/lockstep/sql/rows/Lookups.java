@@ -1,10 +1,10 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.Scan.Between;
 import dev.lockstep.sql.rows.Scan.Condition;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.Stepping;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

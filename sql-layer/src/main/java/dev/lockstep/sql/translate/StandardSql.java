@@ -1,7 +1,6 @@
 package dev.lockstep.sql.translate;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.SchemaReader;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
@@ -51,7 +50,7 @@ public final class StandardSql {
    *     follow-up statements, which must be executed unchanged
    * @throws StatementException if the statement is invalid as standard SQL, or has no translation
    */
-  public static List<String> translate(String sql, SqlError error, SchemaReader schema)
+  public static List<String> translate(String sql, SqlError error, Catalog schema)
       throws StatementException, SQLException {
     try {
 
@@ -78,7 +77,7 @@ public final class StandardSql {
     }
   }
 
-  private static List<String> translate(Words words, SqlError error, SchemaReader schema)
+  private static List<String> translate(Words words, SqlError error, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     String sql = words.sql();
     ParsedStatement statement;
@@ -112,14 +111,14 @@ public final class StandardSql {
     return query(Words.of(called), schema);
   }
 
-  private static String expression(String table, String value, SchemaReader schema)
+  private static String expression(String table, String value, Catalog schema)
       throws UntranslatableException, SQLException {
     return schema.compiles("SELECT " + value + " FROM " + Words.name(table))
         ? value
         : "(" + QueryTranslation.fragment("DELETE FROM `x` WHERE", value, schema) + ")";
   }
 
-  private static List<String> query(Words words, SchemaReader schema)
+  private static List<String> query(Words words, Catalog schema)
       throws UntranslatableException, SQLException {
     String query = QueryTranslation.translateRejected(words.sql(), schema);
     return query == null ? null : List.of(query);

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
 public interface ExpressionTypes {
   /** A factory for {@link ExpressionTypes}, loaded by {@link java.util.ServiceLoader}. */
   interface Provider {
-    ExpressionTypes of(SqlCatalog catalog);
+    ExpressionTypes of(Catalog catalog);
   }
 
   /**

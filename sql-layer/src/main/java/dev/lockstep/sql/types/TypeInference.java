@@ -1,7 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,13 +35,13 @@ public final class TypeInference {
     Connection copy() throws SQLException;
   }
 
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final SchemaSource schema;
 
   /** Calcite's type inference, created on first use. */
   private ExpressionTypes calcite;
 
-  public TypeInference(SqlCatalog catalog, SchemaSource schema) {
+  public TypeInference(Catalog catalog, SchemaSource schema) {
     this.catalog = catalog;
     this.schema = schema;
   }

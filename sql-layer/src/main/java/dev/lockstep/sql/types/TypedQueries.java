@@ -1,7 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -47,7 +47,7 @@ public final class TypedQueries {
   record Source(String query, List<CatalogTable.Column> targets) {}
 
   private final String sql;
-  private final SqlCatalog catalog;
+  private final Catalog catalog;
   private final List<Source> sources = new ArrayList<>();
   private final Map<Integer, CatalogTable.Column> stored = new HashMap<>();
   private String columns;
@@ -60,12 +60,12 @@ public final class TypedQueries {
   private String tableName = "";
   private final List<String> assignments = new ArrayList<>();
 
-  private TypedQueries(String sql, SqlCatalog catalog) {
+  private TypedQueries(String sql, Catalog catalog) {
     this.sql = sql;
     this.catalog = catalog;
   }
 
-  public static TypedQueries of(String statement, SqlCatalog catalog) throws SQLException {
+  public static TypedQueries of(String statement, Catalog catalog) throws SQLException {
     String text = NumberedText.of(statement).text();
     TypedQueries queries = new TypedQueries(text, catalog);
     // A query is not taken apart, so it needs no tree.

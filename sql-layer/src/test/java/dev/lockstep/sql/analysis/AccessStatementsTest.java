@@ -3,9 +3,9 @@ package dev.lockstep.sql.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RequiredRights;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.ResultSet;

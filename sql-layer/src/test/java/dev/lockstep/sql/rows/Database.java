@@ -1,10 +1,10 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture.Effects;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

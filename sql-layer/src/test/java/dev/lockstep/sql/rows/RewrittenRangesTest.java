@@ -2,7 +2,7 @@ package dev.lockstep.sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.rows.Database.Call;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.translate.rewrite.StatementRewriter;
@@ -39,7 +39,7 @@ final class RewrittenRangesTest {
     try (Database database = new Database(file, SCHEMA);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
       database.writer.offerValueFunctions();
-      String rewritten = new StatementRewriter(new SqlCatalog(catalog)).rewrite(sql).sql();
+      String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
       assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));

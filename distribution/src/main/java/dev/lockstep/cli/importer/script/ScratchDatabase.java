@@ -4,10 +4,10 @@ import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.LocalSqlite;
 import dev.lockstep.cli.importer.core.StatementSource;
-import dev.lockstep.sql.catalog.SchemaReader;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.translate.StandardSql;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ final class ScratchDatabase implements AutoCloseable {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
           error.sqlState().startsWith("42")
-              ? StandardSql.translate(sql, error, new SchemaReader(connection))
+              ? StandardSql.translate(sql, error, new Catalog(connection))
               : null;
       // SQLite rejected the statement, so try its translation from standard SQL, if that differs.
       // Give up if the translation has several statements: these may edit sqlite_schema, which

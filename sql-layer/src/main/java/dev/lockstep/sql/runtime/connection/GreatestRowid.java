@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.RowidProgram;
 import dev.lockstep.sql.program.RowidRisk;
 import dev.lockstep.sql.program.SimpleStatements;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

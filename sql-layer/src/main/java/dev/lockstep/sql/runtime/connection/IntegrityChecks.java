@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;

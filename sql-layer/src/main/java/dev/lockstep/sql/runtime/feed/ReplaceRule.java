@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementKind;

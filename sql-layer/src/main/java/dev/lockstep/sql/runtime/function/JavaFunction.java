@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.error.NoHeapException;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.NoHeapException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.sqlite.Function;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.function;
 
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.sqlite.Function;

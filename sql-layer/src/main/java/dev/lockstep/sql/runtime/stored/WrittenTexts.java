@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.stored;
 
-import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,7 +49,7 @@ public final class WrittenTexts {
   }
 
   /** Runs an update. The first one creates the table. */
-  public static void update(SqliteWriter writer, String sql) throws SQLException {
+  public static void update(InternalTables.Writer writer, String sql) throws SQLException {
     writer.createInternalTable(
         "CREATE TABLE IF NOT EXISTS "
             + TABLE

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

@@ -2,7 +2,6 @@ package dev.lockstep.sql.translate.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -44,7 +43,7 @@ public final class ModeSwitch {
 
   private ModeSwitch(Connection connection) throws SQLException {
     this.connection = connection;
-    this.rewriter = StatementRewriter.forStored(new SqlCatalog(connection));
+    this.rewriter = StatementRewriter.forStored(new Catalog(connection));
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -45,11 +45,11 @@ public final class StatementRewriter {
   private final SchemaTypes schema;
   private final boolean isForStored;
 
-  public StatementRewriter(SqlCatalog catalog) {
+  public StatementRewriter(Catalog catalog) {
     this(catalog, false);
   }
 
-  private StatementRewriter(SqlCatalog catalog, boolean isForStored) {
+  private StatementRewriter(Catalog catalog, boolean isForStored) {
     this.schema = new SchemaTypes(catalog);
     this.isForStored = isForStored;
   }
@@ -57,7 +57,7 @@ public final class StatementRewriter {
   /**
    * Returns a rewriter for existing definitions, which keep their operators on JSONB and arrays.
    */
-  public static StatementRewriter forStored(SqlCatalog catalog) {
+  public static StatementRewriter forStored(Catalog catalog) {
     return new StatementRewriter(catalog, true);
   }
 

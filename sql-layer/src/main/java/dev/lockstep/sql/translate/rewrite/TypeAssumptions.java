@@ -1,8 +1,8 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
-import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.statement.AssumedType;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
@@ -69,7 +69,7 @@ public final class TypeAssumptions {
   /** Whether no column that the connection sees contradicts an assumption. */
   public static boolean hold(Collection<AssumedType> assumed, Connection connection)
       throws SQLException {
-    SchemaTypes there = new SchemaTypes(new SqlCatalog(connection));
+    SchemaTypes there = new SchemaTypes(new Catalog(connection));
     for (AssumedType each : assumed) {
       Relation relation = find(each, there);
       if (relation != null && !holds(each, relation)) {

@@ -3,8 +3,8 @@ package dev.lockstep.sql.runtime.compute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

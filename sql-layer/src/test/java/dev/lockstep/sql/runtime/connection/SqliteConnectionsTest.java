@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteBackup;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.sql.Connection;

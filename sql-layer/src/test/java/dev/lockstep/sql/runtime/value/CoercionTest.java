@@ -2,8 +2,8 @@ package dev.lockstep.sql.runtime.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.ResultSet;

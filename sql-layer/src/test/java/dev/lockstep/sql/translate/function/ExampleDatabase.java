@@ -1,9 +1,9 @@
 package dev.lockstep.sql.translate.function;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.translate.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.SqlCatalog;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -81,7 +81,7 @@ final class ClockRulesTest {
   }
 
   private String at(long millis, String sql) throws Exception {
-    StatementRewriter rewriter = new StatementRewriter(new SqlCatalog(writer.connection()));
+    StatementRewriter rewriter = new StatementRewriter(new Catalog(writer.connection()));
     writer.beginStatement(millis, 0, 0);
     try (ResultSet row =
         writer

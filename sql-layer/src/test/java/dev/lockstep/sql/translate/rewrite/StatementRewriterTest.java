@@ -2,10 +2,10 @@ package dev.lockstep.sql.translate.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.SqlCatalog;
-import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -510,7 +510,7 @@ final class StatementRewriterTest {
 
   @Test
   void definitionsNeedNoFunctionsWherePossible() throws Exception {
-    SqlCatalog catalog = new SqlCatalog(connection);
+    Catalog catalog = new Catalog(connection);
     StatementRewriter rewriter = new StatementRewriter(catalog);
     CatalogTable table = catalog.table("t");
 
@@ -530,7 +530,7 @@ final class StatementRewriterTest {
   }
 
   private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    return new StatementRewriter(new SqlCatalog(connection))
+    return new StatementRewriter(new Catalog(connection))
         .rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED)));
   }
 

@@ -1,8 +1,10 @@
-package dev.lockstep.sql.error;
+package dev.lockstep.sql.runtime.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Files;

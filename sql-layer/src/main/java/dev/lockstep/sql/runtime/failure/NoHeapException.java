@@ -1,4 +1,4 @@
-package dev.lockstep.sql.error;
+package dev.lockstep.sql.runtime.failure;
 
 import java.sql.SQLException;
 
