@@ -128,9 +128,7 @@ final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
           "%1$s in DROP COLUMN; leave out %1$s".formatted(drop.behavior()));
     } else if (action instanceof Alteration.SetType set) {
 
-      refuseIf(
-          !set.constraints().stream().allMatch(each -> IdentityColumn.isTypeWord(text, each)),
-          "more than a type after TYPE; use SET NOT NULL, SET DEFAULT or ADD CONSTRAINT");
+      afterType(set.constraints());
       refuseIf(
           set.using() != null && set.using().contains(UnsupportedClauses::hasSelect),
           "USING takes one expression without a subquery; use UPDATE for more");
@@ -144,6 +142,19 @@ final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
     }
 
     super.alteration(action);
+  }
+
+  private void afterType(List<Constraint> constraints) throws UntranslatableException {
+    for (Constraint constraint : constraints) {
+      refuseIf(
+          constraint.rule() instanceof Constraint.Collation,
+          "COLLATE after TYPE; rebuild the table");
+      if (!IdentityColumn.isTypeWord(text, constraint)) {
+        throw new InvalidStatementException(
+            Refusal.SYNTAX,
+            "more than a type after TYPE; use SET NOT NULL, SET DEFAULT or ADD CONSTRAINT");
+      }
+    }
   }
 
   /** Whether the node is a subquery other than VALUES, or the bare name in {@code x IN table}. */

@@ -98,7 +98,7 @@ final class DefinitionPlannerTest {
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
           ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p NOT VALID            | NOT VALID
           ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
-          ALTER TABLE t ALTER a TYPE INT NOT NULL                             | more than a type
+          ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE
           ALTER TABLE t ALTER a TYPE INT USING (SELECT 1)                     | subquery
           ALTER TABLE t ALTER a RESTART WITH 5                                | sqlite_sequence
           ALTER TABLE t DROP b CASCADE                                        | CASCADE
