@@ -48,6 +48,55 @@ final class RecompilationTest {
     assertThat(db.texts()).containsAll(dependents);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"DROP a, ADD a DECIMAL(8,4)", "ADD c DECIMAL(8,4), DROP a, RENAME c TO a"})
+  void triggerConvertsForTheColumnThatReplacesADroppedOne(String actions) throws Exception {
+    String trigger =
+        "CREATE TRIGGER put AFTER INSERT ON s BEGIN INSERT INTO t (a) VALUES (new.x); END";
+    db.run(TABLE + "CREATE TABLE s (x DECIMAL(8,4));" + trigger);
+    db.run("ALTER TABLE t " + actions);
+    db.run("INSERT INTO s VALUES (1.2345)");
+    assertThat(db.query("SELECT a FROM t")).containsExactly("1.2345");
+    assertThat(db.text("put")).isEqualTo(trigger);
+  }
+
+  @Test
+  void translatedViewWithAStarSurvivesANewColumn() throws Exception {
+    String view = "CREATE VIEW v AS SELECT * FROM t QUALIFY row_number() OVER (ORDER BY b) = 1";
+    db.run(TABLE + "INSERT INTO t VALUES (1, 2), (3, 4);" + view);
+    db.run("ALTER TABLE t ADD c INT DEFAULT 5");
+    assertThat(db.query("SELECT * FROM v")).containsExactly("1 2 5");
+    assertThat(db.text("v")).isEqualTo(view);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void renameReachesCorrelatedSubqueriesAndKeepsTheirChecks(boolean hasTexts) throws Exception {
+    String view =
+        "CREATE VIEW v AS SELECT (SELECT (SELECT x FROM s WHERE x = b) FROM s WHERE x = t.b) AS y"
+            + " FROM t";
+    String script =
+        TABLE
+            + "CREATE TABLE s (x INT); CREATE TRIGGER put AFTER INSERT ON t BEGIN"
+            + " UPDATE t SET a = (SELECT x FROM s WHERE x = t.b); END;"
+            + view;
+    if (hasTexts) {
+      db.run(script);
+    } else {
+      db.runWithoutTexts(script);
+    }
+    db.run("ALTER TABLE t RENAME b TO c");
+    db.run("ALTER TABLE t RENAME TO u");
+    db.run("INSERT INTO s VALUES (1), (2); INSERT INTO u (c) VALUES (2)");
+    assertThat(db.query("SELECT a, y FROM u, v")).containsExactly("2 2");
+    if (hasTexts) {
+      assertThat(db.text("v")).isEqualTo(view.replace('b', 'c').replace('t', 'u'));
+    }
+    db.run("INSERT INTO s VALUES (2)");
+    assertThatThrownBy(() -> db.query("SELECT y FROM v")).hasMessageContaining("more than one row");
+  }
+
   @Test
   void commentsStay() throws Exception {
     db.run(TABLE + "CREATE VIEW twice AS SELECT a * 2 AS x FROM t");

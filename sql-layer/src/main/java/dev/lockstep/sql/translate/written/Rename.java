@@ -38,7 +38,7 @@ record Rename(String table, String column, String spelling) {
     return column == null ? table : column;
   }
 
-  private String newName() {
+  String newName() {
     return Words.of(spelling).unquoted(0);
   }
 

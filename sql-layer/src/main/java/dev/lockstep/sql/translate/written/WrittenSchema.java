@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Has the DDL of one request translated, and works out how it changes the written texts. CREATE
@@ -172,7 +173,11 @@ public final class WrittenSchema {
     Alteration action = alter == null ? null : alter.actions().get(0);
     Rename rename = alter == null ? null : Rename.of(alter, sql);
     Map<String, StoredDefinition> before = objects();
-    workspace.add(workspace.compile(sql));
+    if (rename == null) {
+      workspace.add(workspace.compile(sql));
+    } else {
+      HiddenRowChecks.around(workspace.compile(sql), rename.oldName(), workspace);
+    }
     Map<String, StoredDefinition> after = objectsUnlessFailed();
     if (rename != null && rename.column() == null && !SqlNames.same("excluded", rename.table())) {
       UpsertRepair.statements(before, after).forEach(workspace::addVerbatim);
@@ -198,6 +203,20 @@ public final class WrittenSchema {
         texts.record(now.sql(), text);
       }
     }
+    String column = newColumn(action, rename);
+    if (column != null && !after.equals(before)) {
+      List<StoredDefinition> unchanged =
+          after.values().stream().filter(Set.copyOf(before.values())::contains).toList();
+      NewColumn.recompileUsers(alter.name().name(), column, unchanged, texts, workspace);
+    }
+  }
+
+  /** Returns the name that an action gives to a column, or null. */
+  private static String newColumn(Alteration action, Rename rename) {
+    if (action instanceof Alteration.AddColumn add) {
+      return add.column().name();
+    }
+    return action instanceof Alteration.RenameColumn ? rename.newName() : null;
   }
 
   /** Whether an ALTER may give a table another text with the same stored form. */
