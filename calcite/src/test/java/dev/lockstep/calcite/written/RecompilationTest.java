@@ -3,6 +3,7 @@ package dev.lockstep.calcite.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -95,6 +96,21 @@ final class RecompilationTest {
     }
     db.run("INSERT INTO s VALUES (2)");
     assertThatThrownBy(() -> db.query("SELECT y FROM v")).hasMessageContaining("more than one row");
+  }
+
+  @Test
+  void replacedViewKeepsTheGroupingOfATriggerInSqlitesDialect() throws Exception {
+    try (Database older = new Database(directory.resolve("older"))) {
+      older.run(
+          "CREATE TABLE log (x); CREATE VIEW v AS SELECT 1 AS a; CREATE TRIGGER put INSTEAD OF"
+              + " INSERT ON v BEGIN INSERT INTO log VALUES (NULL IS NOT DISTINCT FROM NULL ="
+              + " FALSE); END");
+      older.run(SqlMode.SWITCH);
+      older.run("INSERT INTO v VALUES (1)");
+      older.run("CREATE OR REPLACE VIEW v AS SELECT 2 AS a");
+      older.run("INSERT INTO v VALUES (1)");
+      assertThat(older.query("SELECT x FROM log")).containsExactly("0", "0");
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -75,6 +76,19 @@ class ImportedValuesIT {
     assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))
         .isEqualTo(!isStandardMode());
     assertAnswer("SELECT count(*) FROM open_bill", "3");
+  }
+
+  @Test
+  void definitionsOfASqliteFileKeepTheirGrouping() throws Exception {
+    Path file = directory.resolve("grouping.db");
+    try (Connection source = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = source.createStatement()) {
+      statement.execute("CREATE TABLE t (a, g AS (a IS NOT DISTINCT FROM a = 0) STORED)");
+      statement.execute("INSERT INTO t VALUES (NULL)");
+      statement.execute("CREATE VIEW v AS SELECT a IS NOT DISTINCT FROM a = 0 AS x FROM t");
+    }
+    succeeded(cluster.load(file));
+    assertAnswer("SELECT count(*) FROM t, v WHERE NOT g AND NOT x", "1");
   }
 
   @Test

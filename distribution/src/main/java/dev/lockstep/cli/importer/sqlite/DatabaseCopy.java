@@ -13,6 +13,7 @@ import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.syntax.SqliteGrouping;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -75,6 +76,9 @@ public final class DatabaseCopy {
     checkMode(target);
     checkSource();
     checkValues(target);
+    if (TargetSettings.of(target).isStandardMode()) {
+      keepGrouping();
+    }
     boolean hasForeignKeys =
         !FirstColumn.of(
                 source,
@@ -119,6 +123,14 @@ public final class DatabaseCopy {
           sourceName
               + " is in the standard mode, and the database is not; add sqlMode=standard to the"
               + " URL. Nothing was imported");
+    }
+  }
+
+  private void keepGrouping() throws SQLException {
+    for (int i = 0; i < definitions.size(); i++) {
+      SchemaObject each = definitions.get(i);
+      String sql = SqliteGrouping.explicit(each.sql());
+      definitions.set(i, SchemaObject.of(each.type(), each.name(), each.table(), sql));
     }
   }
 

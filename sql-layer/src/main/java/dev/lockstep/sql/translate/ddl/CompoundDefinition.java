@@ -8,6 +8,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.SqliteGrouping;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Words;
@@ -59,7 +60,9 @@ public final class CompoundDefinition {
     // replace a working view.
     parts.add("CREATE TABLE " + probe + " AS SELECT 1 FROM " + view + " LIMIT 0");
     parts.add("DROP TABLE " + probe);
-    catalog.triggers(name.name()).forEach(trigger -> parts.add(trigger.sql()));
+    for (Catalog.SchemaObject trigger : catalog.triggers(name.name())) {
+      parts.add(catalog.convertsValues() ? SqliteGrouping.explicit(trigger.sql()) : trigger.sql());
+    }
     return parts;
   }
 
