@@ -282,7 +282,14 @@ final class QueryParser {
 
   /** Whether a word that SQLite would take for an alias begins a clause. */
   private boolean atExtendedClause() {
-    return tokens.atAny("OFFSET", "FETCH", "QUALIFY", "FOR", "WAIT", "PIVOT", "UNPIVOT", "MINUS")
+    if (tokens.atAny("PIVOT", "UNPIVOT")) {
+      return Set.of("(", "INCLUDE", "EXCLUDE").contains(tokens.peek(1));
+    }
+    boolean beforeJoin =
+        Keywords.BEFORE_JOIN.contains(tokens.peek(1))
+            && (tokens.peek(2).equals("JOIN") || Keywords.BEFORE_JOIN.contains(tokens.peek(2)));
+    return tokens.atAny("OFFSET", "FETCH", "QUALIFY", "FOR", "WAIT", "MINUS")
+        && !beforeJoin
         && (expressions.beginsOperand(1)
             || Set.of("UPDATE", "SELECT", "VALUES", "TABLE", "ALL", "DISTINCT")
                 .contains(tokens.peek(1)));

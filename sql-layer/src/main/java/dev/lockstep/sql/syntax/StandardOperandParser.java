@@ -21,6 +21,9 @@ final class StandardOperandParser {
           ", ) ; FROM WHERE GROUP HAVING WINDOW ORDER LIMIT OFFSET FETCH UNION INTERSECT EXCEPT ON"
               + " RETURNING");
 
+  /** Keywords that are not reserved, and that show the word before them to be a column. */
+  private static final Set<String> AFTER_COLUMN = Keywords.setOf("LIKE ILIKE GLOB REGEXP END");
+
   private final TokenCursor tokens;
   private final ExpressionParser expressions;
   private final TypeParser types;
@@ -89,6 +92,9 @@ final class StandardOperandParser {
   }
 
   private Expression interval() throws StatementException {
+    if (AFTER_COLUMN.contains(tokens.peek(1))) {
+      return null;
+    }
     int value = Set.of("-", "+").contains(tokens.peek(1)) ? 2 : 1;
     int unit =
         tokens.peek(value + 1).equals(".")

@@ -37,12 +37,14 @@ public final class Expander extends TreeWalker<StatementException> {
   private static final int COPIED_CHARS_MAX = 16 << 20;
 
   /**
-   * Calls of these functions label a column with their expansion, as {@link StandardSyntax} does.
+   * Calls of these functions keep their operands in place. They label a column with their
+   * expansion, as {@link StandardSyntax} does.
    */
-  private static final Set<String> RESPELLED =
-      Set.of(
-          "now current_timestamp localtimestamp extract greatest least date_trunc date_part trunc truncate"
-              .split(" "));
+  private static final Set<String> RENAMED =
+      Set.of("extract", "greatest", "least", "date_trunc", "date_part", "trunc", "truncate");
+
+  /** These label a column in the same way, unless they have a parameter, which they repeat. */
+  private static final Set<String> CLOCKS = Set.of("now", "current_timestamp", "localtimestamp");
 
   private final EditedText text;
 
@@ -128,7 +130,9 @@ public final class Expander extends TreeWalker<StatementException> {
       parameters++;
       replace(node.span(), numbersParameters ? "?" + node.name() : null);
     } else if (replace(node.span(), expansion(node, text))) {
-      if (node.form() != Form.CALL || RESPELLED.contains(node.name())) {
+      if (node.form() != Form.CALL
+          || RENAMED.contains(node.name())
+          || (CLOCKS.contains(node.name()) && parameters == parametersBefore)) {
         labels.replace(node.span(), expansion(node, labels));
       } else {
         movesParameter |= parameters > parametersBefore;

@@ -107,13 +107,14 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
   /** Puts the operands into a {@link Verbatim} template. */
   String fillVerbatim(String template, ResultType result) throws StatementException {
     refuseRepetition(template);
-    return verbatim(template, result, this::sql);
+    return verbatim(template, result, this::marked);
   }
 
   /** Fills a {@link Verbatim} template whose operands and result are floating-point numbers. */
   String fillWithFloats(String template) throws StatementException {
     refuseRepetition(template);
-    return verbatim(template, ResultType.REAL, index -> "CAST(" + sql(index) + " AS REAL)");
+    return verbatim(
+        template, ResultType.REAL, index -> Verbatim.argument("CAST(" + sql(index) + " AS REAL)"));
   }
 
   /**
@@ -124,13 +125,22 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
     if (!Operands.revealsFormat(node.operand(moment))) {
       refuseRepetition(template);
     }
-    return verbatim(template, ResultType.TEXT, this::sql);
+    return verbatim(template, ResultType.TEXT, this::marked);
+  }
+
+  /**
+   * Marks an operand for the binder. A string in a definition stays bare, so that the rule against
+   * {@code 'now'} in indexes and constraints sees it.
+   */
+  private String marked(int index) {
+    return portable && node.operand(index).form() == Form.STRING
+        ? sql(index)
+        : Verbatim.argument(sql(index));
   }
 
   private static String verbatim(String template, ResultType result, IntFunction<String> operand)
       throws StatementException {
-    return Verbatim.typed(
-        substitute(template, place -> Verbatim.argument(operand.apply(index(place)))), result);
+    return Verbatim.typed(substitute(template, place -> operand.apply(index(place))), result);
   }
 
   private static String substitute(String template, Function<MatchResult, String> operand)

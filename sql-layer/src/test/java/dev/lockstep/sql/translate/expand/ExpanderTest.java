@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.text.StatementShape;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,40 @@ final class ExpanderTest {
   void parametersKeepTheirNumbersAndColumnsTheirLabels(String sql, String expected)
       throws StatementException {
     assertThat(expand("SELECT " + sql)).isEqualTo("SELECT " + expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"now(?)", "current_timestamp(?)", "localtimestamp(?)"})
+  void precisionOfAClockStaysOneParameter(String call) throws StatementException {
+    assertThat(expand("SELECT " + call + ", ? b"))
+        .contains("?1 > 0", "+ ?1")
+        .endsWith(" AS \"" + call + "\", ?2 b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "t pivot LEFT JOIN u",
+        "t pivot FOR UPDATE",
+        "t wait INNER JOIN u",
+        "t offset LEFT OUTER JOIN u",
+        "t WHERE interval LIKE day"
+      })
+  void unreservedKeywordCanBeAName(String rest) throws StatementException {
+    assertThat(expand("SELECT a::text FROM " + rest))
+        .isEqualTo("SELECT CAST(a AS text) FROM " + rest);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE t (born INT, age INT AS (year('now') - born))",
+        "CREATE TABLE t (a DATE CHECK (a < timestampadd(DAY, 1, 'now')))",
+        "CREATE INDEX i ON t (timestampdiff(DAY, a, 'now'))"
+      })
+  void expansionDoesNotHideTheClockInADefinition(String sql) {
+    assertThatThrownBy(() -> TextRules.check(StatementShape.of(expand(sql))))
+        .hasMessageContaining("non-deterministic use of");
   }
 
   @Test
