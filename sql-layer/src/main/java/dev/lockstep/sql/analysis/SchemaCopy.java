@@ -104,6 +104,11 @@ final class SchemaCopy implements AutoCloseable {
     return of(source, "type = 'table' AND name <> " + Words.string(except), List.of(), true);
   }
 
+  /** Copies only the objects with these CREATE statements. */
+  static SchemaCopy ofOnly(Connection source, List<String> definitions) throws SQLException {
+    return of(source, "FALSE", definitions, true);
+  }
+
   private static SchemaCopy of(
       Connection source, String condition, List<String> others, boolean ofANode)
       throws SQLException {

@@ -7,6 +7,7 @@ import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -79,6 +80,13 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     }
     copy.list();
     return copy.connection();
+  }
+
+  @Override
+  public List<StoredDefinition> objects() throws StatementException, SQLException {
+    List<StoredDefinition> preview =
+        copy == null && !pending.isEmpty() ? SchemaPreview.objectsAfter(pending, connection) : null;
+    return preview != null ? preview : SchemaPreview.objects(schema());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +15,9 @@ public interface Workspace {
    * @throws StatementException if one of them fails even on empty tables
    */
   Connection schema() throws StatementException, SQLException;
+
+  /** Returns the objects of the {@link #schema}, in any order, and often without building it. */
+  List<StoredDefinition> objects() throws StatementException, SQLException;
 
   /** Translates a statement for the present {@link #schema}, without adding it. */
   List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException;
