@@ -114,6 +114,14 @@
                     <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
+                <!-- No program reads these. Scanners identify the jar by its pom.properties. -->
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>**/package-info.class</exclude>
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
+                  </excludes>
+                </filter>
               </filters>
             </configuration>
           </execution>
