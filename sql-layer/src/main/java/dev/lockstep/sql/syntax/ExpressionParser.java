@@ -229,12 +229,7 @@ final class ExpressionParser {
     } else if (!followsPostgres()) {
       return operator == Form.CONCATENATION ? COLLATE : level + 1;
     }
-    // PostgreSQL reads list -> n - 1 as list -> (n - 1). After a constant key, only SQLite's
-    // reading makes sense: (doc -> 'n') - 1.
-    boolean atName = tokens.type() == SqlToken.Type.WORD || tokens.type() == SqlToken.Type.QUOTED;
-    if (operator == Form.JSON_PATH && atName) {
-      return CONCATENATED;
-    }
+
     return level + 1;
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.text;
 
-
 /**
  * Finds the ends of statements in a sequence of tokens.
  *

@@ -18,20 +18,34 @@ final class IntervalSyntax {
   private IntervalSyntax() {}
 
   static String of(Expression interval, EditedText text) {
-    String unit = AFTER_FIRST_UNIT.matcher(interval.name()).replaceFirst("");
+    String unit = unitOf(interval.name());
     Expression amount = interval.operand(0);
     Expression unsigned = amount.form() == Form.SIGN ? amount.operand(0) : amount;
     if (unit.isEmpty()) {
       return ofValue(text.current(amount.span()));
     } else if (unsigned.form() == Form.STRING) {
+      String value = unsigned.name().strip();
       String ago = amount.form() == Form.SIGN && amount.name().equals("-") ? " ago" : "";
-      return ofValue(Words.string(withUnits(unsigned.name().strip(), unit) + ago));
+      return ofValue(Words.string(withUnits(value, firstUnit(value, interval.name())) + ago));
     }
     return "( " + text.current(amount.span()) + " * " + ofValue("'1 " + unit + "'") + ")";
   }
 
   static String ofValue(String sql) {
     return "lockstep_interval(" + sql + ")";
+  }
+
+  private static String unitOf(String fields) {
+    return AFTER_FIRST_UNIT.matcher(fields).replaceFirst("");
+  }
+
+  /**
+   * Returns the unit of the value's first number. As in PostgreSQL, leading fields may be missing.
+   */
+  private static String firstUnit(String value, String fields) {
+    String[] range = fields.split(" TO ", 2);
+    String unit = unitOf(range[value.matches("[+-]?[\\d.]+") ? range.length - 1 : 0]);
+    return range.length > 1 && unit.equals("DAY") && value.matches("\\d+:\\S+") ? "HOUR" : unit;
   }
 
   /** Turns {@code '1 2:30' DAY TO MINUTE} into {@code 1 DAY 2 HOUR 30 MINUTE}. */

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.function.Verbatim;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
@@ -12,7 +13,9 @@ import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Rewrites an expression for the standard SQL mode. Traverses the syntax tree bottom-up, and
@@ -26,6 +29,9 @@ final class ExpressionRewriter {
   private final NumberRules numbers;
   private final DateTimeRules dates;
   private final CallRules calls;
+
+  /** The JSON paths whose index is a computed integer, as in {@code list -> n}. */
+  private final Set<Span> computedIndexes = new HashSet<>();
 
   ExpressionRewriter(RewriteContext context, SelectRewriter queries) {
     this.context = context;
@@ -228,6 +234,9 @@ final class ExpressionRewriter {
       throws StatementException {
     if (node.operands().stream().anyMatch(side -> side.form() == Form.CONCATENATION)) {
       throw otherPrecedence("||", node.name());
+    } else if (computedIndexes.contains(node.operand(0).span())) {
+      // Both readings of list -> n - 1 make sense.
+      throw otherPrecedence(node.operand(0).name(), node.name());
     }
     if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
       // SQLite turns an integer that overflows into a REAL, and the overflow check tests for that.
@@ -274,6 +283,9 @@ final class ExpressionRewriter {
    * would return numbers for JSON numbers and booleans. The operator {@code ->} is left unchanged.
    */
   private Operand jsonElement(Expression node, Operand document, Operand path) {
+    if (path.is(Kind.INTEGER) && path.literal() == null && !context.isStored) {
+      computedIndexes.add(node.span());
+    }
     Operand element = context.keep(node, OperandType.ANY);
     if (node.name().equals("->")) {
       return context.keep(node, CollectionRules.inherit(OperandType.ANY, List.of(document)));

@@ -29,6 +29,8 @@ final class ExpanderTest {
           CAST(a AS time(3) without time zone) => CAST(a AS TIME(3))
           EXTRACT(DAY FROM a)::int             => CAST(lockstep_extract('DAY', a) AS int)
           INTERVAL '1-2' YEAR TO MONTH         => lockstep_interval('1 YEAR 2 MONTH')
+          INTERVAL '1:30' DAY TO MINUTE        => lockstep_interval('1 HOUR 30 MINUTE')
+          INTERVAL '5' DAY TO HOUR             => lockstep_interval('5 HOUR')
           N'it''s'                             => 'it''s'
           """)
   void constructBecomesACastOrCall(String sql, String expected) throws StatementException {
@@ -48,7 +50,6 @@ final class ExpanderTest {
           a LIKE b < c             => (a LIKE b) < c
           a IS DISTINCT FROM b = c => a IS DISTINCT FROM (b = c)
           a IS NULL < b            => (a IS NULL) < b
-          a -> b + 1               => a -> (b + 1)
           a ->> 'b' + 1            => a ->> 'b' + 1
           a ->> 0 * 2              => a ->> 0 * 2
           a GLOB b < c             => a GLOB b < c

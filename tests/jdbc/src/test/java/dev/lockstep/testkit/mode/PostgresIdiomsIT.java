@@ -155,4 +155,12 @@ final class PostgresIdiomsIT {
     sql.assertRefused("22023", "SELECT 1 FETCH FIRST -1 ROWS ONLY")
         .hasMessageContaining("offset 21");
   }
+
+  @Test
+  void arithmeticAfterAComputedJsonIndexNeedsParentheses() throws SQLException {
+    String row = " FROM (SELECT 1 AS n, 'a' AS k, settings FROM device) AS d";
+    sql.assertRefused("0AL01", "SELECT '[5,7]' ->> n - 1" + row);
+    assertThat(sql.run("SELECT '[5,7]' ->> (n - 1), ('[5,7]' ->> n) - 1, settings ->> k * 2" + row))
+        .containsExactly("5 6 2");
+  }
 }
