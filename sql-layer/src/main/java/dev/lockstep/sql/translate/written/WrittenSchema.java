@@ -245,8 +245,7 @@ public final class WrittenSchema {
 
   private Map<String, StoredDefinition> objects() throws StatementException, SQLException {
     Map<String, StoredDefinition> objects = new LinkedHashMap<>();
-    for (StoredDefinition each :
-        StoredDefinition.ofTypes(workspace.schema(), "table", "view", "trigger", "index")) {
+    for (StoredDefinition each : workspace.objects()) {
       objects.put(key(each.type(), each.name()), each);
     }
     return objects;
