@@ -54,6 +54,11 @@ final class Literals {
           ? SqlLiteral.createApproxNumeric(digits, ZERO)
           : SqlLiteral.createExactNumeric(digits.endsWith(".") ? digits + "0" : digits, ZERO);
     } catch (NumberFormatException e) {
+      if (written.matches("-?0[xX][\\p{XDigit}_]+")) {
+        throw new InvalidStatementException(
+            SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code(),
+            "hex literal too big: " + written);
+      }
       throw unrecognized(written);
     }
   }

@@ -79,7 +79,10 @@ final class QueryEndParser {
         tokens.accept("OF") ? tokens.list(() -> tokens.objectName(tokens::anyName)) : List.of();
     LockingClause.Policy policy =
         atWait() ? null : tokens.acceptOneOf(LockingClause.Policy.values());
-    String seconds = policy == LockingClause.Policy.WAIT && !tokens.atEnd() ? tokens.next() : null;
+    String seconds = null;
+    if (policy == LockingClause.Policy.WAIT && !tokens.atEnd()) {
+      seconds = (tokens.accept("-") ? "-" : "") + tokens.next();
+    }
     return new LockingClause(tokens.since(start), strength, targets, policy, seconds);
   }
 

@@ -63,6 +63,7 @@ final class TableParser {
         added.add(clauses.like());
       } else if (!constraints.atTableConstraint()) {
         columns.add(column());
+        continue;
       }
       // SQLite needs no comma between two constraints.
       while (constraints.atTableConstraint()) {
