@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
@@ -56,11 +57,6 @@ public final class SqlParser {
     return whole(new TypeParser(tokens)::standard);
   }
 
-  /** Reads the locking clause with which the text begins. */
-  public LockingClause parseLockingClause() throws StatementException {
-    return queries.endings.locking();
-  }
-
   /** Reads the WAIT clause at an offset. Of the query before it, only parameters are looked at. */
   public StatementTree.Wait parseWaitAt(int offset) throws StatementException {
     while (tokens.start() < offset) {
@@ -94,7 +90,7 @@ public final class SqlParser {
       return tree;
     } catch (StackOverflowError e) {
       // An application's thread may have too little stack for the permitted depth.
-      throw TokenCursor.tooDeep();
+      throw Refusal.tooDeep();
     }
   }
 

@@ -351,16 +351,12 @@ final class TokenCursor {
   /** Counts a level of nesting until {@link #ascend}. Every cycle of the grammar must call this. */
   void descend() throws StatementException {
     if (++depth > DEPTH_MAX) {
-      throw tooDeep();
+      throw Refusal.tooDeep();
     }
   }
 
   void ascend() {
     depth--;
-  }
-
-  static StatementException tooDeep() {
-    return Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
   }
 
   /** Returns the character offset of the next token, or the SQL's length if no token is left. */
