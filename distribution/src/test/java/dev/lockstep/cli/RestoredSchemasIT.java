@@ -92,7 +92,7 @@ final class RestoredSchemasIT {
                   .filter(file -> file.equals(StateCopy.fileIn(file.getParent())))
                   .findAny()
                   .orElseThrow());
-      writer.offerValueFunctions();
+      writer.offerAllFunctions();
       return writer;
     }
   }

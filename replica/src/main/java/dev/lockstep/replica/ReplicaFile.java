@@ -90,7 +90,7 @@ final class ReplicaFile implements AutoCloseable {
   }
 
   private void load() throws SQLException {
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
     writer.offerSequences();
     writer.enforceForeignKeys(false);
     writer.execute("PRAGMA ignore_check_constraints = ON");

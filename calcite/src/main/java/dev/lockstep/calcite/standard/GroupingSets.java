@@ -335,6 +335,6 @@ final class GroupingSets {
     }
     String name = SqlNames.lower(call.getOperator().getName());
     boolean scalar = (name.equals("min") || name.equals("max")) && call.operandCount() > 1;
-    return AggregateNames.ALL.contains(name) && !scalar;
+    return AggregateNames.contains(name) && !scalar;
   }
 }

@@ -35,7 +35,7 @@ final class Database implements AutoCloseable {
   Database(Path file, boolean standard) throws SQLException {
     writer = SqliteWriter.open(file);
     writer.offerSequences();
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
     if (standard) {
       SqlMode.markStandard(writer.connection());
     }

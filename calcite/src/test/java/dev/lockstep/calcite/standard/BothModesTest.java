@@ -90,7 +90,7 @@ final class BothModesTest {
   private String run(boolean standard, String script) throws StatementException, SQLException {
     Path file = directory.resolve("data.db");
     try (SqliteWriter writer = SqliteWriter.open(file)) {
-      writer.offerValueFunctions();
+      writer.offerAllFunctions();
       if (standard) {
         SqlMode.markStandard(writer.connection());
       }

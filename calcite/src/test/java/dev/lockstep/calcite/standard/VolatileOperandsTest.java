@@ -66,7 +66,7 @@ final class VolatileOperandsTest {
     Path file = directory.resolve("data.db");
     writer = SqliteWriter.open(file);
     writer.offerSequences();
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
     writer.beginStatement(0, 7, 0);
     if (standard) {
       SqlMode.markStandard(writer.connection());

@@ -22,7 +22,7 @@ final class Database implements AutoCloseable {
   Database(Path file) throws SQLException {
     writer = SqliteWriter.open(file);
     writer.offerSequences();
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
     analyzer = StatementAnalyzer.open(file);
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedCapture;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
+import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
@@ -111,6 +112,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
     if (hasAgreedOn(ValueFunctions.FORMAT)) {
       writer.offerValueFunctions();
+    }
+    if (hasAgreedOn(FunctionFamilies.FORMAT)) {
+      writer.offerAllFunctions();
     }
     if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
       writer.refuseVersionFunctions();

@@ -24,6 +24,8 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.util.List;
@@ -224,6 +226,16 @@ public final class Writes implements AutoCloseable {
           Failures.formatNotAgreed(
               "conversions, REGEXP and gen_random_uuid() are available when all members run a"
                   + " version that has them"));
+    }
+    if (database.replica().format() < FunctionFamilies.FORMAT) {
+      for (Plan.Statement each : plan.statements()) {
+        String feature = FormatGate.newFeatureIn(each.call().sql());
+        if (feature != null) {
+          throw new RefusedException(
+              Failures.formatNotAgreed(
+                  feature + " is available when all members run a version that has it"));
+        }
+      }
     }
   }
 

@@ -98,7 +98,7 @@ public final class ForeignFile {
   private static void checkDefinitions(
       List<String> definitions, Path scratch, List<String> problems) throws SQLException {
     try (SqliteWriter writer = SqliteWriter.open(scratch)) {
-      writer.offerValueFunctions();
+      writer.offerAllFunctions();
       for (String sql : definitions) {
         try {
           TextAnalysis.of(sql, writer.connection(), new StatementCompiler(writer.connection()));

@@ -97,7 +97,7 @@ public final class PlainFileMode {
         return;
       }
       writer.offerSequences();
-      writer.offerValueFunctions();
+      writer.offerAllFunctions();
       writer.execute("BEGIN");
       Map<String, String> texts = ExportedTexts.read(writer.connection());
       writer.execute("DROP VIEW " + SqlMode.MARKER_VIEW);

@@ -167,7 +167,7 @@ public record Expression(
   /** Whether this calls an aggregate function, with or without OVER. */
   public boolean isAggregateCall() {
     boolean isScalar = (isCallOf("min") || isCallOf("max")) && operands.size() > 1;
-    return form == Form.CALL && !isScalar && AggregateNames.ALL.contains(name);
+    return form == Form.CALL && !isScalar && AggregateNames.contains(name);
   }
 
   /** Whether this calls a function that has side effects, or another result each time. */

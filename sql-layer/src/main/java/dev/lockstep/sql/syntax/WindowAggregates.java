@@ -63,7 +63,7 @@ public final class WindowAggregates {
   private String rewrite() {
     List<Call> calls =
         IntStream.range(1, closing.length)
-            .filter(i -> shape.isSymbol(i, '(') && AggregateNames.IN_JAVA.contains(name(i - 1)))
+            .filter(i -> shape.isSymbol(i, '(') && AggregateNames.isInJava(name(i - 1)))
             .mapToObj(this::callAt)
             .filter(call -> shape.word(call.over).equals("OVER"))
             .toList();

@@ -38,7 +38,7 @@ final class RewrittenRangesTest {
     Path file = directory.resolve("db");
     try (Database database = new Database(file, SCHEMA);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-      database.writer.offerValueFunctions();
+      database.writer.offerAllFunctions();
       String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);

@@ -23,7 +23,7 @@ final class WindowAggregatesTest {
   @Test
   void everyFrameGivesTheValuesOfSqlite(@TempDir Path directory) throws SQLException {
     try (SqliteWriter writer = SqliteWriter.open(directory.resolve("db"))) {
-      writer.offerValueFunctions();
+      writer.offerAllFunctions();
       writer.execute("CREATE TABLE t (k, v)");
       writer.execute("INSERT INTO t VALUES (NULL, 1), (1, 2), (1, 4), (2, NULL), (4, 8), (5, 16)");
       for (String window :

@@ -4,6 +4,7 @@ import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
+import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.NamedLocks;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
@@ -74,6 +75,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
 
   private boolean refusesVersions;
   private boolean offersValueFunctions;
+  private boolean offersFamilies;
 
   /** Whether foreign keys are enforced, as they are on a new connection. */
   private boolean foreignKeys = true;
@@ -378,6 +380,18 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     if (!offersValueFunctions) {
       ValueFunctions.register(connection, context);
       offersValueFunctions = true;
+    }
+  }
+
+  /**
+   * Adds the {@link FunctionFamilies} to the value functions. Call once the log has their format.
+   * Idempotent.
+   */
+  public void offerAllFunctions() throws SQLException {
+    offerValueFunctions();
+    if (!offersFamilies) {
+      FunctionFamilies.register(connection);
+      offersFamilies = true;
     }
   }
 

@@ -70,6 +70,7 @@ public final class ReplacedFunctions implements AutoCloseable {
       if (session == Session.OF_THE_CLIENT) {
         NextValueFunction.register(connection, context, false);
         ValueFunctions.register(connection, context);
+        FunctionFamilies.register(connection);
       }
       return functions;
     } catch (SQLException | RuntimeException | Error failure) {

@@ -19,11 +19,14 @@ final class ScalarFunction extends JavaFunction {
 
   static void register(Connection connection) throws SQLException {
     StandardFunctions.Registry scalars =
-        (name, count, body) ->
-            Function.create(
-                connection, name, new ScalarFunction(body), count, Function.FLAG_DETERMINISTIC);
+        (name, count, body) -> register(connection, name, count, body);
     StandardFunctions.register(connection, scalars);
     CheckedMath.register(scalars);
+  }
+
+  static void register(Connection connection, String name, int count, StandardFunctions.Body body)
+      throws SQLException {
+    Function.create(connection, name, new ScalarFunction(body), count, Function.FLAG_DETERMINISTIC);
   }
 
   @Override

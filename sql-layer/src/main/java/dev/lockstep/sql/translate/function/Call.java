@@ -179,9 +179,9 @@ record Call(SqlFunction function, Expression node, EditedText text, boolean port
     }
   }
 
-  /** Returns the call as written, but with another name. It must have an operand. */
+  /** Returns the call as written, but with another name. */
   String renamed(String name) {
-    return name + afterToken(node.span().start(), 0);
+    return name + (size() == 0 ? "()" : afterToken(node.span().start(), 0));
   }
 
   /** Returns the rest of the call after the first token between an offset and an operand. */

@@ -43,7 +43,9 @@ public final class FunctionCalls {
     }
     requireValid(call);
     String sql = function.expansion().expand(written);
-    return sql == null || function.kind() == Kind.SCALAR ? sql : written.withClauses(sql);
+    // A renamed call has kept its clauses.
+    boolean isComplete = function.kind() == Kind.SCALAR || function.placeholder() != null;
+    return sql == null || isComplete ? sql : written.withClauses(sql);
   }
 
   /** Whether the function exists, and takes the call's arguments and clauses. */

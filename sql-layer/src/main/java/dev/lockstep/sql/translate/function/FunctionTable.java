@@ -1,7 +1,9 @@
 package dev.lockstep.sql.translate.function;
 
+import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.AggregateNames;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,8 @@ public final class FunctionTable {
           new Section("Dates and times", DateFunctions.ALL),
           new Section("Conditions", OtherFunctions.CONDITIONS),
           new Section("JSON", JsonFunctions.ALL),
+          new Section("Arrays", ArrayFunctions.ALL),
+          new Section("Byte strings", BytesFunctions.ALL),
           new Section("Aggregates", AggregateFunctions.AGGREGATES),
           new Section("Window functions", AggregateFunctions.WINDOWS),
           new Section("Bytes and identifiers", OtherFunctions.BYTES),
@@ -37,9 +41,18 @@ public final class FunctionTable {
   static {
     SECTIONS.forEach(section -> section.functions().forEach(FunctionTable::add));
     OtherFunctions.UNLISTED.forEach(FunctionTable::add);
+    FunctionFamilies.NAMES.forEach(name -> BY_NAME.computeIfAbsent(name, FunctionTable::helper));
   }
 
   private FunctionTable() {}
+
+  /** Returns the entry of a Java function that only generated SQL calls. */
+  private static SqlFunction helper(String name) {
+    String signature = name + "([value, ...])";
+    return AggregateNames.contains(name)
+        ? SqlFunction.aggregate(signature, ResultType.ANY, "").nodesOnly()
+        : SqlFunction.internal(signature, ResultType.ANY);
+  }
 
   private static void add(SqlFunction function) {
     for (String name :

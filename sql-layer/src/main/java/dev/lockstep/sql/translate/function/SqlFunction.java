@@ -147,6 +147,11 @@ public final class SqlFunction {
     return expandedBy(call -> call.renamed(placeholder));
   }
 
+  /** Has the function {@code lockstep_name} of a function family compute the calls. */
+  SqlFunction inJava() {
+    return prefixed().nodesOnly();
+  }
+
   SqlFunction with(Rule binderRule) {
     rule = binderRule;
     return this;

@@ -122,7 +122,10 @@ final class FunctionTableTest {
       expected.add(own.key());
     }
     try (SqliteReader reader = SqliteReader.open(directory.resolve("data.db"))) {
-      assertThat(query(reader.connection(), REPLACED)).isEqualTo(expected);
+      // Readers also have the families, which a writer lacks before their format.
+      assertThat(query(reader.connection(), REPLACED))
+          .filteredOn(key -> !FunctionFamilies.NAMES.contains(key.substring(0, key.indexOf(' '))))
+          .hasSameElementsAs(expected);
     }
 
     // On the writer, two of the session are SQLite's own; and what is the node's fails.

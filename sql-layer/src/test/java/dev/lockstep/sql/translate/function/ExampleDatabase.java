@@ -37,7 +37,7 @@ final class ExampleDatabase implements AutoCloseable {
     Path file = directory.resolve("data.db");
     writer = SqliteWriter.open(file);
     writer.offerSequences();
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
     writer.beginStatement(0, 7, 0);
     SqlMode.markStandard(writer.connection());
     analyzer = StatementAnalyzer.open(file);

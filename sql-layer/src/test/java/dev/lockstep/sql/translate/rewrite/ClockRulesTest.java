@@ -23,7 +23,7 @@ final class ClockRulesTest {
   @BeforeEach
   void open(@TempDir Path directory) throws SQLException {
     writer = SqliteWriter.open(directory.resolve("data.db"));
-    writer.offerValueFunctions();
+    writer.offerAllFunctions();
   }
 
   @AfterEach

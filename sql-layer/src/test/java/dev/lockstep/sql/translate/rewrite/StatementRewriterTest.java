@@ -259,7 +259,8 @@ final class StatementRewriterTest {
 
     assertThat(names.split(",", -1))
         .filteredOn(name -> !name.matches(".*rank|.*_value|row_number|ntile|cume_dist|lag|lead"))
-        .hasSameElementsAs(AggregateNames.ALL);
+        .containsAll(AggregateNames.ALL)
+        .allMatch(AggregateNames::contains);
   }
 
   @ParameterizedTest

@@ -1,0 +1,89 @@
+package dev.lockstep.sql.runtime.compute;
+
+import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
+import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.AggregateNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The Java functions of one subject, such as arrays. A result depends on the arguments alone, and
+ * is null, a Boolean, an Integer, a Long, a Double, a String or a byte array. A family is changed
+ * only while it is built, and all threads share its functions.
+ */
+public final class FunctionFamily {
+  /** The argument count of a function that takes any number of arguments. */
+  public static final int VARIADIC = -1;
+
+  private static final int LENGTH_MAX = 64 << 20;
+
+  /** Computes an aggregate from the arguments of each row of a group, which may have no rows. */
+  public interface GroupBody {
+    Object apply(List<Object[]> rows) throws InvalidValueException;
+  }
+
+  public record Scalar(String name, int argumentCount, Body body) {}
+
+  public record Aggregate(String name, int argumentCount, GroupBody body) {}
+
+  private final List<Scalar> scalars = new ArrayList<>();
+  private final List<Aggregate> aggregates = new ArrayList<>();
+
+  /** Adds a function that also sees NULL arguments. */
+  public FunctionFamily scalar(String name, int argumentCount, Body body) {
+    checkName(name, false);
+    scalars.add(new Scalar(name, argumentCount, body));
+    return this;
+  }
+
+  /** Adds a function that yields NULL if any argument is NULL. */
+  public FunctionFamily strict(String name, int argumentCount, Body body) {
+    return scalar(name, argumentCount, StandardFunctions.nullOnNull(body));
+  }
+
+  /** Adds an aggregate, which is also a window function. */
+  public FunctionFamily aggregate(String name, int argumentCount, GroupBody body) {
+    checkName(name, true);
+    aggregates.add(new Aggregate(name, argumentCount, body));
+    return this;
+  }
+
+  private static void checkName(String name, boolean isAggregate) {
+    if (!name.startsWith("lockstep_") || AggregateNames.isInJava(name) != isAggregate) {
+      throw new IllegalArgumentException(
+          name + " must begin with lockstep_, and end in _agg exactly if it is an aggregate");
+    }
+  }
+
+  public List<Scalar> scalars() {
+    return Collections.unmodifiableList(scalars);
+  }
+
+  public List<Aggregate> aggregates() {
+    return Collections.unmodifiableList(aggregates);
+  }
+
+  /** Reads an argument that is not NULL as a text. */
+  public static String text(Object argument) throws InvalidValueException {
+    return argument instanceof String text ? text : StandardFunctions.text(argument);
+  }
+
+  /** Reads an argument that is not NULL as an INTEGER. */
+  public static int integer(Object argument) throws InvalidValueException {
+    try {
+      return Decimals.of(argument).intValueExact();
+    } catch (ArithmeticException e) {
+      throw new InvalidValueException(
+          InvalidValueException.OUT_OF_RANGE, "the argument must be an integer of 32 bits");
+    }
+  }
+
+  /** Refuses an oversized result before it is built, because a full heap stops a replica. */
+  public static void checkLength(long length) throws InvalidValueException {
+    if (length > LENGTH_MAX) {
+      throw new InvalidValueException("54000", "the result would be larger than 64 MiB");
+    }
+  }
+}
