@@ -153,11 +153,7 @@ final class TypedTable {
 
   /** Rewrites the condition of one of this table's CHECK constraints for the standard mode. */
   String condition(String original) throws StatementException, SQLException {
-    RewrittenExpression rewritten = rewriter.rewriteCheck(original, catalogTable);
-    if (rewritten.callsNodeFunctions()) {
-      throw notPortable("CHECK (" + original + ") of table " + name, "use a trigger");
-    }
-    return rewritten.sql();
+    return rewriter.rewriteCheck(original, catalogTable).sql();
   }
 
   private void rewriteDefault(Expression given, String column)
@@ -185,7 +181,13 @@ final class TypedTable {
     RewrittenExpression value = rewriter.rewriteExpression(original, catalogTable, column);
     if (!stored && value.callsNodeFunctions()) {
       if (unconverted.callsNodeFunctions()) {
-        throw notPortable("the generated column " + name + "." + column, "declare it STORED");
+        throw Refusal.unsupported(
+            "in the standard mode, the generated column "
+                + name
+                + "."
+                + column
+                + " needs a function that only Lockstep has, so other programs could not read the"
+                + " table; declare it STORED");
       }
       // Converting the value to the column's type would need Lockstep's own SQL functions. A
       // VIRTUAL column must not call them, because other programs that read the file lack them.
@@ -207,13 +209,5 @@ final class TypedTable {
     return IntStream.range(0, text.size())
         .mapToObj(i -> text.tokens().get(i).isName() ? text.unquoted(i) : text.text(i, i + 1))
         .toList();
-  }
-
-  private static StatementException notPortable(String what, String advice) {
-    return Refusal.unsupported(
-        "in the standard mode, "
-            + what
-            + " needs a function that only Lockstep has, so other programs could not use the file; "
-            + advice);
   }
 }

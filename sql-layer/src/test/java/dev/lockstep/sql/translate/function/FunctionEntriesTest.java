@@ -184,7 +184,7 @@ final class FunctionEntriesTest {
   }
 
   @Test
-  void portableFunctionsNeedOnlySqliteAndWorkInChecks() throws Exception {
+  void portableFunctionsNeedOnlySqliteAndAllWorkInChecks() throws Exception {
     Set<String> builtIn;
     try (Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:")) {
       builtIn = names(plain, "builtin");
@@ -208,7 +208,7 @@ final class FunctionEntriesTest {
           .assertThat(isPortable)
           .as(view)
           .isEqualTo(example.function().portability() == Portability.PORTABLE);
-      if (isPortable && example.function().isIndexable()) {
+      if (example.function().isIndexable()) {
         assertSameAsQuery(
             example,
             "CREATE TABLE u ("
