@@ -11,6 +11,7 @@ import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.SqlModes;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.DatabaseMetaData;
@@ -491,7 +492,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void setSchema(String schema) throws SQLException {
     checkOpen();
-    if (schema != null && !schema.isEmpty() && !schema.equalsIgnoreCase(SCHEMA)) {
+    boolean isSynonym = "public".equalsIgnoreCase(schema) && isStandardMode();
+    if (schema != null && !schema.isEmpty() && !schema.equalsIgnoreCase(SCHEMA) && !isSynonym) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "there is no schema '" + schema + "': the only one is " + SCHEMA);
     }
@@ -509,6 +511,19 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     if (map != null && !map.isEmpty()) {
       throw DriverSqlState.NOT_SUPPORTED.exception("SQLite has no user-defined types");
     }
+  }
+
+  @Override
+  public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
+    checkOpen();
+    LockstepArray.requireStandardMode(isStandardMode());
+    if (typeName == null) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "an array needs the name of its elements' type");
+    }
+    return elements == null
+        ? null
+        : new LockstepArray(this, typeName, ArrayLiteral.format(elements, moments));
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.sql.Array;
 import java.sql.BatchUpdateException;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -453,6 +454,12 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   @Override
   public void setObject(int index, Object value, SQLType type, int scale) throws SQLException {
     setObject(index, value, Parameters.number(type), scale);
+  }
+
+  @Override
+  public void setArray(int index, Array value) throws SQLException {
+    LockstepArray.requireStandardMode(lockstepConnection().isStandardMode());
+    setObject(index, value);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.io.StringReader;
 import java.math.BigDecimal;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
@@ -21,6 +22,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.Calendar;
 import java.util.Map;
 
@@ -203,6 +205,9 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public Object getObject(int column) throws SQLException {
     Object value = Conversions.toObject(cell(column), moments);
+    if (cell.type().jdbcType() == Types.ARRAY && value instanceof String) {
+      return array(column);
+    }
     if (value instanceof Boolean truth && facts.givesBooleansAsNumbers(column - 1)) {
       value = truth ? 1 : 0;
     }
@@ -227,6 +232,12 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   @Override
   public <T> T getObject(int column, Class<T> type) throws SQLException {
+    boolean wantsArray =
+        type == Array.class || (type != null && type.isArray() && type != byte[].class);
+    if (wantsArray && hasArrays()) {
+      LockstepArray array = array(column);
+      return array == null ? null : array.as(type);
+    }
     return fieldSize.fit(Conversions.toClass(cell(column), type, moments), cell.type());
   }
 
@@ -237,6 +248,23 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public Object getObject(int column, Map<String, Class<?>> map) throws SQLException {
     return getObject(column);
+  }
+
+  @Override
+  public Array getArray(int column) throws SQLException {
+    LockstepArray.requireStandardMode(hasArrays());
+    return array(column);
+  }
+
+  private boolean hasArrays() {
+    return statement != null && statement.lockstepConnection().isStandardMode();
+  }
+
+  private LockstepArray array(int column) throws SQLException {
+    String literal = Conversions.toText(cell(column));
+    return literal == null
+        ? null
+        : new LockstepArray(statement.lockstepConnection(), cell.type().elementName(), literal);
   }
 
   @Override
@@ -397,6 +425,11 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public Object getObject(String label, Map<String, Class<?>> map) throws SQLException {
     return getObject(findColumn(label));
+  }
+
+  @Override
+  public Array getArray(String label) throws SQLException {
+    return getArray(findColumn(label));
   }
 
   @Override

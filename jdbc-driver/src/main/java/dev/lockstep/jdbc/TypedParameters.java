@@ -20,6 +20,8 @@ final class TypedParameters {
       return new DoublePrecision(real);
     } else if (value instanceof BigInteger integer) {
       return of(new BigDecimal(integer), moments);
+    } else if (ArrayLiteral.isArray(value)) {
+      return ArrayLiteral.format(value, moments);
     }
     boolean typed =
         value instanceof Boolean
@@ -36,6 +38,9 @@ final class TypedParameters {
    */
   static Object of(Object value, int jdbcType, int scale, MomentFormat moments)
       throws SQLException {
+    if (ArrayLiteral.isArray(value)) {
+      return ArrayLiteral.format(value, moments);
+    }
     Object plain = Parameters.of(value, jdbcType, scale, moments);
     return switch (jdbcType) {
       case Types.DECIMAL, Types.NUMERIC ->

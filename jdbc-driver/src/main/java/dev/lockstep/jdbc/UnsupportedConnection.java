@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
-import java.sql.Array;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,11 +10,6 @@ import java.sql.Struct;
 
 /** The unsupported connection methods: types that SQLite lacks, stored procedures and sharding. */
 abstract class UnsupportedConnection implements Connection {
-  @Override
-  public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
-    throw unsupported("createArrayOf");
-  }
-
   @Override
   public SQLXML createSQLXML() throws SQLException {
     throw unsupported("createSQLXML");

@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
-import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.Ref;
 import java.sql.RowId;
@@ -12,11 +11,6 @@ import java.sql.SQLXML;
 abstract class UnsupportedPreparedStatement extends LockstepStatement implements PreparedStatement {
   UnsupportedPreparedStatement(LockstepConnection connection) {
     super(connection);
-  }
-
-  @Override
-  public void setArray(int index, Array value) throws SQLException {
-    throw unsupported("setArray");
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
-import java.sql.Array;
 import java.sql.Ref;
 import java.sql.ResultSet;
 import java.sql.RowId;
@@ -16,16 +15,6 @@ abstract class UnsupportedResultSet implements ResultSet {
    */
   static final String ROW_IDS =
       "RowId is not supported: select rowid, or the INTEGER PRIMARY KEY, as a number";
-
-  @Override
-  public Array getArray(int column) throws SQLException {
-    throw unsupported("getArray");
-  }
-
-  @Override
-  public Array getArray(String label) throws SQLException {
-    throw unsupported("getArray");
-  }
 
   @Override
   public String getCursorName() throws SQLException {
@@ -60,16 +49,6 @@ abstract class UnsupportedResultSet implements ResultSet {
   @Override
   public SQLXML getSQLXML(String label) throws SQLException {
     throw unsupported("getSQLXML");
-  }
-
-  @Override
-  public void updateArray(int column, Array value) throws SQLException {
-    throw unsupported("updateArray");
-  }
-
-  @Override
-  public void updateArray(String label, Array value) throws SQLException {
-    throw unsupported("updateArray");
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.WireNullability;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
@@ -81,7 +82,10 @@ abstract class UpdatableResultSet extends NavigableResultSet {
   }
 
   private void change(int column, Object value, int jdbcType, int scale) throws SQLException {
-    Object plain = Parameters.of(value, jdbcType, scale, moments());
+    Object plain =
+        ArrayLiteral.isArray(value) && editor().isStandardMode()
+            ? ArrayLiteral.format(value, moments())
+            : Parameters.of(value, jdbcType, scale, moments());
     change(column, plain);
     if (editor.isStandardMode() && (plain instanceof Number || plain instanceof LongDecimal)) {
       Object typed = TypedParameters.of(value, jdbcType, scale, moments());
@@ -305,6 +309,12 @@ abstract class UpdatableResultSet extends NavigableResultSet {
   }
 
   @Override
+  public void updateArray(int column, Array value) throws SQLException {
+    LockstepArray.requireStandardMode(editor().isStandardMode());
+    updateObject(column, value);
+  }
+
+  @Override
   public void updateNString(int column, String value) throws SQLException {
     change(column, value);
   }
@@ -511,6 +521,11 @@ abstract class UpdatableResultSet extends NavigableResultSet {
   @Override
   public void updateString(String label, String value) throws SQLException {
     updateString(findColumn(label), value);
+  }
+
+  @Override
+  public void updateArray(String label, Array value) throws SQLException {
+    updateArray(findColumn(label), value);
   }
 
   @Override

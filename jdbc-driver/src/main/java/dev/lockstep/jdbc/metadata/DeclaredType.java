@@ -26,6 +26,8 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   private static final Pattern DECLARATION =
       Pattern.compile("([^(]*)(?:\\(\\s*(\\d+)\\s*(?:,\\s*(\\d+)\\s*)?\\))?.*", Pattern.DOTALL);
 
+  private static final Pattern ARRAY = Pattern.compile("(?i)(.+?)(?: ARRAY\\b| ?\\[).*");
+
   private static final Map<String, Integer> TYPES =
       Map.ofEntries(
           Map.entry("BOOLEAN", Types.BOOLEAN),
@@ -97,6 +99,10 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   }
 
   private static DeclaredType read(String declaration) {
+    DeclaredType stored = StoredTypeNames.read(declaration);
+    if (stored != null) {
+      return stored;
+    }
     Matcher matcher = DECLARATION.matcher(declaration.strip());
     if (declaration.isBlank() || !matcher.matches()) {
       // A column without a declared type can store values of any type.
@@ -156,6 +162,17 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
       case Types.TIMESTAMP_WITH_TIMEZONE -> 35;
       default -> Integer.MAX_VALUE;
     };
+  }
+
+  /** Returns the type of an array of this type. It keeps the elements' precision and scale. */
+  DeclaredType asArray() {
+    return new DeclaredType(Types.ARRAY, name + "[]", precision, scale);
+  }
+
+  /** Returns the name of an array's element type. Any other column is read as an array of texts. */
+  public String elementName() {
+    Matcher array = ARRAY.matcher(name);
+    return array.matches() ? array.group(1) : "TEXT";
   }
 
   /** Whether values are signed numbers. */
@@ -218,6 +235,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
       case Types.TIME -> "java.sql.Time";
       case Types.TIMESTAMP -> "java.sql.Timestamp";
       case Types.TIMESTAMP_WITH_TIMEZONE -> "java.time.OffsetDateTime";
+      case Types.ARRAY -> "java.sql.Array";
       case Types.BLOB, Types.BINARY, Types.VARBINARY -> "[B";
       default -> isAny() ? ANY_CLASS : "java.lang.String";
     };

@@ -536,18 +536,22 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
   }
 
   /** Returns whether the arguments name the system schema explicitly. Wildcards do not match it. */
-  private static boolean isSystem(String catalogName, String schemaPattern) {
+  private boolean isSystem(String catalogName, String schemaPattern) {
     return isHere(catalogName, null) && Catalog.SYSTEM_SCHEMA.equalsIgnoreCase(schemaPattern);
   }
 
   /**
    * Returns whether the catalog name and schema pattern select the schema {@code main}. Lockstep
    * has no catalogs, but accepts "main" as a catalog name for the sake of Liquibase. Liquibase
-   * finds a table in the schema main, and then asks for its columns in the catalog MAIN.
+   * finds a table in the schema main, and then asks for its columns in the catalog MAIN. In the
+   * standard mode, {@code public} is another name of the schema.
    */
-  private static boolean isHere(String catalogName, String schemaPattern) {
+  private boolean isHere(String catalogName, String schemaPattern) {
     return (catalogName == null || catalogName.isEmpty() || catalogName.equalsIgnoreCase(SCHEMA))
-        && (schemaPattern == null || schemaPattern.isEmpty() || matches(SCHEMA, schemaPattern));
+        && (schemaPattern == null
+            || schemaPattern.isEmpty()
+            || matches(SCHEMA, schemaPattern)
+            || (source.isStandardMode() && schemaPattern.equalsIgnoreCase("public")));
   }
 
   /** Matches a LIKE pattern, ignoring the case of ASCII letters as SQLite does. */
