@@ -7,8 +7,10 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.translate.expand.DefaultSchema;
 import dev.lockstep.sql.translate.written.SchemaQuery;
 import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
@@ -104,21 +106,22 @@ public final class TextAnalysis implements AutoCloseable {
     Map<String, Integer> tableDigests = new HashMap<>(0);
     Map<Integer, List<String>> textUpdates = new HashMap<>(0);
     for (int i = 0; i < pieces.size(); i++) {
+      String piece = pieces.get(i);
       try {
-        List<AnalyzedStatement> analyzed =
-            nextPiece(pieces.get(i), isLast && i == pieces.size() - 1);
+        piece = normalized(piece);
+        List<AnalyzedStatement> analyzed = nextPiece(piece, isLast && i == pieces.size() - 1);
         statements.addAll(analyzed);
         List<String> updates = written.takeUpdates();
         if (!updates.isEmpty()) {
           textUpdates.put(statements.size() - 1, updates);
         }
         // Replicas check digests before a request's first statement, so the copy does not count.
-        int digest = present.mode().tableDigest(pieces.get(i), analyzed.get(0));
+        int digest = present.mode().tableDigest(piece, analyzed.get(0));
         if (digest != 0) {
           tableDigests.put(analyzed.get(0).sql(), digest);
         }
       } catch (StatementException e) {
-        throw e.located(text, i);
+        throw e.tracedBack(piece, pieces.get(i)).located(text, i);
       }
     }
     return new Analysis(
@@ -127,6 +130,18 @@ public final class TextAnalysis implements AutoCloseable {
         present.mode().schemaDigest(statements),
         tableDigests,
         textUpdates);
+  }
+
+  /** Removes the spellings that no later stage needs to know: dollar quotes and schema prefixes. */
+  private String normalized(String piece) throws StatementException, SQLException {
+    if (schema.isStandard()) {
+      return DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece));
+    } else if (piece.indexOf(';') >= 0 && StatementSplitter.splitAsSqlite(piece).size() > 1) {
+      // SQLite would ignore all that follows the semicolon.
+      throw Refusal.of(
+          Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
+    }
+    return piece;
   }
 
   private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)

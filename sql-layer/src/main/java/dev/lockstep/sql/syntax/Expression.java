@@ -106,9 +106,9 @@ public record Expression(
     POSTFIX_CAST,
     /** One of PostgreSQL's binary operators that SQLite lacks, such as {@code ~} or {@code ~~}. */
     OPERATOR,
-    /** {@code ARRAY[a, b]}. */
+    /** {@code ARRAY[a, b]}, or {@code ARRAY(query)}. */
     ARRAY,
-    /** {@code array[index]}. */
+    /** {@code array[index]}, or a slice, whose name shows its bounds: "i:j", "i:", ":j" or ":". */
     SUBSCRIPT,
     /** A string after a type, as in {@code DATE '2026-01-31'}. The node's name is the type. */
     TYPED_LITERAL,

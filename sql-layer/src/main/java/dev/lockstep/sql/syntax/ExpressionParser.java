@@ -45,7 +45,7 @@ final class ExpressionParser {
     this.queries = queries;
     this.types = new TypeParser(tokens);
     this.calls = new CallParser(tokens, queries, this);
-    this.standard = new StandardOperandParser(tokens, this);
+    this.standard = new StandardOperandParser(tokens, queries, this);
   }
 
   Expression expression() throws StatementException {
@@ -175,16 +175,14 @@ final class ExpressionParser {
   private Expression infix(Expression left, int precedenceMin) throws StatementException {
     int start = left.span().start();
     if (tokens.acceptExtended(":", ":")) {
-      String type = types.standard().text();
-      // To SQLite's lexer, the brackets of an array type are a quoted name.
-      boolean isArray = tokens.atCharacters("[]");
-      tokens.skip(isArray ? 1 : 0);
-      return node(Form.POSTFIX_CAST, start, isArray ? type + "[]" : type, left);
+      return node(Form.POSTFIX_CAST, start, types.ofPostfixCast().text(), left);
     } else if (tokens.acceptExtended("[")) {
-      Expression index = expression();
-      tokens.expect("]");
-      return node(Form.SUBSCRIPT, start, "", left, index);
-    } else if (tokens.type() == SqlToken.Type.SYMBOL) {
+      return standard.subscript(left);
+    } else if (precedenceMin <= COLLATE
+        && tokens.isStandardMode()
+        && tokens.accept("AT", "TIME", "ZONE")) {
+      return node(Form.OPERATOR, start, "AT TIME ZONE", left, operand());
+    } else if (tokens.type() == SqlToken.Type.SYMBOL || tokens.type() == SqlToken.Type.VARIABLE) {
       return symbolic(left, precedenceMin);
     } else if (precedenceMin <= COLLATE && tokens.accept("COLLATE")) {
       return node(Form.COLLATE, start, tokens.collation(), left);
@@ -200,13 +198,13 @@ final class ExpressionParser {
 
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
     for (Operator operator : Precedence.OPERATORS) {
-      if (tokens.atCharacters(operator.symbol())) {
+      if (tokens.atOperator(operator.symbol())) {
         int length = operator.symbol().length();
         boolean isQuantified =
             tokens.isExtended()
-                && operator.form() == Form.COMPARISON
-                && QUANTIFIERS.contains(tokens.peek(length))
-                && tokens.peek(length + 1).equals("(");
+                && (operator.form() == Form.COMPARISON
+                    || (operator.form() == Form.OPERATOR && tokens.isStandardMode()))
+                && isQuantifier(length);
         int level =
             isQuantified && !followsPostgres() ? MEMBERSHIP : operator.levelIn(tokens.dialect);
         if (level < precedenceMin
@@ -244,11 +242,15 @@ final class ExpressionParser {
   private int predicateLevel() {
     return switch (tokens.peek(tokens.at("NOT") ? 1 : 0)) {
       case "IS", "ISNULL", "NOTNULL" -> level(EQUALITY, IS);
-      case "BETWEEN", "IN", "LIKE", "ILIKE" -> level(EQUALITY, MEMBERSHIP);
+      case "BETWEEN", "IN", "LIKE", "ILIKE", "SIMILAR" -> level(EQUALITY, MEMBERSHIP);
       case "GLOB", "RLIKE", "REGEXP" ->
           tokens.dialect == Dialect.EXTENDED_SQLITE ? MEMBERSHIP : level(EQUALITY, IS);
       default -> EQUALITY;
     };
+  }
+
+  private boolean isQuantifier(int ahead) {
+    return QUANTIFIERS.contains(tokens.peek(ahead)) && tokens.peek(ahead + 1).equals("(");
   }
 
   private Expression quantified() throws StatementException {
@@ -263,9 +265,12 @@ final class ExpressionParser {
     return NEGATABLE.contains(tokens.peek(word))
         || tokens.atAny("IS", "ISNULL", "NOTNULL")
         || tokens.at("NOT", "NULL")
+        || (tokens.isStandardMode()
+            && tokens.peek(word).equals("SIMILAR")
+            && tokens.peek(word + 1).equals("TO"))
         || (tokens.isExtended()
             && Set.of("ILIKE", "RLIKE").contains(tokens.peek(word))
-            && beginsOperand(word + 1));
+            && (beginsOperand(word + 1) || isQuantifier(word + 1)));
   }
 
   private Expression predicate(Expression left) throws StatementException {
@@ -299,8 +304,11 @@ final class ExpressionParser {
       case "IN" -> operands.addAll(members());
       default -> {
         form = word.endsWith("LIKE") ? Form.LIKE : Form.PREDICATE;
-        operands.add(
-            followsPostgres() && form == Form.LIKE ? expression(BITS) : afterOperatorOfSqlite());
+        if (word.equals("SIMILAR") && tokens.accept("TO")) {
+          form = Form.OPERATOR;
+          word = "SIMILAR TO";
+        }
+        operands.add(pattern(form));
         if (tokens.accept("ESCAPE")) {
           operands.add(expression(level(ORDER, BITS)));
         }
@@ -308,6 +316,13 @@ final class ExpressionParser {
     }
     return Expression.of(form, tokens.since(left.span().start()), not + word, operands)
         .with(detail);
+  }
+
+  private Expression pattern(Form test) throws StatementException {
+    if (test == Form.LIKE && tokens.isStandardMode() && isQuantifier(0)) {
+      return quantified();
+    }
+    return followsPostgres() && test != Form.PREDICATE ? expression(BITS) : afterOperatorOfSqlite();
   }
 
   private Expression afterIs(Detail.Is is) throws StatementException {

@@ -20,10 +20,6 @@ final class QueryParser {
   private static final Set<String> AFTER_TERM =
       Keywords.setOf("UNION INTERSECT EXCEPT MINUS ORDER LIMIT OFFSET FETCH");
 
-  /** Tokens that can follow a value, but no alias. */
-  private static final Set<String> AFTER_VALUE =
-      Keywords.setOf("AS IS IN NOT LIKE ILIKE BETWEEN AND OR = < > ! + - * / % | :");
-
   final ExpressionParser expressions;
   final FromParser from;
   final NameParser names;
@@ -256,13 +252,7 @@ final class QueryParser {
     }
     Expression value = expressions.beforeAlias();
     boolean hasBareBrackets = tokens.atCharacters("[");
-    // In "tags[1] AS first", the cause of the error is the subscript, not what follows it.
-    if (hasBareBrackets
-        && tokens.dialect == Dialect.EXTENDED
-        && AFTER_VALUE.contains(tokens.peek(1))) {
-      throw Refusal.unsupported("arrays and subscripts are not supported; for JSON, use -> or ->>")
-          .at(value.span());
-    }
+
     String alias = alias();
     return new Output(tokens.since(start), value, hasBareBrackets, alias);
   }

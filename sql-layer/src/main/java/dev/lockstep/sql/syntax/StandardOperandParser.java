@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
@@ -26,12 +27,14 @@ final class StandardOperandParser {
 
   private final TokenCursor tokens;
   private final ExpressionParser expressions;
+  private final QueryParser queries;
   private final TypeParser types;
 
   /** Whether the amount of an INTERVAL is being read, so that the next unit belongs to that. */
   private boolean inAmount;
 
-  StandardOperandParser(TokenCursor tokens, ExpressionParser expressions) {
+  StandardOperandParser(TokenCursor tokens, QueryParser queries, ExpressionParser expressions) {
+    this.queries = queries;
     this.tokens = tokens;
     this.expressions = expressions;
     this.types = new TypeParser(tokens);
@@ -57,12 +60,36 @@ final class StandardOperandParser {
 
   private Expression array() throws StatementException {
     int start = tokens.start();
-    if (!tokens.accept("ARRAY", "[")) {
+    if (tokens.isStandardMode() && tokens.at("ARRAY", "(")) {
+      tokens.skip(1);
+      QueryTree query = queries.subquery();
+      return Expression.ofQuery(Form.ARRAY, tokens.since(start), query);
+    } else if (tokens.isStandardMode() && tokens.at("ARRAY", "[", "[")) {
+      throw Refusal.unsupported("arrays of several dimensions are not supported; use JSONB");
+    } else if (!tokens.accept("ARRAY", "[")) {
       return null;
     }
     List<Expression> elements = tokens.at("]") ? List.of() : expressions.list();
     tokens.expect("]");
     return Expression.of(Form.ARRAY, tokens.since(start), "ARRAY", elements);
+  }
+
+  /** Parses an index or a slice, after the opening bracket. */
+  Expression subscript(Expression array) throws StatementException {
+    List<Expression> operands = new ArrayList<>(List.of(array));
+    String bounds = "";
+    if (!tokens.at(":")) {
+      operands.add(expressions.expression());
+    }
+    if (tokens.accept(":")) {
+      bounds = operands.size() == 1 ? ":" : "i:";
+      if (!tokens.at("]")) {
+        operands.add(expressions.expression());
+        bounds += "j";
+      }
+    }
+    tokens.expect("]");
+    return Expression.of(Form.SUBSCRIPT, tokens.since(array.span().start()), bounds, operands);
   }
 
   /** Parses a string after a prefix, which announces escapes or a character set. */

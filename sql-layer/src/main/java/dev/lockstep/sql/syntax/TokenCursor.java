@@ -3,6 +3,7 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,9 +68,11 @@ final class TokenCursor {
   }
 
   private void tokenize() throws StatementException {
-    SqlTokens lexer = new SqlTokens(SqlTokens.withoutVerticalTabs(masked()));
+    String text = SqlTokens.withoutVerticalTabs(masked());
+    Supplier<SqlToken> lexer =
+        isStandardMode() ? new ClientTokens(text)::next : new SqlTokens(text)::next;
     int end = 0;
-    for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+    for (SqlToken token = lexer.get(); token != null; token = lexer.get()) {
       if (token.start() >= end) {
         SqlToken whole = withByteOrderMarks(token);
         tokens.add(whole);
@@ -112,6 +116,11 @@ final class TokenCursor {
 
   boolean isExtended() {
     return dialect == Dialect.EXTENDED || dialect == Dialect.EXTENDED_SQLITE || isDump();
+  }
+
+  /** Whether the forms that only the standard mode translates are read. */
+  boolean isStandardMode() {
+    return dialect == Dialect.EXTENDED;
   }
 
   boolean isDump() {
@@ -171,6 +180,14 @@ final class TokenCursor {
    */
   boolean atCharacters(String characters) {
     return sql.startsWith(characters, start());
+  }
+
+  /** Whether an operator comes next, with a token for each character. */
+  boolean atOperator(String symbol) {
+    int last = position + symbol.length() - 1;
+    return atCharacters(symbol)
+        && last < tokens.size()
+        && tokens.get(last).end() == start() + symbol.length();
   }
 
   /** Whether a token can be a name. For SQLite, a string can. */

@@ -60,6 +60,10 @@ public abstract class TreeWalker<X extends Exception> {
     commonTables(target.with());
   }
 
+  protected void commonTable(CommonTable table) throws X {
+    query(table.query());
+  }
+
   protected void assignment(Assignment assignment) throws X {
     expression(assignment.value());
   }
@@ -172,7 +176,7 @@ public abstract class TreeWalker<X extends Exception> {
 
   private void commonTables(List<CommonTable> tables) throws X {
     for (CommonTable table : tables) {
-      query(table.query());
+      commonTable(table);
     }
   }
 

@@ -30,7 +30,7 @@ final class TypeParser {
     int start = tokens.start();
     List<String> words = new ArrayList<>();
     int dimensions = 0;
-    while (tokens.isName(0) && !atConstraint()) {
+    while ((tokens.isName(0) || (!words.isEmpty() && atDimension())) && !atConstraint()) {
       // SQLite drops these words from the end of a type even if no AS follows.
       if (tokens.at("GENERATED", "ALWAYS") && !tokens.isName(2) && !tokens.peek(2).equals("(")) {
         TypeName type = rest(start, null, words);
@@ -49,6 +49,12 @@ final class TypeParser {
   /** Parses a type that an alias may follow, as after {@code ::}. */
   TypeName standard() throws StatementException {
     return tokens.isDump() ? qualified() : named(tokens.start(), null, tokens.name());
+  }
+
+  /** Parses the type after {@code ::}, which may be an array. */
+  TypeName ofPostfixCast() throws StatementException {
+    TypeName type = standard();
+    return tokens.atAny("[", "ARRAY") || tokens.atCharacters("[]") ? withDimensions(type, 0) : type;
   }
 
   private TypeName qualified() throws StatementException {
@@ -98,7 +104,7 @@ final class TypeParser {
         tokens.skip(tokens.type() == SqlToken.Type.NUMBER ? 1 : 0);
         tokens.expect("]");
       } else {
-        // Outside a dump, the lexer reads a pair of brackets as one quoted name.
+        // SQLite's lexer reads a pair of brackets as one quoted name.
         tokens.skip(1);
       }
     }

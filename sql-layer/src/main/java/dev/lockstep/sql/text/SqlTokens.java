@@ -66,6 +66,16 @@ public final class SqlTokens {
     return new SqlToken(type, start, position);
   }
 
+  /** Returns the offset of the next token, or the length of the text if there is none. */
+  int nextStart() {
+    skipBlanksAndComments();
+    return position;
+  }
+
+  void moveTo(int offset) {
+    position = offset;
+  }
+
   /** Returns the opening of the comment in which the text has ended, or an empty string. */
   String openComment() {
     return openComment;

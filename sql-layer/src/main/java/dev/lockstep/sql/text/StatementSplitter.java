@@ -2,6 +2,7 @@ package dev.lockstep.sql.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Splits an SQL string into statements. Every SQL string must be split, because sqlite-jdbc
@@ -24,7 +25,12 @@ public final class StatementSplitter {
    * is not a statement.
    */
   public static List<String> split(String text) {
-    return new StatementSplitter(text).split();
+    return new StatementSplitter(text).split(new ClientTokens(text)::next);
+  }
+
+  /** Like {@link #split}, by SQLite's rules alone, to which a dollar quote is a parameter. */
+  public static List<String> splitAsSqlite(String text) {
+    return new StatementSplitter(text).split(new SqlTokens(text)::next);
   }
 
   /**
@@ -33,7 +39,7 @@ public final class StatementSplitter {
    */
   public static int endedLength(String text) {
     StatementSplitter splitter = new StatementSplitter(text);
-    splitter.split();
+    splitter.split(new ClientTokens(text, true)::next);
     return splitter.ended;
   }
 
@@ -49,14 +55,13 @@ public final class StatementSplitter {
   /** Returns the start offset in {@code text} of each statement that {@link #split} finds. */
   public static List<Integer> startsOf(String text) {
     StatementSplitter splitter = new StatementSplitter(text);
-    splitter.split();
+    splitter.split(new ClientTokens(text)::next);
     return splitter.starts;
   }
 
-  private List<String> split() {
-    SqlTokens tokens = new SqlTokens(text);
+  private List<String> split(Supplier<SqlToken> tokens) {
     StatementBoundary boundary = new StatementBoundary();
-    for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
+    for (SqlToken token = tokens.get(); token != null; token = tokens.get()) {
       if (!boundary.endsAt(token, text)) {
         start = start < 0 ? token.start() : start;
         end = token.end();

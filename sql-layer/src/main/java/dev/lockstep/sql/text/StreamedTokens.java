@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Applies {@link SqlTokens} to a script that arrives in pieces, and reads each piece once. A string
- * or quoted name that spans several pieces yields a token in each. Not thread-safe.
+ * Applies {@link ClientTokens} to a script that arrives in pieces, and reads each piece once. A
+ * string or quoted name that spans several pieces yields a token in each. Not thread-safe.
  */
 public final class StreamedTokens {
   /** The quote or the opening of a comment that the last piece has not closed; may be empty. */
@@ -24,10 +24,14 @@ public final class StreamedTokens {
   public List<SqlToken> read(String piece) {
     int shift = opening.length();
     String text = shift == 0 ? piece : opening + piece;
-    SqlTokens lexer = new SqlTokens(text);
+    ClientTokens lexer = new ClientTokens(text, true);
     List<SqlToken> tokens = new ArrayList<>();
     opening = "";
     for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+      if (token.end() < shift) {
+        // The E of a continued string was a token of an earlier piece.
+        continue;
+      }
       tokens.add(
           shift == 0
               ? token
@@ -36,7 +40,7 @@ public final class StreamedTokens {
       if (token.end() == text.length()) {
         opening =
             switch (token.type()) {
-              case STRING -> "'";
+              case STRING -> lexer.openQuote().isEmpty() ? "'" : lexer.openQuote();
               case QUOTED -> text.substring(token.start(), token.start() + 1);
               case WORD, NUMBER, VARIABLE, SYMBOL -> "";
             };

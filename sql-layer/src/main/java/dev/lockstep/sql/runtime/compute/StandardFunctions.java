@@ -67,6 +67,7 @@ public final class StandardFunctions {
 
     // The following functions are stubs. SQLite first compiles a statement, which requires them to
     // exist, and the rewriter then replaces their calls.
+    scalars.add("lockstep_operator", VARIADIC, StandardFunctions::notRewritten);
     scalars.add("lockstep_ilike", 0, StandardFunctions::notRewritten);
     scalars.add("lockstep_interval", 1, StandardFunctions::notRewritten);
     scalars.add("lockstep_extract", 2, StandardFunctions::notRewritten);

@@ -57,6 +57,7 @@ public final class Expander extends TreeWalker<StatementException> {
   /** The queries whose labels nobody sees. */
   private final Set<Span> unlabelled = new HashSet<>();
 
+  private final TypedOperators operators;
   private final boolean numbersParameters;
   private final boolean portable;
   private boolean movesParameter;
@@ -68,6 +69,7 @@ public final class Expander extends TreeWalker<StatementException> {
     StatementTree tree = statement.tree().explained();
     this.text = new EditedText(statement.sql());
     this.labels = new EditedText(statement.sql());
+    this.operators = new TypedOperators(text);
     this.numbersParameters = numbersParameters;
     this.portable =
         tree instanceof Definition
@@ -129,6 +131,8 @@ public final class Expander extends TreeWalker<StatementException> {
     if (node.form() == Form.PARAMETER) {
       parameters++;
       replace(node.span(), numbersParameters ? "?" + node.name() : null);
+    } else if (replace(node.span(), operators.expand(node))) {
+      movesParameter |= parameters > parametersBefore;
     } else if (replace(node.span(), expansion(node, text))) {
       if (node.form() != Form.CALL
           || RENAMED.contains(node.name())

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.expand;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
@@ -54,9 +53,7 @@ public final class StandardSyntax {
               : null;
       case LIKE -> node.name().endsWith("ILIKE") ? ilike(node, text) : null;
       case COLUMN -> isWord(node, "LOCALTIMESTAMP") ? "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)" : null;
-      case OPERATOR -> throw refusal(node, "the operator " + node.name(), adviceFor(node.name()));
-      case ARRAY -> throw refusal(node, "ARRAY", "use IN (…), or json_array()");
-      case SUBSCRIPT -> throw refusal(node, "a subscript", "for JSON, use -> or ->>");
+
       default -> null;
     };
   }
@@ -72,9 +69,7 @@ public final class StandardSyntax {
   private static String cast(Expression node, EditedText text) throws StatementException {
     String operand = text.current(node.operand(0).span());
     String type = SqlNames.upper(node.name());
-    if (type.endsWith("]")) {
-      throw refusal(node, "a cast to an array", "keep the list as JSON");
-    }
+
     return type.startsWith("INTERVAL")
         ? IntervalSyntax.ofValue(operand)
         : "CAST(" + operand + " AS " + typeName(node.name()) + ")";
@@ -84,7 +79,7 @@ public final class StandardSyntax {
    * Shortens {@code TIMESTAMP(3) WITH TIME ZONE}, because SQLite allows no word after the
    * precision.
    */
-  private static String typeName(String written) {
+  static String typeName(String written) {
     Matcher zoned = ZONED_TYPE.matcher(SqlNames.upper(written));
     return zoned.matches()
         ? zoned.group(1)
@@ -104,18 +99,5 @@ public final class StandardSyntax {
             ILIKE_MARKER,
             text.current(pattern.span()),
             text.current(new Span(pattern.span().end(), node.span().end())));
-  }
-
-  private static String adviceFor(String operator) {
-    if (operator.contains("~~")) {
-      return "use LIKE or ILIKE";
-    }
-    return operator.contains("~")
-        ? "use REGEXP for regular expressions"
-        : "for JSON, use -> or ->>";
-  }
-
-  private static StatementException refusal(Expression node, String what, String advice) {
-    return Refusal.unsupported(what + " is not supported; " + advice).at(node.span());
   }
 }

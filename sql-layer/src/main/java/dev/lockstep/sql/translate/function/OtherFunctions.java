@@ -162,6 +162,7 @@ final class OtherFunctions {
               "lockstep_upper lockstep_lower lockstep_time_text lockstep_real_text(value)", TEXT),
           internal("lockstep_digits lockstep_glob(a, b)", TEXT),
           internal("lockstep_ilike()", ANY),
+          internal("lockstep_operator(name, ...)", ANY),
           internal("lockstep_substring_bound lockstep_json_quoted(value)", ANY),
           internal("lockstep_within lockstep_field(a, b)", ANY),
           internal("lockstep_number lockstep_math lockstep_datetime(operation, ...)", ANY),

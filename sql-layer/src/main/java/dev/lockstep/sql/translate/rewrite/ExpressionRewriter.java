@@ -29,6 +29,7 @@ final class ExpressionRewriter {
   private final NumberRules numbers;
   private final DateTimeRules dates;
   private final CallRules calls;
+  private final OperatorRules operators;
 
   /** The JSON paths whose index is a computed integer, as in {@code list -> n}. */
   private final Set<Span> computedIndexes = new HashSet<>();
@@ -41,6 +42,7 @@ final class ExpressionRewriter {
     numbers = new NumberRules(context);
     dates = new DateTimeRules(context, casts);
     calls = new CallRules(context, casts, comparisons, numbers, dates);
+    operators = new OperatorRules(context);
   }
 
   List<Operand> rewriteAll(List<Expression> nodes, NameScope scope)
@@ -134,7 +136,11 @@ final class ExpressionRewriter {
           SqlNames.same("INTERVAL", node.name())
               ? dates.interval(node, operands.get(0))
               : casts.cast(node, operands.get(0));
-      case CALL -> calls.call(node, operands);
+      case CALL ->
+          OperatorRules.nameOf(node) == null
+              ? calls.call(node, operands)
+              : operators.apply(
+                  node, OperatorRules.nameOf(node), operands.subList(1, operands.size()));
 
       case WINDOW -> window(node, operands);
       case SORT_KEY ->

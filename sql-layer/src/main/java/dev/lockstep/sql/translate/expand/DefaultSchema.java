@@ -1,0 +1,110 @@
+package dev.lockstep.sql.translate.expand;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree.CommonTable;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.text.ClientTokens;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Removes the prefix {@code public.}, which names the only schema, and the {@code pg_catalog.} of
+ * built-in functions and types. This precedes parsing, so it holds for every kind of statement.
+ */
+public final class DefaultSchema {
+  private static final Pattern MENTION = Pattern.compile("(?i)public|pg_catalog");
+
+  private final Words words;
+
+  /** The lower-case names that the statement may give to common tables. */
+  private final Set<String> commonTables = new HashSet<>();
+
+  /** The offsets at which {@code public} is the table of a column. */
+  private final Set<Integer> qualifiers = new HashSet<>();
+
+  private DefaultSchema(String sql) {
+    words = new Words(sql, ClientTokens.of(sql));
+    if (IntStream.range(0, words.size()).anyMatch(i -> isPrefix(i, "public"))
+        && IntStream.range(0, words.size()).anyMatch(this::mayHideName)) {
+      findLocalNames();
+    }
+  }
+
+  public static String withoutPrefixes(String sql) {
+    return MENTION.matcher(sql).find() ? new DefaultSchema(sql).edited() : sql;
+  }
+
+  private String edited() {
+    return words.replaceEach(
+        i -> {
+          String schema = replacement(i);
+          return schema == null && i > 0 && "".equals(replacement(i - 1)) ? "" : schema;
+        });
+  }
+
+  /** Returns what replaces the schema at an index, or null if the token stays. */
+  private String replacement(int index) {
+    if (isPrefix(index, "public") && !qualifiers.contains(words.tokens().get(index).start())) {
+      return commonTables.contains(SqlNames.lower(words.unquoted(index + 2))) ? "main" : "";
+    }
+    // The tables of PostgreSQL's catalog keep their schema.
+    return isPrefix(index, "pg_catalog")
+            && (words.isSymbol(index + 3, '(')
+                || !SqlNames.lower(words.unquoted(index + 2)).startsWith("pg_"))
+        ? ""
+        : null;
+  }
+
+  private boolean isPrefix(int index, String schema) {
+    return words.afterName(index) == index + 3
+        && SqlNames.same(words.unquoted(index), schema)
+        && (index == 0 || !words.isSymbol(index - 1, '.'));
+  }
+
+  private boolean mayHideName(int index) {
+    return words.are(index, "WITH")
+        || (words.afterName(index) == index + 1 && SqlNames.same(words.unquoted(index), "public"));
+  }
+
+  private void findLocalNames() {
+    // Functions and types have no schema in the grammar, so their prefixes become blanks.
+    StringBuilder parsable = new StringBuilder(words.sql());
+    for (int i = 1; i < words.size(); i++) {
+      if ((isPrefix(i, "public") || isPrefix(i, "pg_catalog"))
+          && (words.isSymbol(i + 3, '(') || words.isSymbol(i - 1, ':') || words.are(i - 1, "AS"))) {
+        for (int at = words.tokens().get(i).start(); at < words.tokens().get(i + 1).end(); at++) {
+          parsable.setCharAt(at, ' ');
+        }
+      }
+    }
+    try {
+      new LocalNames().statement(ParsedStatement.of(parsable.toString(), Dialect.EXTENDED).tree());
+    } catch (StatementException | StackOverflowError reportedByTheCompiler) {
+      qualifiers.clear();
+    }
+  }
+
+  private final class LocalNames extends TreeWalker<RuntimeException> {
+    @Override
+    protected void commonTable(CommonTable table) {
+      commonTables.add(SqlNames.lower(table.name()));
+      super.commonTable(table);
+    }
+
+    @Override
+    public void expression(Expression node) {
+      if (node.detail() instanceof Detail.Column column && column.schema() == null) {
+        qualifiers.add(node.span().start());
+      }
+      super.expression(node);
+    }
+  }
+}

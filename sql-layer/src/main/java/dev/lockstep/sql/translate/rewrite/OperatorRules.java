@@ -1,0 +1,49 @@
+package dev.lockstep.sql.translate.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.translate.expand.TypedOperators;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Hands each placeholder of {@link TypedOperators} to the rules for the types of its operands. */
+final class OperatorRules {
+  private final RewriteContext context;
+
+  OperatorRules(RewriteContext context) {
+    this.context = context;
+  }
+
+  /** Returns the operator for which a node is the placeholder, or null for any other node. */
+  static String nameOf(Expression node) {
+    return node.isCallOf(TypedOperators.PLACEHOLDER) && !node.operands().isEmpty()
+        ? node.operand(0).name()
+        : null;
+  }
+
+  /**
+   * Lowers an operator.
+   *
+   * @param operands the placeholder's arguments after the name
+   */
+  Operand apply(Expression node, String name, List<Operand> operands) throws StatementException {
+    return switch (name) {
+      case "@@" -> refuseTextSearch();
+      default -> throw context.located(undefined(name, operands), node);
+    };
+  }
+
+  private static Operand refuseTextSearch() throws StatementException {
+    throw Refusal.unsupported("text search with @@ is not supported; use an FTS5 table and MATCH");
+  }
+
+  static StatementException undefined(String name, List<Operand> operands) {
+    return Refusal.unsupported(
+        operands.stream()
+            .map(operand -> operand.type().description())
+            .collect(
+                Collectors.joining(
+                    " and ", "the operator " + name + " is not supported for ", "")));
+  }
+}
