@@ -58,7 +58,7 @@ final class Casts {
               ? DateTimes.timestamp(declaration, textOf(value))
               : converted(value, type);
       case DATE, TIME, UUID -> converted(value, type);
-      case ANY -> other(cast, declaration);
+      case CUSTOM, ANY -> other(cast, declaration);
     };
   }
 

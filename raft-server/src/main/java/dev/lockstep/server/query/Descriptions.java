@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ValueInfo;
 import dev.lockstep.protocol.WireNullability;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.WaitClause;
@@ -37,7 +38,7 @@ public final class Descriptions {
       ResultColumn typed = described.types().columns().get(i);
       columns.add(
           new DescribedColumn(
-              new Column(info.label(), info.table(), info.declaredType()),
+              new Column(info.label(), info.table(), StoredTypeName.shown(info.declaredType())),
               info(typed.type(), typed.nullability()),
               typed.rowid()));
     }
@@ -49,13 +50,14 @@ public final class Descriptions {
     while (parameters.size() < described.statement().clientParameterCount()) {
       boolean isAmount = clause.amount().parameter() == parameters.size() + 1;
       ValueType type = isAmount ? ValueType.BIGINT : ValueType.TEXT;
-      parameters.add(new ValueInfo(type.declaration(), WireNullability.UNKNOWN));
+      parameters.add(
+          new ValueInfo(StoredTypeName.shown(type.declaration()), WireNullability.UNKNOWN));
     }
     return new Described(described.statement().writes(), parameters, columns);
   }
 
   private static ValueInfo info(ValueType type, Nullability nullability) {
-    String text = type.declaration();
+    String text = StoredTypeName.shown(type.declaration());
     boolean tooLong = text.getBytes(StandardCharsets.UTF_8).length > Limits.TYPE_BYTES_MAX;
     return new ValueInfo(
         tooLong ? ValueType.ANY.declaration() : text,

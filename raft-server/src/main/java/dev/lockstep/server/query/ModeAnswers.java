@@ -7,6 +7,7 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.OneTimeWarning;
@@ -60,7 +61,7 @@ public final class ModeAnswers {
   private static boolean hasTypedExpression(AnalyzedStatement statement) {
     if (statement.mode().isRewritten()) {
       for (ColumnInfo column : statement.columns()) {
-        if (isTypedExpression(column)) {
+        if (isTypedExpression(column) || StoredTypeName.isStored(column.declaredType())) {
           return true;
         }
       }
@@ -108,11 +109,15 @@ public final class ModeAnswers {
     }
     List<Column> columns = new ArrayList<>(rows.columns());
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).declaredType().isEmpty() || isTypedExpression(analyzed.get(i))) {
+      if (columns.get(i).declaredType().isEmpty()
+          || isTypedExpression(analyzed.get(i))
+          || StoredTypeName.isStored(columns.get(i).declaredType())) {
         columns.set(
             i,
             new Column(
-                columns.get(i).label(), columns.get(i).table(), analyzed.get(i).declaredType()));
+                columns.get(i).label(),
+                columns.get(i).table(),
+                StoredTypeName.shown(analyzed.get(i).declaredType())));
       }
     }
     return new StatementResult(

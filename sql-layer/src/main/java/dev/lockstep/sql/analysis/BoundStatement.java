@@ -51,7 +51,7 @@ record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions 
    */
   private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
     return switch (type.kind()) {
-      case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID ->
+      case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID, CUSTOM ->
           column.declaredType().isEmpty()
               ? new ColumnInfo(column.label(), column.table(), type.sql())
               : column;

@@ -59,7 +59,7 @@ final class BoundTypes {
       case TEXT -> ColumnType.TEXT;
       case TIME, TIMESTAMP ->
           new ColumnType(type.kind(), type.size(), ColumnType.TIMESTAMP.scale(), type.variant());
-      case BOOLEAN, INTEGER, REAL, DATE, UUID, ANY -> type;
+      case BOOLEAN, INTEGER, REAL, DATE, UUID, CUSTOM, ANY -> type;
     };
   }
 
@@ -69,6 +69,7 @@ final class BoundTypes {
     boolean keepsInferred =
         switch (bound.kind()) {
           case ANY -> true;
+          case CUSTOM -> false;
           case INTEGER -> sameKind && named.size() >= bound.size();
           // The binder has no type for blobs, and takes substr() of one for a text.
           case TEXT -> sameKind || inferred.family() == Family.BLOB;

@@ -14,6 +14,7 @@ import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.query.QueryTranslation;
+import dev.lockstep.sql.translate.type.DeclaredTypes;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -74,6 +75,8 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
+      statement =
+          next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
       statement = next(statement, LocalTimeWord.expand(statement, compiler.mode().catalog()));
       statement = next(statement, Expander.expand(statement));

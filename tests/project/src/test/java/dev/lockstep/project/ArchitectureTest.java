@@ -73,6 +73,7 @@ final class ArchitectureTest {
       "types",
       "statement",
       // The stages of a translation.
+      "translate.type",
       "translate.function",
       "translate.expand",
       "translate.query",

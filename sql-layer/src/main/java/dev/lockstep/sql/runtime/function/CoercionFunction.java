@@ -69,6 +69,6 @@ final class CoercionFunction extends JavaFunction {
     if (types.size() >= CACHED_TYPES_MAX) {
       types.clear();
     }
-    return types.computeIfAbsent(declaration, ColumnType::of);
+    return types.computeIfAbsent(declaration, ColumnType::ofBuiltIn);
   }
 }

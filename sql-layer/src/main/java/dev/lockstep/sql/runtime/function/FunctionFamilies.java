@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.function;
 
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
+import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
 import dev.lockstep.sql.runtime.compute.TextFamily;
@@ -19,7 +20,11 @@ public final class FunctionFamilies {
 
   private static final List<FunctionFamily> ALL =
       List.of(
-          ArrayFamily.FUNCTIONS, BytesFamily.FUNCTIONS, JsonFamily.FUNCTIONS, TextFamily.FUNCTIONS);
+          ArrayFamily.FUNCTIONS,
+          BytesFamily.FUNCTIONS,
+          ConversionFamily.FUNCTIONS,
+          JsonFamily.FUNCTIONS,
+          TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =
       ALL.stream()

@@ -6,6 +6,7 @@ import static dev.lockstep.sql.runtime.value.InvalidValueException.OUT_OF_RANGE;
 import static dev.lockstep.sql.runtime.value.InvalidValueException.TOO_LONG;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -49,6 +50,13 @@ public final class Coercion {
    * Converts like {@link #assign}, but truncates long strings and accepts any integer as a boolean.
    */
   public static Object cast(Object value, ColumnType type) throws InvalidValueException {
+    if (type.custom() != null && value != null) {
+      try {
+        return type.custom().cast(value);
+      } catch (InvalidValueException cause) {
+        throw explained(cause, value, type, null);
+      }
+    }
     if (type.kind() == ColumnType.Kind.BOOLEAN && value instanceof Long integer) {
       return integer == 0 ? 0L : 1L;
     }
@@ -105,6 +113,7 @@ public final class Coercion {
                 : comparableDate(Timestamps.parse(dateText(value)));
         case TIME -> comparableTime(Timestamps.parseTime(dateText(value)), secondScale);
         case TIMESTAMP -> timestamp(value, secondScale);
+        case CUSTOM -> type.custom().comparand(value);
         case BOOLEAN, REAL, UUID, ANY -> convert(value, type);
       };
     } catch (InvalidValueException cause) {
@@ -147,6 +156,12 @@ public final class Coercion {
     }
   }
 
+  /** Returns the SQL that converts the value of an expression to a custom type. */
+  public static String call(String sql, CustomType type, Use use, String column) {
+    return "lockstep_convert(%s, %s, '%s', %s)"
+        .formatted(sql, literal(type.specification()), use, literal(column));
+  }
+
   /** The SQL literal of a value. */
   public static String literal(Object value) {
     if (value instanceof String text) {
@@ -180,6 +195,7 @@ public final class Coercion {
           Timestamps.text(Timestamps.round(Timestamps.parseTime(dateText(value)), type.scale()));
       case TIMESTAMP -> timestamp(value, type.scale());
       case UUID -> uuid(value);
+      case CUSTOM -> type.custom().convert(value);
       case ANY -> value instanceof BigDecimal decimal ? Decimals.stored(decimal) : value;
     };
   }
@@ -359,7 +375,7 @@ public final class Coercion {
             + " does not fit "
             + target
             + "type "
-            + type.sql()
+            + type.name()
             + ": "
             + cause.getMessage());
   }

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  * @param size the number of bits of an integer, the precision of a decimal, or the maximum number
  *     of characters of a text
  * @param scale the number of fractional digits of a decimal, or of a time's seconds
+ * @param custom null unless the kind is CUSTOM
  */
-public record ColumnType(Kind kind, int size, int scale, Variant variant) {
+public record ColumnType(Kind kind, int size, int scale, Variant variant, CustomType custom) {
   /**
    * Distinguishes SQL types that are stored in the same way but converted differently, such as CHAR
    * and VARCHAR.
@@ -38,7 +39,9 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
     /** A timestamp with or without a time zone. Both are stored in UTC. */
     TIMESTAMP,
     UUID,
-    /** Blobs, JSON and unknown types, whose values are never converted. */
+    /** A {@link CustomType}. */
+    CUSTOM,
+    /** Blobs and unknown types, whose values are never converted. */
     ANY
   }
 
@@ -71,6 +74,10 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
   private static final Pattern PARENTHESES = Pattern.compile("\\([^()]*+\\)");
   private static final Pattern BLANKS = Pattern.compile("\\s++");
 
+  public ColumnType(Kind kind, int size, int scale, Variant variant) {
+    this(kind, size, scale, variant, null);
+  }
+
   public ColumnType(Kind kind, int size, int scale) {
     this(kind, size, scale, Variant.PLAIN);
   }
@@ -99,6 +106,18 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
    * declaration is empty or unknown.
    */
   public static ColumnType of(String declaration) {
+    ColumnType stored = StoredTypeName.parse(declaration);
+    return stored != null ? stored : ofBuiltIn(declaration);
+  }
+
+  public static ColumnType of(CustomType custom) {
+    return new ColumnType(Kind.CUSTOM, UNLIMITED, UNLIMITED, Variant.PLAIN, custom);
+  }
+
+  /**
+   * Parses a declaration as the functions from before log format 4 do, which know no custom types.
+   */
+  public static ColumnType ofBuiltIn(String declaration) {
     Matcher numbers = NUMBERS.matcher(declaration);
     boolean sized = numbers.find();
     int size = sized ? Integer.parseInt(numbers.group(1)) : UNLIMITED;
@@ -176,7 +195,12 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
     return Long.MAX_VALUE >> (Long.SIZE - size);
   }
 
-  /** Returns this type as it is written in SQL. */
+  /** Returns this type as users write it. */
+  public String name() {
+    return custom == null ? sql() : custom.name();
+  }
+
+  /** Returns this type as it is written in stored SQL. */
   public String sql() {
     return switch (kind) {
       case INTEGER -> size == Short.SIZE ? "SMALLINT" : size == Integer.SIZE ? "INTEGER" : "BIGINT";
@@ -193,6 +217,7 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant) {
         yield scale == SECOND_SCALE ? name : name + "(" + scale + ")";
       }
       case BOOLEAN, REAL, DATE, UUID, ANY -> kind.name();
+      case CUSTOM -> custom.storedName();
     };
   }
 }

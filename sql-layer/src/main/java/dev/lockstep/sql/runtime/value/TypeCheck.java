@@ -32,7 +32,9 @@ public final class TypeCheck {
       return null;
     }
     String quoted = '"' + column.replace("\"", "\"\"") + '"';
-    return "CHECK (" + MARKER + type.sql() + " */ " + condition.replace("$", quoted) + ")";
+    // A user's type may have any name, but the comment must hold one word.
+    String name = type.name().replaceAll("[\\s*\"]", "_");
+    return "CHECK (" + MARKER + name + " */ " + condition.replace("$", quoted) + ")";
   }
 
   /** Whether a constraint's SQL is a CHECK that this class generated to enforce a column's type. */
@@ -50,11 +52,11 @@ public final class TypeCheck {
       return null;
     }
     String sqlState =
-        switch (ColumnType.of(failure.group(1)).kind()) {
+        switch (ColumnType.ofBuiltIn(failure.group(1)).kind()) {
           case INTEGER, DECIMAL, REAL -> InvalidValueException.OUT_OF_RANGE;
           case TEXT -> InvalidValueException.TOO_LONG;
           case DATE, TIME, TIMESTAMP -> InvalidValueException.DATETIME_FORMAT;
-          case BOOLEAN, UUID, ANY -> InvalidValueException.INVALID_TEXT;
+          case BOOLEAN, UUID, CUSTOM, ANY -> InvalidValueException.INVALID_TEXT;
         };
     String cause =
         switch (SqlState.of(sqlState)) {
@@ -85,6 +87,7 @@ public final class TypeCheck {
       case TIME -> time("??:??:??");
       case TIMESTAMP -> time("????-??-?? ??:??:??");
       case UUID -> "$ GLOB '????????-????-????-????-????????????'";
+      case CUSTOM -> type.custom().condition();
       case REAL, ANY -> null;
     };
   }

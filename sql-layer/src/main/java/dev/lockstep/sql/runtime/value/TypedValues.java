@@ -138,6 +138,6 @@ public final class TypedValues {
     return new InvalidValueException(
         SqlState.DATATYPE_MISMATCH.code(),
         "parameter %s is %s, which does not fit %stype %s; %s"
-            .formatted(target.number(), value, column, target.type().sql(), advice));
+            .formatted(target.number(), value, column, target.type().name(), advice));
   }
 }

@@ -64,7 +64,7 @@ public final class ColumnDeclarations {
             found.add(ModeDifference.LENGTH);
           }
         }
-        case DECIMAL, DATE, TIMESTAMP, ANY -> {}
+        case DECIMAL, DATE, TIMESTAMP, CUSTOM, ANY -> {}
       }
     }
     if (tree instanceof Definition.CreateTable create) {

@@ -19,9 +19,11 @@ import java.util.Objects;
 
 /** Converts operands to declared types, for assignments and casts. */
 final class CastRules {
+  final CustomRules customs;
   private final RewriteContext context;
 
-  CastRules(RewriteContext context) {
+  CastRules(RewriteContext context, CustomRules customs) {
+    this.customs = customs;
     this.context = context;
   }
 
@@ -43,6 +45,9 @@ final class CastRules {
     } else if (operand.is(Form.PARAMETER)
         && context.convertParameter(operand.node().ungrouped(), type, use, column)) {
       return operand.sql();
+    }
+    if (type.custom() != null) {
+      return Coercion.call(operand.sql(), type.custom(), use, column);
     }
     restrictParameters(operand, type, use);
     String arguments = operand.sql() + ", '" + type.sql() + "'";
@@ -85,6 +90,8 @@ final class CastRules {
     OperandType type = OperandType.of(target);
     if (type.is(Kind.ANY) || operand.is(Kind.NULL)) {
       return operand;
+    } else if (type.is(Kind.CUSTOM)) {
+      return customs.of(type).convert(operand, target, Use.ASSIGN, column);
     } else if (!isConvertible(operand.type(), type) || BooleanRules.clash(operand.type(), type)) {
       throw TypeErrors.mismatch(
           operand, "a value of column " + column + " of type " + target.sql());
@@ -139,6 +146,8 @@ final class CastRules {
       throw Refusal.unsupported(
           "a cast to CHAR keeps one character in PostgreSQL, and all in SQLite; write CHAR(1) or"
               + " TEXT");
+    } else if (operand.is(Kind.CUSTOM) && !type.is(Kind.TEXT)) {
+      return cast(node, customs.of(operand.type()).castTo(operand, target));
     } else if (!isConvertible(operand.type(), type)) {
       throw TypeErrors.mismatch(operand, target.sql());
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
@@ -278,6 +287,7 @@ final class CastRules {
     int scale = Math.max(0, operand.type().scale());
     String sql = operand.sql();
     return switch (operand.type().kind()) {
+      case CUSTOM -> customs.of(operand.type()).toText(operand);
       case DECIMAL -> operand.with("lockstep_digits(" + sql + ", " + scale + ")", OperandType.TEXT);
       case REAL -> operand.with("lockstep_real_text(" + sql + ")", OperandType.TEXT);
       case ANY ->

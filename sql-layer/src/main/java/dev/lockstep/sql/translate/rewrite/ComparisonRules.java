@@ -31,6 +31,12 @@ final class ComparisonRules {
    * can use their indexes.
    */
   List<Operand> compare(String operator, List<Operand> operands) throws StatementException {
+    OperandType custom = CustomRules.typeAmong(operands);
+    if (custom != null) {
+      return casts.customs.of(custom).compare(operator, operands, custom).stream()
+          .map(context::put)
+          .toList();
+    }
     operands = PaddingRules.forComparison(withUnroundedQuotient(operands));
     operands.forEach(context::put);
     context.requireOneDateType(operands);
@@ -150,6 +156,10 @@ final class ComparisonRules {
    * and returns that type.
    */
   OperandType unify(List<Operand> alternatives) throws StatementException {
+    OperandType custom = CustomRules.typeAmong(alternatives);
+    if (custom != null) {
+      return casts.customs.unify(alternatives, custom);
+    }
     OperandType common = commonType(alternatives);
     if (common.isUntyped()) {
       restrictUntyped(alternatives);

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -22,6 +23,7 @@ import java.util.Set;
  * delegates each node to the matching rule class, such as {@code NumberRules} for arithmetic.
  */
 final class ExpressionRewriter {
+  final CustomRules customs;
   final CastRules casts;
   final ComparisonRules comparisons;
   private final RewriteContext context;
@@ -34,10 +36,11 @@ final class ExpressionRewriter {
   /** The JSON paths whose index is a computed integer, as in {@code list -> n}. */
   private final Set<Span> computedIndexes = new HashSet<>();
 
-  ExpressionRewriter(RewriteContext context, SelectRewriter queries) {
+  ExpressionRewriter(RewriteContext context, SelectRewriter queries, Catalog catalog) {
     this.context = context;
     this.queries = queries;
-    casts = new CastRules(context);
+    customs = new CustomRules(context, this, catalog);
+    casts = new CastRules(context, customs);
     comparisons = new ComparisonRules(context, casts);
     numbers = new NumberRules(context);
     dates = new DateTimeRules(context, casts);
@@ -103,6 +106,10 @@ final class ExpressionRewriter {
 
   private Operand apply(Expression node, List<Operand> operands, NameScope scope)
       throws StatementException, SQLException {
+    Operand custom = customs.apply(node, operands, scope);
+    if (custom != null) {
+      return custom;
+    }
     return switch (node.form()) {
       case NULL -> context.keep(node, OperandType.NULL);
       case NUMBER -> numbers.literal(node);
@@ -143,9 +150,11 @@ final class ExpressionRewriter {
                   node, OperatorRules.nameOf(node), operands.subList(1, operands.size()));
 
       case WINDOW -> window(node, operands);
-      case SORT_KEY ->
-          NullOrder.explicit(
-              context, node, operands.get(0).type(), scope.isNotNull(node.operand(0)));
+      case SORT_KEY -> {
+        customs.sortBy(operands.get(0));
+        yield NullOrder.explicit(
+            context, node, operands.get(0).type(), scope.isNotNull(node.operand(0)));
+      }
       case SUBQUERY -> context.keep(node, queries.scalarSubquery(node.query(), scope).type(0));
       case EXISTS -> {
         queries.query(node.query(), scope);

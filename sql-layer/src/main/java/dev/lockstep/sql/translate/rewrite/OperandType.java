@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ColumnType.Variant;
+import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param magnitude an upper bound of a number's absolute value, used to omit unnecessary overflow
  *     checks
  * @param parameters the numbers of the parameters whose bound types decide the actual type
+ * @param custom null unless the kind is CUSTOM
  */
 record OperandType(
     Kind kind,
@@ -26,7 +28,8 @@ record OperandType(
     BigDecimal magnitude,
     Set<Trait> traits,
     Variant variant,
-    Set<Integer> parameters) {
+    Set<Integer> parameters,
+    CustomType custom) {
   /**
    * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
    * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
@@ -56,7 +59,9 @@ record OperandType(
      * An interval that may include months, and so has no fixed length. It is represented as a
      * string, and cannot be used in comparisons.
      */
-    PERIOD
+    PERIOD,
+    /** A {@link CustomType}, which has its own {@link TypeRules}. */
+    CUSTOM
   }
 
   /** A property that affects comparisons or casts, but not how a value is stored or returned. */
@@ -105,11 +110,16 @@ record OperandType(
 
   private OperandType(
       Kind kind, int size, int scale, BigDecimal magnitude, Set<Trait> traits, Variant variant) {
-    this(kind, size, scale, magnitude, traits, variant, Set.of());
+    this(kind, size, scale, magnitude, traits, variant, Set.of(), null);
   }
 
   OperandType withParameters(Set<Integer> numbers) {
-    return new OperandType(kind, size, scale, magnitude, traits, variant, numbers);
+    return new OperandType(kind, size, scale, magnitude, traits, variant, numbers, custom);
+  }
+
+  static OperandType of(CustomType custom) {
+    return new OperandType(
+        Kind.CUSTOM, UNLIMITED, UNLIMITED, UNBOUNDED, Set.of(), Variant.PLAIN, Set.of(), custom);
   }
 
   static OperandType of(Kind kind) {
@@ -127,6 +137,7 @@ record OperandType(
         BigDecimal largest = digits == UNLIMITED ? UNBOUNDED : largest(digits, type.scale());
         yield decimal(type.scale(), type.scale() == 0 ? largest.min(LONG_MAGNITUDE) : largest);
       }
+      case CUSTOM -> of(type.custom());
       default ->
           new OperandType(
               Kind.valueOf(type.kind().name()),
@@ -153,11 +164,12 @@ record OperandType(
   }
 
   OperandType withMagnitude(BigDecimal bound) {
-    return new OperandType(kind, size, scale, bound).with(Trait.MIXED_SCALE, hasMixedScale());
+    return new OperandType(kind, size, scale, bound, Set.of(), Variant.PLAIN, Set.of(), custom)
+        .with(Trait.MIXED_SCALE, hasMixedScale());
   }
 
   OperandType withScale(int digits) {
-    return new OperandType(kind, size, digits, magnitude, traits, variant);
+    return new OperandType(kind, size, digits, magnitude, traits, variant, Set.of(), custom);
   }
 
   OperandType withCollation(String name) {
@@ -171,7 +183,7 @@ record OperandType(
     } else {
       changed.remove(trait);
     }
-    return new OperandType(kind, size, scale, magnitude, changed, variant, parameters);
+    return new OperandType(kind, size, scale, magnitude, changed, variant, parameters, custom);
   }
 
   /** Returns a copy of this type with the traits that a declared type name implies. */
@@ -209,7 +221,7 @@ record OperandType(
   }
 
   OperandType plain() {
-    return new OperandType(kind, size, scale, magnitude, traits, Variant.PLAIN)
+    return new OperandType(kind, size, scale, magnitude, traits, Variant.PLAIN, Set.of(), custom)
         .with(Trait.VARYING, false);
   }
 
@@ -256,6 +268,9 @@ record OperandType(
 
   /** Whether values of the two types can be compared and mixed. */
   boolean matches(OperandType other) {
+    if (is(Kind.CUSTOM) && other.is(Kind.CUSTOM)) {
+      return custom.storedName().equals(other.custom.storedName());
+    }
     return kind == other.kind || (isNumber() && other.isNumber()) || (hasDate() && other.hasDate());
   }
 
@@ -270,7 +285,9 @@ record OperandType(
             isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
             magnitude.max(other.magnitude),
             traits,
-            variant == other.variant ? variant : Variant.PLAIN)
+            variant == other.variant ? variant : Variant.PLAIN,
+            Set.of(),
+            custom)
         .with(Trait.IGNORES_CASE, ignoresCase() || other.ignoresCase())
         .with(Trait.ZONED, hasZone() || other.hasZone())
         .with(
@@ -303,6 +320,7 @@ record OperandType(
   ColumnType toColumnType() {
     return switch (kind) {
       case NULL, ANY, DURATION, PERIOD -> ColumnType.ANY;
+      case CUSTOM -> ColumnType.of(custom);
       case BOOLEAN -> ColumnType.BOOLEAN;
       case REAL -> ColumnType.REAL;
       case DATE -> ColumnType.DATE;
@@ -321,6 +339,9 @@ record OperandType(
 
   /** Returns the name of this type for error messages. */
   String description() {
+    if (is(Kind.CUSTOM)) {
+      return SqlNames.lower(custom.name());
+    }
     return isInterval() ? "interval" : is(Kind.ANY) ? "unknown" : SqlNames.lower(kind.name());
   }
 }

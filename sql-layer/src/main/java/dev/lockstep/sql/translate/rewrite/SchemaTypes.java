@@ -25,7 +25,7 @@ import java.util.Set;
  * schema changes.
  */
 final class SchemaTypes {
-  private final Catalog catalog;
+  final Catalog catalog;
   private final Map<String, Relation> relations = new HashMap<>();
 
   SchemaTypes(Catalog catalog) {

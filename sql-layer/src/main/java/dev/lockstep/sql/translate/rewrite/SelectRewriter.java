@@ -39,7 +39,7 @@ final class SelectRewriter {
   SelectRewriter(RewriteContext context, SchemaTypes schema) {
     this.context = context;
     this.schema = schema;
-    this.expressions = new ExpressionRewriter(context, this);
+    this.expressions = new ExpressionRewriter(context, this, schema.catalog);
   }
 
   Relation query(QueryTree query, NameScope outer) throws StatementException, SQLException {
@@ -86,7 +86,7 @@ final class SelectRewriter {
     }
     Relation result = union(selects);
     for (Expression key : query.orderBy()) {
-      sortBy(key, result, scopes);
+      sortBy(key, result, selects.get(0).values(), scopes);
     }
     for (int i = 0; i < scopes.size(); i++) {
       Grouping.check(
@@ -103,13 +103,14 @@ final class SelectRewriter {
    * Rewrites one ORDER BY key. The key may be an expression, or the position or alias of a result
    * column.
    */
-  private void sortBy(Expression key, Relation result, List<NameScope> scopes)
+  private void sortBy(Expression key, Relation result, List<Operand> values, List<NameScope> scopes)
       throws StatementException, SQLException {
     NameScope scope = scopeOfKey(key, scopes);
     Operand sorted = expressions.rewriteChecked(key.operand(0), scope);
     if (sorted.is(OperandType.Kind.PERIOD)) {
       TypeErrors.refuseInterval(sorted.type());
     }
+    new ResultOrder(expressions.customs, result, scopes.size() > 1).sortBy(sorted, values, scope);
     Expression value = key.operand(0).bare();
     boolean notNull;
     if (sorted.literal() instanceof Long position) {

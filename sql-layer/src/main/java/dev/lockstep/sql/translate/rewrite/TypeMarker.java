@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ColumnType.Variant;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
@@ -22,10 +23,15 @@ final class TypeMarker {
               + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)(?:_TEXT|_MIXED)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:,"
               + " ?(\\d{1,3}))?\\))?");
 
+  /** Follows the stored name of a custom type. A cast to the name alone converts its operand. */
+  private static final String CUSTOM_SUFFIX = "(0)";
+
   private TypeMarker() {}
 
   static String around(String sql, OperandType type) {
-    if (type.isFixedLength()) {
+    if (type.is(Kind.CUSTOM)) {
+      return "CAST(" + sql + " AS " + type.custom().storedName() + CUSTOM_SUFFIX + ")";
+    } else if (type.isFixedLength()) {
       return "CAST(" + sql + " AS LOCKSTEP_CHAR_TEXT(" + type.size() + "))";
     } else if (type.isVarying()) {
       return "CAST(" + sql + " AS LOCKSTEP_VARCHAR_TEXT)";
@@ -35,7 +41,7 @@ final class TypeMarker {
     // SQLite's CAST would convert the value to a number.
     String suffix =
         switch (type.kind()) {
-          case NULL, ANY -> null;
+          case NULL, ANY, CUSTOM -> null;
           case BOOLEAN, REAL, TEXT -> "";
           case DURATION -> type.scale() < 0 ? "" : "(" + type.scale() + ")";
           case INTEGER -> "(" + type.toColumnType().size() + ")";
@@ -65,7 +71,10 @@ final class TypeMarker {
   static OperandType read(String typeName) {
     Matcher name = NAME.matcher(typeName);
     if (!name.matches()) {
-      return null;
+      String stored = typeName.replace(CUSTOM_SUFFIX, "");
+      return typeName.endsWith(CUSTOM_SUFFIX) && StoredTypeName.isStored(stored)
+          ? OperandType.of(ColumnType.of(stored))
+          : null;
     }
     int first = name.group(2) == null ? OperandType.UNLIMITED : Integer.parseInt(name.group(2));
     int scale = name.group(3) == null ? 0 : Integer.parseInt(name.group(3));

@@ -1,0 +1,28 @@
+package dev.lockstep.sql.runtime.compute;
+
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import java.util.List;
+
+/** The function behind {@link Coercion#call}. */
+public final class ConversionFamily {
+  public static final FunctionFamily FUNCTIONS =
+      new FunctionFamily().scalar("lockstep_convert", 4, ConversionFamily::convert);
+
+  private ConversionFamily() {}
+
+  private static Object convert(Object[] arguments) throws InvalidValueException {
+    for (Use use : List.of(Use.ASSIGN, Use.CAST, Use.COMPARE)) {
+      if (use.name().equals(arguments[2]) && arguments[1] instanceof String type) {
+        return use.convert(
+            arguments[0],
+            ColumnType.of(type),
+            arguments[3] instanceof String column ? column : null);
+      }
+    }
+    throw new InvalidValueException(
+        SqlState.INVALID_PARAMETER_VALUE.code(), "the arguments must name a type and a use");
+  }
+}

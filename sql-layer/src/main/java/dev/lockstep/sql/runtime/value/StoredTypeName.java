@@ -1,0 +1,87 @@
+package dev.lockstep.sql.runtime.value;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a {@link CustomType} in a stored definition, such as {@code LOCKSTEP_TEXT_JSONB}: a
+ * prefix, SQLite's affinity, the family, and perhaps an escaped argument. The user's name would not
+ * do. SQLite takes JSONB for a numeric type, and older columns of that name may hold anything.
+ */
+public final class StoredTypeName {
+  private static final Pattern NAME =
+      Pattern.compile("LOCKSTEP_(?:TEXT|BLOB)_([A-Z]++)(?:_(\\w++))?");
+
+  /** With INT anywhere in its name, a type would have integer affinity. */
+  private static final Pattern SPECIAL = Pattern.compile("\\W|_(?=x)|(?<=[Ii])[Nn](?=[Tt])");
+
+  private static final Pattern ESCAPE = Pattern.compile("_x((?:10|[0-9A-F])?[0-9A-F]{1,4})_");
+
+  private StoredTypeName() {}
+
+  /** Returns the name for a type that is stored as text, such as the ENUM {@code mood}. */
+  public static String of(String family, String argument) {
+    return "LOCKSTEP_TEXT_" + family + "_" + escaped(argument);
+  }
+
+  /**
+   * Returns the name for a type that Lockstep does not know. SQLite converts none of its values.
+   */
+  public static String ofUnknown(String written) {
+    return "LOCKSTEP_BLOB_OTHER_" + escaped(written);
+  }
+
+  public static boolean isStored(String declaration) {
+    return match(declaration) != null;
+  }
+
+  /** Returns the user's name for a stored name, and any other declaration as it is. */
+  public static String shown(String declaration) {
+    Matcher name = match(declaration);
+    if (name == null) {
+      return declaration;
+    }
+    ColumnType type = parse(declaration);
+    return type.custom() == null ? argument(name) : type.name();
+  }
+
+  /** Returns null if the declaration is no stored name. */
+  static ColumnType parse(String declaration) {
+    Matcher name = match(declaration);
+    if (name == null) {
+      return null;
+    }
+    return switch (name.group(1)) {
+      case "JSON" -> ColumnType.of(JsonType.JSON);
+      case "JSONB" -> ColumnType.of(JsonType.JSONB);
+      // Refusing arrays of arrays bounds the recursion.
+      case "ARRAY" ->
+          argument(name).startsWith("LOCKSTEP_TEXT_ARRAY")
+              ? ColumnType.ANY
+              : ColumnType.of(ArrayType.parse(argument(name)));
+      case "ENUM" -> ColumnType.of(EnumType.parse(argument(name)));
+      default -> ColumnType.ANY;
+    };
+  }
+
+  private static Matcher match(String declaration) {
+    Matcher name = declaration.startsWith("LOCKSTEP_") ? NAME.matcher(declaration) : null;
+    return name != null && name.matches() ? name : null;
+  }
+
+  private static String escaped(String argument) {
+    return SPECIAL
+        .matcher(argument)
+        .replaceAll(
+            c -> "_x" + SqlNames.upper(Integer.toHexString(c.group().codePointAt(0))) + "_");
+  }
+
+  private static String argument(Matcher name) {
+    return ESCAPE
+        .matcher(Objects.toString(name.group(2), ""))
+        .replaceAll(
+            c -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(c.group(1), 16))));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.lockstep.sql.translate.rewrite;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
+import dev.lockstep.sql.translate.type.DeclaredTypes;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Dispatches the expressions of each {@link CustomType} to its {@link TypeRules}. */
+final class CustomRules {
+  final ExpressionRewriter expressions;
+  final Catalog catalog;
+  private final RewriteContext context;
+  private final List<TypeRules> families;
+
+  CustomRules(RewriteContext context, ExpressionRewriter expressions, Catalog catalog) {
+    this.context = context;
+    this.expressions = expressions;
+    this.catalog = catalog;
+    this.families =
+        List.of(
+            new JsonRules(context, this),
+            new ArrayRules(context, this),
+            new EnumRules(context, this));
+  }
+
+  TypeRules of(OperandType type) {
+    return families.stream().filter(rules -> rules.owns(type.custom())).findFirst().orElseThrow();
+  }
+
+  /** Returns the first custom type among the operands, or null. */
+  static OperandType typeAmong(List<Operand> operands) {
+    for (Operand operand : operands) {
+      if (operand.is(Kind.CUSTOM)) {
+        return operand.type();
+      }
+    }
+    return null;
+  }
+
+  /** Rewrites a node, or returns null if the ordinary rules apply. */
+  Operand apply(Expression node, List<Operand> operands, NameScope scope)
+      throws StatementException, SQLException {
+    for (TypeRules rules : families) {
+      Operand result = rules.apply(node, operands, scope);
+      if (result != null) {
+        return result;
+      }
+    }
+    return switch (node.form()) {
+      case CAST -> cast(node, operands.get(0));
+      case CALL -> converted(node, operands);
+      default -> null;
+    };
+  }
+
+  private Operand cast(Expression node, Operand operand) throws StatementException, SQLException {
+    ColumnType target = DeclaredTypes.resolve(node.name(), catalog);
+    if (target.custom() == null) {
+      return null;
+    }
+    OperandType type = OperandType.of(target);
+    String sql = of(type).convert(operand, target, Use.CAST, null).sql();
+    return new Operand(
+        node, TypeMarker.around(sql, type), type, null, null, operand.adapts() ? sql : null);
+  }
+
+  /** Types a conversion that an earlier rewriting has added. */
+  private Operand converted(Expression call, List<Operand> arguments) {
+    return call.isCallOf("lockstep_convert")
+            && arguments.size() > 1
+            && arguments.get(1).literal() instanceof String name
+        ? context.keep(call, OperandType.of(ColumnType.of(name)))
+        : null;
+  }
+
+  /** Converts alternatives, such as the branches of a CASE, to a custom type. */
+  OperandType unify(List<Operand> alternatives, OperandType type) throws StatementException {
+    for (Operand operand : alternatives) {
+      if (!operand.type().matches(type)) {
+        Operand converted =
+            context.put(of(type).convert(operand, type.toColumnType(), Use.ASSIGN, null));
+        if (operand.node() == null && !converted.sql().equals(operand.sql())) {
+          throw TypeErrors.mismatch(
+              operand, type.description() + " here; name and cast the column");
+        }
+      }
+    }
+    return type;
+  }
+
+  /** Returns the SQL to sort by in place of a value, or null if the value itself will do. */
+  String sortKey(Operand value) throws StatementException {
+    return value.is(Kind.CUSTOM) ? of(value.type()).sortKey(value) : null;
+  }
+
+  /** Replaces a value of ORDER BY with its sort key, if it needs one. */
+  void sortBy(Operand value) throws StatementException {
+    String key = sortKey(value);
+    if (key != null) {
+      context.put(value.with(key, OperandType.ANY));
+    }
+  }
+}
