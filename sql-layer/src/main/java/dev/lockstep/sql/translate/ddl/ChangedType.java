@@ -93,14 +93,18 @@ final class ChangedType {
       // Cast to TEXT while the column still has its old type. A stored 1 must become 'true' for a
       // BOOLEAN, but '1.00' for a DECIMAL(10,2).
       value = "CAST(" + value + " AS TEXT)";
+    } else if (type.custom() != null) {
+      value = "CAST(" + value + " AS " + type.sql() + ")";
     }
     value = typing.expression(present.name(), value);
     String converted =
-        "lockstep_as(%s, %s, %s)"
-            .formatted(
-                value,
-                Words.string(type.sql()),
-                Words.string(present.name() + "." + column.name()));
+        type.custom() != null
+            ? value
+            : "lockstep_as(%s, %s, %s)"
+                .formatted(
+                    value,
+                    Words.string(type.sql()),
+                    Words.string(present.name() + "." + column.name()));
     if (type.kind() == ColumnType.Kind.ANY && hasNumericAffinity(TableModel.of(changed))) {
       converted = keepingTexts(converted);
     }

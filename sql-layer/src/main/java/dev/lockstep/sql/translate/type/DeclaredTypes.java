@@ -43,6 +43,12 @@ public final class DeclaredTypes {
     return custom == null ? ColumnType.of(written) : ColumnType.of(custom);
   }
 
+  /** Whether a client's name may mean another type than the same name in a stored definition. */
+  public static boolean mayBeCustom(String written) {
+    return BUILT_IN.containsKey(SqlNames.upper(written))
+        || ColumnType.of(written).equals(ColumnType.ANY);
+  }
+
   private static CustomType named(Words words, Catalog catalog) throws SQLException {
     if (words.size() != 1) {
       return null;

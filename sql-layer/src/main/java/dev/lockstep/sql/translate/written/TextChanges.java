@@ -4,6 +4,8 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.translate.type.DeclaredTypes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,10 +40,12 @@ final class TextChanges {
 
   /** Records a text, unless it is too long or could not be read again. */
   void record(String stored, String written) {
-    if (WrittenTexts.fits(stored, written)
-        && SqlTexts.tryParse(written, Dialect.EXTENDED) != null) {
-      recorded.put(stored, written);
-      pending.put(stored, written);
+    StatementTree tree =
+        WrittenTexts.fits(stored, written) ? SqlTexts.tryParse(written, Dialect.EXTENDED) : null;
+    if (tree != null) {
+      String shown = DeclaredTypes.withShownNames(written, tree);
+      recorded.put(stored, shown);
+      pending.put(stored, shown);
     }
   }
 

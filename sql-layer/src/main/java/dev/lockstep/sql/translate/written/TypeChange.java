@@ -18,6 +18,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.TableDefinition;
 import dev.lockstep.sql.translate.mode.Dependents;
+import dev.lockstep.sql.translate.type.DeclaredTypes;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,9 @@ final class TypeChange {
     boolean staysRowid =
         column.name().equals(TableModel.of(definition.sql()).rowidAlias())
             && ColumnType.ofColumn(action.type().text(), true).kind() == ColumnType.Kind.INTEGER;
-    return !staysRowid && !column.type().text().equals(action.type().text());
+    // An older column may have the name of a custom type without having that type.
+    String type = action.type().text();
+    return !staysRowid && (!column.type().text().equals(type) || DeclaredTypes.mayBeCustom(type));
   }
 
   /**
