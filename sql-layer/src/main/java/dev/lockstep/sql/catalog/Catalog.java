@@ -210,6 +210,21 @@ public final class Catalog {
     return indexes;
   }
 
+  /** Returns a table that has a constraint of this name, or null. */
+  public TableModel tableWithConstraint(String name) throws SQLException {
+    // A generated name begins with the table's name, of which it may keep as few as 7 characters.
+    return rows(
+            "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND"
+                + " (instr(lower(sql), ?1) OR instr(?1, lower(iif(octet_length(?1) < 57, name ||"
+                + " '_', substr(name, 1, 7)))) = 1)",
+            SqlNames.lower(name))
+        .stream()
+        .map(row -> TableModel.of(row.get(0)))
+        .filter(table -> new ConstraintNames(table).find(name) != null)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Returns the name of another table or a view that refers to the given table, or null. */
   public String dependent(String table) throws SQLException {
     Set<String> children =

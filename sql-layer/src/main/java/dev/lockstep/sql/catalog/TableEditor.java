@@ -13,6 +13,7 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -78,6 +79,24 @@ public final class TableEditor {
     Span before = text.tokenBefore(removed);
     boolean isWholeElement = text.of(before).equals(",") && endsElement(removed);
     return text.replace(isWholeElement ? before.through(removed) : removed, "");
+  }
+
+  /** Gives constraints a name, or another one. */
+  public String withNames(Map<Clause, String> names) {
+    EditedText edited = new EditedText(text.sql());
+    names.forEach(
+        (clause, name) ->
+            edited.replace(clause.span(), named(name, text.of(table.ruleSpan(clause)))));
+    return edited.current();
+  }
+
+  /**
+   * Puts {@code CONSTRAINT name} before a rule. A generated name is no keyword, so it needs no
+   * quotes.
+   */
+  public static String named(String name, String rule) {
+    boolean isPlain = name.matches("[a-z]\\w*_([pf]?key|check)\\d*");
+    return "CONSTRAINT " + (isPlain ? name : SqlNames.quoted(name)) + " " + rule;
   }
 
   public String withType(String name, String type) throws InvalidStatementException {

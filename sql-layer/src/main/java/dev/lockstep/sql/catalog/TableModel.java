@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.Column;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
@@ -240,6 +241,12 @@ public final class TableModel {
         .orElse(null);
   }
 
+  /** Whether an expression of a table or index reads the column. */
+  public static boolean reads(Expression expression, String column) {
+    return expression.contains(
+        node -> node.form() == Form.COLUMN && SqlNames.same(column, node.name()));
+  }
+
   /** Whether the column is declared NOT NULL. */
   public boolean isNotNull(String column) {
     return clauses.stream().anyMatch(clause -> clause.isNotNull() && clause.covers(column));
@@ -267,7 +274,7 @@ public final class TableModel {
    * that PostgreSQL and the JDBC driver's metadata generate, such as {@code orders_pkey} and {@code
    * PK_orders}.
    */
-  private Stream<String> impliedNames(Clause key) {
+  public Stream<String> impliedNames(Clause key) {
     String name = name();
     String withColumns = name + "_" + String.join("_", key.columns());
     List<Clause> foreignKeys = clauses(Kind.FOREIGN_KEY);

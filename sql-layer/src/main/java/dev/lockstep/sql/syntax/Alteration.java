@@ -15,6 +15,15 @@ public sealed interface Alteration {
   /** RENAME COLUMN. */
   record RenameColumn(String column, String newName) implements Alteration {}
 
+  /** RENAME CONSTRAINT. */
+  record RenameConstraint(String name, String newName) implements Alteration {}
+
+  /** VALIDATE CONSTRAINT. */
+  record ValidateConstraint(String name) implements Alteration {}
+
+  /** ADD UNIQUE or ADD PRIMARY KEY with USING INDEX. Without a name, the key has the index's. */
+  record AddKeyUsingIndex(String name, boolean primary, String index) implements Alteration {}
+
   /** ADD COLUMN. */
   record AddColumn(boolean ifNotExists, Definition.Column column) implements Alteration {}
 

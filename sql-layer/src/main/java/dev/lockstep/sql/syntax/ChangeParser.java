@@ -157,11 +157,19 @@ final class ChangeParser {
 
   private StatementTree truncate() throws StatementException {
     tokens.accept("TABLE");
-    ObjectName table = tokens.objectName(tokens::anyName);
+    List<ObjectName> tables = tokens.list(this::truncatedTable);
     // As in 0.2.0, any word but RESTART passes for the CONTINUE of CONTINUE IDENTITY.
     boolean restarts = tokens.at("RESTART", "IDENTITY");
     tokens.skip(tokens.peek(1).equals("IDENTITY") ? 2 : 0);
-    return new StatementTree.Truncate(table, restarts);
+    boolean cascades = !tokens.accept("RESTRICT") && tokens.accept("CASCADE");
+    return new StatementTree.Truncate(tables, restarts, cascades);
+  }
+
+  private ObjectName truncatedTable() throws StatementException {
+    if (tokens.isName(1)) {
+      tokens.accept("ONLY");
+    }
+    return tokens.objectName(tokens::anyName);
   }
 
   private List<Assignment> assignments() throws StatementException {

@@ -90,8 +90,13 @@ public sealed interface Definition extends StatementTree {
       implements Definition {}
 
   /** DROP. */
-  record Drop(ObjectKind kind, boolean ifExists, ObjectName name, DropBehavior behavior)
-      implements Definition {}
+  record Drop(ObjectKind kind, boolean ifExists, List<ObjectName> names, DropBehavior behavior)
+      implements Definition {
+    /** Returns the first name, which is the only one once a list has been split. */
+    public ObjectName name() {
+      return names.get(0);
+    }
+  }
 
   /** What happens to the objects that depend on a dropped one. */
   enum DropBehavior {

@@ -44,7 +44,7 @@ final class DefinitionParser {
           sequence.options(),
           sequence.clauses);
     }
-    tokens.expect("ALTER", "TABLE");
+    tokens.expect("ALTER", tables.atRenamedIndexOrView() ? tokens.peek(1) : "TABLE");
     return tables.alter();
   }
 
@@ -181,9 +181,12 @@ final class DefinitionParser {
   private Definition drop() throws StatementException {
     ObjectKind kind = objectKind();
     boolean ifExists = tokens.accept("IF", "EXISTS");
-    ObjectName name = tokens.objectName(tokens::anyName);
+    List<ObjectName> names = new ArrayList<>();
+    do {
+      names.add(tokens.objectName(tokens::anyName));
+    } while (tokens.acceptExtended(","));
     ifExists |= tokens.acceptExtended("IF", "EXISTS");
-    return new Definition.Drop(kind, ifExists, name, tables.dropBehavior());
+    return new Definition.Drop(kind, ifExists, names, tables.dropBehavior());
   }
 
   private Definition comment() throws StatementException {

@@ -128,7 +128,8 @@ public sealed interface StatementTree
       implements StatementTree {}
 
   /** TRUNCATE. */
-  record Truncate(ObjectName table, boolean restartsIdentity) implements StatementTree {}
+  record Truncate(List<ObjectName> tables, boolean restartsIdentity, boolean cascades)
+      implements StatementTree {}
 
   /**
    * The table that a statement changes, with the statement's WITH clause.

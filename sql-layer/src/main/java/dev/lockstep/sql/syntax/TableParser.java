@@ -89,6 +89,19 @@ final class TableParser {
     return new Definition.Column(tokens.since(start), name, type, ofColumn);
   }
 
+  /**
+   * Whether ALTER INDEX or ALTER VIEW with RENAME TO follows, which means the same as ALTER TABLE.
+   */
+  boolean atRenamedIndexOrView() {
+    int name = tokens.peek(2).equals("IF") ? 4 : 2;
+    int action = name + (tokens.peek(name + 1).equals(".") ? 3 : 1);
+    return tokens.isExtended()
+        && !tokens.isDump()
+        && (tokens.at("ALTER", "INDEX") || tokens.at("ALTER", "VIEW"))
+        && tokens.peek(action).equals("RENAME")
+        && tokens.peek(action + 1).equals("TO");
+  }
+
   /** Parses what follows ALTER TABLE. */
   Definition alter() throws StatementException {
     boolean ifExists = tokens.acceptExtended("IF", "EXISTS");
@@ -112,6 +125,9 @@ final class TableParser {
     } else if (tokens.acceptExtended("OWNER", "TO")) {
       return new Alteration.SetOwner(tokens.name());
     }
+    if (!tokens.isDump() && tokens.acceptExtended("VALIDATE", "CONSTRAINT")) {
+      return new Alteration.ValidateConstraint(tokens.anyName());
+    }
     tokens.require(ACTIONS.contains(tokens.peek()));
     return switch (SqlNames.upper(tokens.next())) {
       case "ADD" -> add();
@@ -121,8 +137,27 @@ final class TableParser {
     };
   }
 
+  private boolean atKeyUsingIndex() {
+    int rule = tokens.at("CONSTRAINT") ? 2 : 0;
+    int using = rule + (tokens.peek(rule).equals("PRIMARY") ? 2 : 1);
+    return tokens.isExtended()
+        && !tokens.isDump()
+        && tokens.peek(using).equals("USING")
+        && tokens.peek(using + 1).equals("INDEX");
+  }
+
+  private Alteration keyUsingIndex() throws StatementException {
+    String name = tokens.accept("CONSTRAINT") ? tokens.name() : null;
+    boolean primary = tokens.accept("PRIMARY", "KEY");
+    tokens.require(primary || tokens.accept("UNIQUE"));
+    tokens.expect("USING", "INDEX");
+    return new Alteration.AddKeyUsingIndex(name, primary, tokens.name());
+  }
+
   private Alteration add() throws StatementException {
-    if (constraints.atTableConstraint()) {
+    if (atKeyUsingIndex()) {
+      return keyUsingIndex();
+    } else if (constraints.atTableConstraint()) {
       return new Alteration.AddConstraint(constraints.ofTable());
     }
     tokens.accept("COLUMN");
@@ -148,6 +183,10 @@ final class TableParser {
   private Alteration rename() throws StatementException {
     if (tokens.accept("TO")) {
       return new Alteration.RenameTable(tokens.name());
+    } else if (!tokens.isDump() && tokens.acceptExtended("CONSTRAINT")) {
+      String name = tokens.anyName();
+      tokens.expect("TO");
+      return new Alteration.RenameConstraint(name, tokens.name());
     }
     tokens.accept("COLUMN");
     String column = tokens.name();

@@ -82,6 +82,9 @@ public final class DefinitionPlanner {
       SchemaNames.check(alter.name());
       return Sequences.alter(sql, alter, catalog);
     } else if (tree instanceof Definition.Drop drop) {
+      if (drop.names().size() > 1) {
+        throw new UntranslatableException("a list of names; drop one object at a time");
+      }
       return drop.kind() == Definition.ObjectKind.SEQUENCE
           ? Sequences.drop(sql, drop, catalog)
           : DroppedObject.translate(text, drop, catalog);

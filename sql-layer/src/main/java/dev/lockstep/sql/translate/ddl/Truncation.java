@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.ddl;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
@@ -54,13 +55,17 @@ public final class Truncation {
 
   /** Returns the equivalent DELETE. */
   static String translate(String sql, StatementTree.Truncate truncate)
-      throws InvalidStatementException {
+      throws UntranslatableException {
+    if (truncate.tables().size() > 1 || truncate.cascades()) {
+      throw new UntranslatableException(
+          "several tables; truncate one table at a time without CASCADE, or use DELETE");
+    }
     if (truncate.restartsIdentity()) {
       throw new InvalidStatementException(
           SqlState.NOT_SUPPORTED.code(),
           "TRUNCATE … RESTART IDENTITY is two statements here: DELETE FROM the table, and DELETE"
               + " FROM sqlite_sequence WHERE name = the table");
     }
-    return "DELETE FROM " + truncate.table().span().in(sql);
+    return "DELETE FROM " + truncate.tables().get(0).span().in(sql);
   }
 }

@@ -1,0 +1,85 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.syntax.Expression;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** PostgreSQL's rules for naming a constraint, index or sequence: {@code table_columns_label}. */
+public final class GeneratedNames {
+  private static final int BYTES_MAX = 63;
+
+  private GeneratedNames() {}
+
+  /**
+   * Joins the parts of a name, and shortens the longer one until the name fits.
+   *
+   * @param attempt how many earlier choices were taken; it follows the label unless it is 0
+   */
+  public static String of(String table, List<String> columns, String label, int attempt) {
+    String ending = "_" + label + (attempt == 0 ? "" : attempt);
+    String middle = String.join("_", columns);
+    String separator = columns.isEmpty() ? "" : "_";
+    int tableBytes = bytes(table);
+    int middleBytes = bytes(middle);
+    while (tableBytes + separator.length() + middleBytes + ending.length() > BYTES_MAX) {
+      if (tableBytes > middleBytes) {
+        tableBytes--;
+      } else {
+        middleBytes--;
+      }
+    }
+    return clipped(table, tableBytes) + separator + clipped(middle, middleBytes) + ending;
+  }
+
+  /** Returns the first name that no table, view, index or constraint has. */
+  public static String unused(String table, List<String> columns, String label, Catalog catalog)
+      throws SQLException {
+    for (int attempt = 0; ; attempt++) {
+      String name = of(table, columns, label, attempt);
+      if (!catalog.isUsed(name) && catalog.tableWithConstraint(name) == null) {
+        return name;
+      }
+    }
+  }
+
+  /** Returns an unused name for an index with these keys. */
+  public static String ofIndex(
+      String table, List<Expression> sortKeys, String label, Catalog catalog) throws SQLException {
+    List<String> columns = new ArrayList<>();
+    for (Expression key : sortKeys) {
+      String column = nameOf(key);
+      for (int number = 1; columns.contains(column); number++) {
+        column = nameOf(key) + number;
+      }
+      columns.add(column);
+    }
+    return unused(table, columns, label, catalog);
+  }
+
+  private static String nameOf(Expression key) {
+    return switch (key.form()) {
+      case SORT_KEY, COLLATE, GROUP, CAST, POSTFIX_CAST -> nameOf(key.operand(0));
+      case COLUMN, CALL -> key.name();
+      default -> "expr";
+    };
+  }
+
+  /** Returns a name as PostgreSQL stores it. */
+  static String clipped(String name) {
+    return clipped(name, BYTES_MAX);
+  }
+
+  private static String clipped(String name, int bytesMax) {
+    CharBuffer characters = CharBuffer.wrap(name);
+    StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(bytesMax), true);
+    return name.substring(0, characters.position());
+  }
+
+  private static int bytes(String name) {
+    return name.getBytes(StandardCharsets.UTF_8).length;
+  }
+}
