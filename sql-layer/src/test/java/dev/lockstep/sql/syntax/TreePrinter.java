@@ -259,7 +259,12 @@ final class TreePrinter {
                 optional("RETURNING %s", n.returning())));
     add(
         StatementTree.Truncate.class,
-        n -> join("TRUNCATE", n.table(), when(n.restartsIdentity(), "RESTART IDENTITY")));
+        n ->
+            join(
+                "TRUNCATE",
+                n.tables(),
+                when(n.restartsIdentity(), "RESTART IDENTITY"),
+                when(n.cascades(), "CASCADE")));
   }
 
   private String target(String verb, String preposition, Target n) {
@@ -347,7 +352,7 @@ final class TreePrinter {
     add(SequenceOption.class, n -> join(n.kind(), n.value()));
     add(
         Definition.Drop.class,
-        n -> join("DROP", n.kind(), when(n.ifExists(), "IF EXISTS"), n.name(), n.behavior()));
+        n -> join("DROP", n.kind(), when(n.ifExists(), "IF EXISTS"), n.names(), n.behavior()));
     add(
         Definition.Comment.class,
         n ->
@@ -432,6 +437,19 @@ final class TreePrinter {
     add(
         Definition.AlterTable.class,
         n -> join("ALTER TABLE", when(n.ifExists(), "IF EXISTS"), n.name(), n.actions()));
+    add(
+        Alteration.RenameConstraint.class,
+        n -> join("RENAME CONSTRAINT", name(n.name()), "TO", name(n.newName())));
+    add(Alteration.ValidateConstraint.class, n -> join("VALIDATE CONSTRAINT", name(n.name())));
+    add(
+        Alteration.AddKeyUsingIndex.class,
+        n ->
+            join(
+                "ADD",
+                n.name() == null ? "" : "CONSTRAINT " + name(n.name()),
+                n.primary() ? "PRIMARY KEY" : "UNIQUE",
+                "USING INDEX",
+                name(n.index())));
     add(Alteration.RenameTable.class, n -> join("RENAME TO", name(n.newName())));
     add(
         Alteration.RenameColumn.class,
