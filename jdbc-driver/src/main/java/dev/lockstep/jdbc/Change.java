@@ -16,6 +16,8 @@ import java.util.Locale;
  * @param newRow the row after an insert or an update, or the definition for {@link
  *     Operation#SCHEMA}; otherwise null
  * @param endsTransaction whether this is the last change of its transaction
+ * @param copied whether an insert only repeats an existing row, because its table has joined the
+ *     feed or was rebuilt by hand
  */
 public record Change(
     long position,
@@ -25,7 +27,21 @@ public record Change(
     Operation operation,
     ChangedRow oldRow,
     ChangedRow newRow,
-    boolean endsTransaction) {
+    boolean endsTransaction,
+    boolean copied) {
+
+  /** Creates a change that is not a copied row. */
+  public Change(
+      long position,
+      long transaction,
+      Instant time,
+      String table,
+      Operation operation,
+      ChangedRow oldRow,
+      ChangedRow newRow,
+      boolean endsTransaction) {
+    this(position, transaction, time, table, operation, oldRow, newRow, endsTransaction, false);
+  }
 
   /**
    * Returns one line of JSON with the feed's columns and {@code ends_tx}. The position and the
@@ -36,6 +52,7 @@ public record Change(
         + ("\",\"time\":\"" + time + "\",\"table_name\":\"" + escaped(table))
         + ("\",\"op\":\"" + operation.name().toLowerCase(Locale.ROOT))
         + ("\",\"old_row\":" + oldRow + ",\"new_row\":" + newRow)
+        + (copied ? ",\"copied\":true" : "")
         + (",\"ends_tx\":" + endsTransaction + "}");
   }
 

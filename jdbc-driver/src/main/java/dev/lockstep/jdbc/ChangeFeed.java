@@ -5,6 +5,7 @@ import dev.lockstep.protocol.RowBatch;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +26,8 @@ import java.util.concurrent.TimeUnit;
  * }
  * }</pre>
  *
- * <p>The connection is busy while {@link #poll} waits, and an interrupt may take 30 seconds to end
- * the wait. Not thread-safe, except for {@link #close}.
+ * <p>The connection is busy while {@link #poll} waits. An interrupt ends the wait with SQLSTATE
+ * 57014. Not thread-safe, except for {@link #close}.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PAGE_SIZE_DEFAULT = 1_000;
@@ -139,7 +140,7 @@ public final class ChangeFeed implements AutoCloseable {
     LongPoll poll =
         new LongPoll(
             connection,
-            "SELECT position, tx, time, table_name, op, old_row, new_row FROM "
+            "SELECT * FROM "
                 + quoted(feed)
                 + " WHERE position > ? ORDER BY position LIMIT ? WAIT ? MILLISECONDS");
     try {
@@ -220,10 +221,11 @@ public final class ChangeFeed implements AutoCloseable {
     statement.setLong(3, waitMillis);
     List<Change> page = new ArrayList<>();
     try (ResultSet rows = statement.executeQuery()) {
+      boolean marksCopies = marksCopies(rows.getMetaData());
       long characters = 0;
       hasMore = rows.next();
       while (hasMore && page.size() < pageSize && characters < PAGE_CHARACTERS_MAX) {
-        Change change = readAndAdvance(rows);
+        Change change = readAndAdvance(rows, marksCopies);
         characters += length(change.oldRow()) + length(change.newRow());
         page.add(change);
       }
@@ -244,18 +246,29 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
-  private Change readAndAdvance(ResultSet rows) throws SQLException {
-    long at = rows.getLong(1);
-    Change.Operation operation = operation(rows.getString(5), at);
-    long transaction = rows.getLong(2);
+  /** Whether the feed has the column {@code copied}, which feeds of 0.2.0 lack. */
+  private static boolean marksCopies(ResultSetMetaData columns) throws SQLException {
+    for (int i = 1; i <= columns.getColumnCount(); i++) {
+      if (columns.getColumnLabel(i).equals("copied")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Change readAndAdvance(ResultSet rows, boolean marksCopies) throws SQLException {
+    long at = rows.getLong("position");
+    Change.Operation operation = operation(rows.getString("op"), at);
+    long transaction = rows.getLong("tx");
     // The node writes this time in UTC, whatever format the connection uses for its own values.
-    Instant time = Moment.of(rows.getString(3)).instant(ZoneOffset.UTC);
-    String table = rows.getString(4);
-    ChangedRow oldRow = row(rows.getString(6));
-    ChangedRow newRow = row(rows.getString(7));
+    Instant time = Moment.of(rows.getString("time")).instant(ZoneOffset.UTC);
+    String table = rows.getString("table_name");
+    ChangedRow oldRow = row(rows.getString("old_row"));
+    ChangedRow newRow = row(rows.getString("new_row"));
+    boolean copied = marksCopies && rows.getBoolean("copied");
     hasMore = rows.next();
-    boolean ends = !hasMore || rows.getLong(2) != transaction;
-    return new Change(at, transaction, time, table, operation, oldRow, newRow, ends);
+    boolean ends = !hasMore || rows.getLong("tx") != transaction;
+    return new Change(at, transaction, time, table, operation, oldRow, newRow, ends, copied);
   }
 
   private Change.Operation operation(String op, long at) throws SQLException {

@@ -21,8 +21,8 @@ import java.time.Duration;
  * ResultSet rows = open.next(Duration.ofSeconds(30)); // null if unchanged
  * }</pre>
  *
- * <p>The connection is busy while {@link #next} waits, and an interrupt may take 30 seconds to end
- * the wait. Not thread-safe, except for {@link #close}.
+ * <p>The connection is busy while {@link #next} waits. An interrupt ends the wait with SQLSTATE
+ * 57014. Not thread-safe, except for {@link #close}.
  */
 public final class LiveQuery implements AutoCloseable {
   private final LongPoll poll;

@@ -42,6 +42,9 @@ public final class Link implements Closeable {
   /** How long a node has to answer a ping. */
   private static final long SIGN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** How often a waiting thread looks for an interrupt, which a socket does not notice. */
+  private static final int INTERRUPT_CHECK_MILLIS = 250;
+
   private final NodeAddress address;
   private final FrameSocket socket;
   private final Consumer<Topology> topologyListener;
@@ -188,16 +191,21 @@ public final class Link implements Closeable {
    */
   public ServerMessage call(ClientMessage message, int silenceMillisMax, long deadline)
       throws IOException {
-    return call(message, silenceMillisMax, deadline, () -> false);
+    return call(message, silenceMillisMax, deadline, () -> false, () -> {});
   }
 
   /**
    * Like {@link #call(ClientMessage, int, long)}, but pings the node less often during a long poll.
    *
    * @param waits tells whether the request is a query with a WAIT clause
+   * @param cancel cancels such a query; it is called while the thread is interrupted
    */
   ServerMessage call(
-      ClientMessage message, int silenceMillisMax, long deadline, BooleanSupplier waits)
+      ClientMessage message,
+      int silenceMillisMax,
+      long deadline,
+      BooleanSupplier waits,
+      Runnable cancel)
       throws IOException {
     int id = send(message);
     long silenceNanos = SILENCE_NANOS;
@@ -206,7 +214,10 @@ public final class Link implements Closeable {
     long asked = 0;
     while (true) {
       Frame frame =
-          socket.receive(waitMillis(sent, heard + silenceNanos, asked, silenceMillisMax, deadline));
+          socket.receive(
+              Math.min(
+                  INTERRUPT_CHECK_MILLIS,
+                  waitMillis(sent, heard + silenceNanos, asked, silenceMillisMax, deadline)));
       long now = System.nanoTime();
       if (frame != null) {
         heard = now;
@@ -227,6 +238,8 @@ public final class Link implements Closeable {
         silenceNanos = waits.getAsBoolean() ? WAITING_SILENCE_NANOS : SILENCE_NANOS;
       } else if (asked != 0 && now - asked >= SIGN_NANOS) {
         throw new IOException(address + " does not respond");
+      } else if (Thread.currentThread().isInterrupted() && waits.getAsBoolean()) {
+        cancel.run();
       }
     }
   }

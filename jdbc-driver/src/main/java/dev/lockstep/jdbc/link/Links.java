@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.link;
 
+import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.logging.Level;
 
 /**
  * The socket connections ("links") that serve one JDBC connection: one to the leader, and one for
@@ -142,7 +144,7 @@ public final class Links {
     PendingRequest request = new PendingRequest(link);
     pending = request;
     try {
-      return link.call(message, socketTimeoutMillis, deadline, waits);
+      return link.call(message, socketTimeoutMillis, deadline, waits, this::cancelAfterInterrupt);
     } finally {
       pending = null;
       request.end();
@@ -182,6 +184,14 @@ public final class Links {
       request.cancel(side, deadline);
     } catch (IOException e) {
       throw DriverSqlState.CANCELED.exception("the statement could not be cancelled", e);
+    }
+  }
+
+  private void cancelAfterInterrupt() {
+    try {
+      cancel();
+    } catch (SQLException e) {
+      DriverLog.LOGGER.log(Level.FINE, "an interrupted query was not cancelled", e);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import java.util.List;
 
 /**
@@ -27,6 +28,9 @@ public final class ScriptContext {
 
   /** Null on replicas, and while the statements run under the schema of their analysis. */
   private StatementCheck recheck;
+
+  /** Null until the first DDL statement runs, and before format 4. */
+  private ReplacedTables replacedTables;
 
   private Digest difference = Digest.ZERO;
 
@@ -110,6 +114,17 @@ public final class ScriptContext {
       drops = new DropGuard(writer);
     }
     return drops;
+  }
+
+  ReplacedTables replacedTables() {
+    return replacedTables;
+  }
+
+  ReplacedTables watchReplacedTables() {
+    if (replacedTables == null) {
+      replacedTables = new ReplacedTables();
+    }
+    return replacedTables;
   }
 
   RebuildGuard rebuilds() {

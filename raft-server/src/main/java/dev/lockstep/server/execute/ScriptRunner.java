@@ -22,6 +22,7 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedReconciliation;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
@@ -437,7 +438,7 @@ public final class ScriptRunner {
         run.script().recheck().check(statement, connection);
       }
       return switch (statement.kind()) {
-        case CHANGE -> runCaptured(statement, run);
+        case CHANGE -> change(statement, run);
         case DEFINITION -> defineAndReconcile(statement, run);
         default -> statements.run(statement, run);
       };
@@ -472,6 +473,19 @@ public final class ScriptRunner {
     }
   }
 
+  /** Runs a write, and marks its rows in the feeds if it copies them for a manual rebuild. */
+  private StatementResult change(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    ReplacedTables replaced = run.script().replacedTables();
+    if (replaced == null) {
+      return runCaptured(statement, run);
+    }
+    replaced.beforeWrite(connection.writer().connection(), statement.call().sql());
+    StatementResult result = runCaptured(statement, run);
+    replaced.afterWrite(connection.writer().connection());
+    return result;
+  }
+
   /** Runs a DDL statement, and adapts the change feeds to the new schema. */
   private StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
@@ -481,7 +495,9 @@ public final class ScriptRunner {
     String sql = statement.call().sql();
     connection.defining();
     if (reconciliation == null) {
-      reconciliation = connection.feeds().beforeDefinition(sql);
+      ReplacedTables replaced =
+          connection.hasAgreedOn(Feed.MIGRATION_FORMAT) ? run.script().watchReplacedTables() : null;
+      reconciliation = connection.feeds().beforeDefinition(sql, replaced);
     } else {
       reconciliation.continueWith(sql);
     }
@@ -506,7 +522,8 @@ public final class ScriptRunner {
       throws SQLException, StatementException {
     ScriptContext script = run.script();
     connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
-    FeedStatement.parse(sql).define(connection.writer().connection());
+    FeedStatement.parse(sql)
+        .define(connection.writer().connection(), connection.hasAgreedOn(Feed.MIGRATION_FORMAT));
     run.advance();
     return StatementResult.ofCounts(0);
   }

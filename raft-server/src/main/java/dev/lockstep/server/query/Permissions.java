@@ -211,6 +211,7 @@ public final class Permissions {
         } else if (statement.kind() == StatementKind.DDL
             && FeedStatement.isMeantBy(statement.sql())) {
           checkFormat("a feed", Feed.FORMAT);
+          checkFormat("a feed with EXCEPT", FeedStatement.formatOf(statement.sql()));
         } else if (statement.access() != null) {
           checkNodesCanLogIn();
         }

@@ -253,19 +253,8 @@ final class FeedCaptureTest {
   @Test
   void feedOfAllTablesSurvivesRepeatedRebuilds() throws Exception {
     run("ALTER FEED f ON ALL TABLES");
-    for (String type : List.of("TEXT", "REAL")) {
-      Analysis rebuild =
-          cluster.leader.parts.analyzer.analyze("ALTER TABLE t ALTER COLUMN v TYPE " + type);
-      List<StatementCommand> parts =
-          rebuild.statements().stream()
-              .map(
-                  part ->
-                      new StatementCommand(
-                          new StatementCall(part.sql()), StatementCommand.Kind.DEFINITION))
-              .toList();
-      assertThat(cluster.apply(TestReplica.execute(session, cluster.nextSequence(session), parts)))
-          .isInstanceOf(CommandResult.Executed.class);
-    }
+    rebuildWith("TEXT");
+    rebuildWith("REAL");
     run("INSERT INTO t VALUES (1, 1)");
     assertThat(changes()).endsWith("insert 1");
   }
@@ -326,5 +315,40 @@ final class FeedCaptureTest {
           old.applyOne(TestReplica.execute(1, "CREATE FEED f ON ALL TABLES KEEP 1 DAY"));
       assertThat(((Failed) result).sqlState()).isEqualTo("42601");
     }
+  }
+
+  @Test
+  void rebuildRepeatsRowsOnlyBeforeFormatFour() throws Exception {
+    run("INSERT INTO t VALUES (1, 1)");
+    rebuildWith("TEXT");
+    assertThat(changes()).endsWith("truncate", "schema", "insert 1");
+    cluster.apply(new RaiseFormat(DATABASE, Feed.MIGRATION_FORMAT));
+    rebuildWith("REAL");
+    assertThat(changes()).endsWith("insert 1", "schema", "update 1 1");
+  }
+
+  @Test
+  void olderFeedMarksCopiesOnceItIsAltered() throws Exception {
+    run("INSERT INTO t VALUES (1, 1)");
+    cluster.apply(new RaiseFormat(DATABASE, Feed.MIGRATION_FORMAT));
+    run("ALTER TABLE t RENAME TO u", "ALTER TABLE u RENAME TO t");
+    run("ALTER FEED f KEEP 1 HOUR");
+    run("ALTER TABLE t RENAME TO u", "ALTER TABLE u RENAME TO t", "INSERT INTO t VALUES (2, 2)");
+    assertThat(cluster.follower.query("SELECT copied FROM f WHERE op = 'insert'"))
+        .containsExactly("0", "0", "1", "0");
+  }
+
+  private void rebuildWith(String type) throws Exception {
+    Analysis rebuild =
+        cluster.leader.parts.analyzer.analyze("ALTER TABLE t ALTER COLUMN v TYPE " + type);
+    List<StatementCommand> parts =
+        rebuild.statements().stream()
+            .map(
+                part ->
+                    new StatementCommand(
+                        new StatementCall(part.sql()), StatementCommand.Kind.DEFINITION))
+            .toList();
+    assertThat(cluster.apply(TestReplica.execute(session, cluster.nextSequence(session), parts)))
+        .isInstanceOf(CommandResult.Executed.class);
   }
 }

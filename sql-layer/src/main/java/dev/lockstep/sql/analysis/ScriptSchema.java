@@ -181,7 +181,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         copy.create(withoutRows(definition));
       } else if (FeedStatement.isMeantBy(definition.sql())) {
         copy.list();
-        FeedStatement.parse(definition.sql()).define(copy.connection());
+        FeedStatement.parse(definition.sql()).define(copy.connection(), /* marksCopies= */ true);
       } else {
         copy.list();
         // Run DROP with foreign keys off. The client may have turned them off, and must then be

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.runtime.feed.Feed;
-import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.text.SqlNames;
@@ -39,17 +38,16 @@ public final class PlainFile {
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
-      List<Feed> feeds = Feeds.read(connection);
+
       statement.execute("PRAGMA foreign_keys = OFF");
       if (SqlMode.isStandard(connection)) {
         PlainFileMode.mark(connection);
       }
+      ExportedFeeds.export(connection);
       // Overwrite freed pages, which would otherwise still hold the dropped tables' data.
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = DELETE");
-      for (Feed feed : feeds) {
-        statement.execute("DROP VIEW " + SqlNames.quoted(feed.name()));
-      }
+
       List<String> internal =
           names(
               statement,

@@ -12,6 +12,7 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;
 import dev.lockstep.sql.text.SqlNames;
@@ -223,11 +224,11 @@ public final class DatabaseCopy {
     }
   }
 
-  private static void create(Connection target, SchemaObject definition)
+  private void create(Connection target, SchemaObject definition)
       throws SQLException, ImportException {
     try (Statement statement = target.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(definition.sql());
+      statement.execute(ExportedFeeds.creation(source, definition.sql()));
     } catch (SQLException e) {
       throw new ImportException(
           definition.type()
@@ -280,7 +281,7 @@ public final class DatabaseCopy {
     List<SchemaObject> others =
         definitions.stream().filter(d -> !d.hasRows() && !d.isIndex()).toList();
     for (SchemaObject other : others) {
-      statement.execute(other.sql());
+      statement.execute(ExportedFeeds.creation(source, other.sql()));
     }
     for (SchemaObject other : others) {
       if (other.isSearch()) {

@@ -30,7 +30,7 @@ final class Shipping {
       while (handled < messages) {
         List<Change> inserts =
             feed.poll(Duration.ofSeconds(30)).stream()
-                .filter(change -> change.operation() == Change.Operation.INSERT)
+                .filter(change -> change.operation() == Change.Operation.INSERT && !change.copied())
                 .toList();
         Transactions.run(connection, () -> store(connection, inserts, feed.position()));
         handled += inserts.size();

@@ -11,6 +11,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +52,9 @@ public final class InitialState {
       ForeignFile.computeAsNodesDo(file);
     } else {
       ForeignFile.computeAsNodesDo(file);
+      try (SqliteWriter writer = SqliteWriter.open(file)) {
+        ExportedFeeds.restore(writer.connection(), System.currentTimeMillis());
+      }
       try {
         PlainFileMode.restore(file);
       } catch (StatementException e) {

@@ -93,6 +93,17 @@ record CapturedTable(
                 + " NOT IN ('NO ACTION', 'RESTRICT')"));
   }
 
+  /** Returns this table under the name that a rebuild has given to it, or null if it is gone. */
+  CapturedTable setAside(Connection connection) throws SQLException {
+    List<String> names =
+        Feeds.texts(
+            connection,
+            "SELECT name FROM main.sqlite_schema WHERE type = 'table' AND rootpage = " + rootPage);
+    return names.isEmpty()
+        ? null
+        : new CapturedTable(names.get(0), sql, List.of(), rootPage, false, false, List.of());
+  }
+
   boolean isIn(Feed feed) {
     return feeds.stream().anyMatch(each -> each.name().equals(feed.name()));
   }

@@ -17,16 +17,21 @@ import java.util.stream.Collectors;
  * like any other schema object, and changing it invalidates all schema caches.
  *
  * @param tables the names of the covered tables, which need not exist; empty for all tables
+ * @param excluded the tables that a feed of all tables leaves out
  * @param retention how long changes are kept, in whole hours
  */
-public record Feed(String name, List<String> tables, Duration retention) {
+public record Feed(String name, List<String> tables, List<String> excluded, Duration retention) {
   /** The first version of the Raft log format that supports change feeds. */
   public static final int FORMAT = 3;
+
+  /** The first log format in which feeds mark copied rows, follow rebuilds and exclude tables. */
+  public static final int MIGRATION_FORMAT = 4;
 
   static final String STORAGE_PREFIX = InternalTables.FEED_PREFIX;
 
   public Feed {
     tables = List.copyOf(tables);
+    excluded = List.copyOf(excluded);
   }
 
   /** Returns the lower-case name of the internal table that holds a feed's changes. */
@@ -64,8 +69,12 @@ public record Feed(String name, List<String> tables, Duration retention) {
    */
   public boolean covers(String table) {
     return coversAllTables()
-        ? !table.contains(SqlNames.SCRATCH)
-        : tables.stream().anyMatch(each -> SqlNames.same(each, table));
+        ? !table.contains(SqlNames.SCRATCH) && !lists(excluded, table)
+        : lists(tables, table);
+  }
+
+  private static boolean lists(List<String> names, String table) {
+    return names.stream().anyMatch(each -> SqlNames.same(each, table));
   }
 
   /** Returns the CREATE FEED statement. */
@@ -74,11 +83,14 @@ public record Feed(String name, List<String> tables, Duration retention) {
     return "CREATE FEED "
         + SqlNames.quoted(name)
         + " ON "
-        + (coversAllTables()
-            ? "ALL TABLES"
-            : tables.stream().map(SqlNames::quoted).collect(Collectors.joining(", ")))
+        + (coversAllTables() ? "ALL TABLES" : quoted(tables))
+        + (excluded.isEmpty() ? "" : " EXCEPT " + quoted(excluded))
         + " KEEP "
         + (hours % 24 == 0 ? hours / 24 + " DAYS" : hours + " HOURS");
+  }
+
+  private static String quoted(List<String> names) {
+    return names.stream().map(SqlNames::quoted).collect(Collectors.joining(", "));
   }
 
   String createView() {

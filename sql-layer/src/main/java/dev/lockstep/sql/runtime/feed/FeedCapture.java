@@ -147,12 +147,14 @@ public final class FeedCapture {
   /**
    * Records the schema of the tables that feeds cover, before a DDL statement runs.
    *
+   * @param replaced the transaction's replaced tables; null before {@link Feed#MIGRATION_FORMAT}
    * @return an object that updates the feeds after the statement, or null if the statement cannot
    *     affect any feed
    */
-  public FeedReconciliation beforeDefinition(String sql) throws SQLException {
+  public FeedReconciliation beforeDefinition(String sql, ReplacedTables replaced)
+      throws SQLException {
     return feeds().isEmpty() && !FeedStatement.isMeantBy(sql)
         ? null
-        : FeedReconciliation.begin(writer, this, sql);
+        : FeedReconciliation.begin(writer, this, sql, replaced);
   }
 }

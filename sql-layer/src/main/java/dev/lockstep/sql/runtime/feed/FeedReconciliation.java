@@ -6,6 +6,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,13 +32,24 @@ public final class FeedReconciliation {
   private final boolean editsSchema;
 
   /**
+   * Learns of the tables that leave a feed. Null before {@link Feed#MIGRATION_FORMAT}, where a
+   * rebuilt table also counts as a new one.
+   */
+  private final ReplacedTables replaced;
+
+  /**
    * The name of the table that the current ALTER TABLE changes, or null. Its change capture
    * triggers are dropped while the statement runs.
    */
   private String altered;
 
-  private FeedReconciliation(SqliteWriter writer, FeedCapture capture, boolean editsSchema)
+  /** The tables that this statement has rebuilt with all their rows, by name. */
+  private final Map<String, RebuiltRows> rebuilt = new HashMap<>();
+
+  private FeedReconciliation(
+      SqliteWriter writer, FeedCapture capture, boolean editsSchema, ReplacedTables replaced)
       throws SQLException {
+    this.replaced = replaced;
     this.writer = writer;
     this.connection = writer.connection();
     this.capture = capture;
@@ -50,14 +62,17 @@ public final class FeedReconciliation {
    * Records the state of the feeds and their tables before a DDL statement runs. Returns null if
    * the statement does not change the schema, as with ANALYZE.
    */
-  static FeedReconciliation begin(SqliteWriter writer, FeedCapture capture, String sql)
+  static FeedReconciliation begin(
+      SqliteWriter writer, FeedCapture capture, String sql, ReplacedTables replaced)
       throws SQLException {
     StatementShape shape = StatementShape.of(sql);
     boolean editsSchema = sql.equals(BEGIN_EDIT);
-    if (shape.kind() != StatementKind.DDL && !editsSchema) {
+    boolean rewrites = replaced != null && onlyRewritesRows(shape);
+    if (shape.kind() != StatementKind.DDL && !editsSchema && !rewrites) {
       return null;
     }
-    FeedReconciliation reconciliation = new FeedReconciliation(writer, capture, editsSchema);
+    FeedReconciliation reconciliation =
+        new FeedReconciliation(writer, capture, editsSchema, replaced);
     writer.checkTransaction();
     writer.expectDefinition();
     if (shape.word(0).equals("ALTER") && shape.word(1).equals("TABLE")) {
@@ -65,8 +80,22 @@ public final class FeedReconciliation {
       // COLUMN fail, and would stay attached to the table after a RENAME.
       reconciliation.altered = shape.text(shape.isSymbol(3, '.') ? 4 : 2);
       CaptureTriggers.remove(writer.connection(), reconciliation.altered);
+    } else if (rewrites) {
+      reconciliation.altered = shape.text(1);
+      CaptureTriggers.remove(writer.connection(), reconciliation.altered);
     }
     return reconciliation;
+  }
+
+  /**
+   * Recognises {@code UPDATE t SET c = c}, with which SET DEFAULT stores the old default in all
+   * rows.
+   */
+  private static boolean onlyRewritesRows(StatementShape shape) {
+    return shape.word(0).equals("UPDATE")
+        && shape.tokens().size() == 6
+        && shape.tokens().get(5).type() == shape.tokens().get(3).type()
+        && shape.text(3).equals(shape.text(5));
   }
 
   /**
@@ -114,6 +143,9 @@ public final class FeedReconciliation {
     }
     writer.countOperations(true);
     try {
+      if (replaced != null) {
+        pairRebuiltRows(tables);
+      }
       for (Feed feed : feeds) {
         if (hasNamesake(feedsBefore, feed)) {
           appendDifferences(feed, tables);
@@ -143,11 +175,30 @@ public final class FeedReconciliation {
     }
   }
 
+  private void pairRebuiltRows(Map<String, CapturedTable> tables) throws SQLException {
+    for (CapturedTable after : tables.values()) {
+      CapturedTable before = tablesBefore.get(after.name());
+      CapturedTable old =
+          before != null && isRebuilt(before, after) ? before.setAside(connection) : null;
+      RebuiltRows rows = old == null ? null : new RebuiltRows(connection, old, after);
+      if (rows != null && rows.arePaired()) {
+        rebuilt.put(after.name(), rows);
+      }
+    }
+  }
+
+  private boolean isRebuilt(CapturedTable before, CapturedTable after) {
+    return editsSchema && before.rootPage() != after.rootPage();
+  }
+
   private void appendDifferences(Feed feed, Map<String, CapturedTable> tables) throws SQLException {
     FeedStorage storage = new FeedStorage(connection, feed);
     for (CapturedTable before : tablesBefore.values()) {
       if (before.isIn(feed) && !keepsRows(feed, before, tables.get(before.name()))) {
         storage.appendTruncate(before);
+        if (replaced != null) {
+          replaced.truncated(feed, before.name(), storage.endPosition());
+        }
       }
     }
     for (CapturedTable table : tables.values()) {
@@ -158,6 +209,9 @@ public final class FeedReconciliation {
       if (!keepsRows(feed, before, table)) {
         storage.appendSchema(table);
         storage.appendRows(table);
+      } else if (rebuilt.containsKey(table.name())) {
+        storage.appendSchema(table);
+        rebuilt.get(table.name()).appendTo(storage);
       } else if (!table.isDefinedLike(before)) {
         storage.appendSchema(table);
       }
@@ -167,13 +221,13 @@ public final class FeedReconciliation {
   /**
    * Returns whether the feed's consumers can keep their copy of a table's rows after a schema
    * change. That requires that the feed covers the table both before and after the change, and that
-   * the table was not rebuilt.
+   * a rebuild can be described by updates.
    */
   private boolean keepsRows(Feed feed, CapturedTable before, CapturedTable after) {
     return before != null
         && after != null
         && before.isIn(feed)
         && after.isIn(feed)
-        && (!editsSchema || before.rootPage() == after.rootPage());
+        && (!isRebuilt(before, after) || rebuilt.containsKey(after.name()));
   }
 }

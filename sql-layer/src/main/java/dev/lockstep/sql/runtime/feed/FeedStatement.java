@@ -36,6 +36,8 @@ public final class FeedStatement {
   /** The tables of the ON clause: empty for ALL TABLES, and null without the clause. */
   private List<String> tables;
 
+  private List<String> excluded = List.of();
+
   /**
    * How long the feed keeps changes, as in KEEP 3 DAYS. Null if the statement has no KEEP clause.
    */
@@ -79,8 +81,19 @@ public final class FeedStatement {
     return statement;
   }
 
+  /** Returns the first log format that has this statement, which must be valid. */
+  public static int formatOf(String sql) {
+    StatementShape shape = StatementShape.of(sql);
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("ALL") && shape.word(i + 2).equals("EXCEPT")) {
+        return Feed.MIGRATION_FORMAT;
+      }
+    }
+    return Feed.FORMAT;
+  }
+
   Feed createdFeed() {
-    return new Feed(name, tables, retention);
+    return new Feed(name, tables, excluded, retention);
   }
 
   /**
@@ -88,18 +101,23 @@ public final class FeedStatement {
    * the internal table of a new feed. {@link FeedCapture} handles the feed's triggers and rows
    * separately, because this method also serves schema-only copies of the database, which need
    * neither.
+   *
+   * @param marksCopies whether a created or altered feed gets the column {@code copied}
    */
-  public void define(Connection connection) throws StatementException, SQLException {
+  public void define(Connection connection, boolean marksCopies)
+      throws StatementException, SQLException {
     Feed present = Feeds.find(connection, name);
     if (verb.equals("CREATE")) {
       if (present == null || !conditional) {
-        create(connection);
+        checkNameIsFree(connection);
+        checkTables(connection);
+        store(connection, createdFeed(), marksCopies);
       }
     } else if (present != null) {
       checkTables(connection);
       Feeds.execute(connection, "DROP VIEW main." + SqlNames.quoted(name));
       if (verb.equals("ALTER")) {
-        Feeds.execute(connection, altered(present).createView());
+        store(connection, altered(present), marksCopies);
       }
     } else if (exists(connection, name)) {
       throw Refusal.of(SqlState.WRONG_OBJECT_TYPE, name + " is not a feed");
@@ -108,19 +126,27 @@ public final class FeedStatement {
     }
   }
 
-  private void create(Connection connection) throws StatementException, SQLException {
+  private void checkNameIsFree(Connection connection) throws StatementException, SQLException {
     if (exists(connection, name)) {
       throw Refusal.of(SqlState.DUPLICATE_TABLE, name + " already exists");
     }
-    checkTables(connection);
-    Feeds.execute(connection, createdFeed().createView());
-    new FeedStorage(connection, createdFeed()).create();
+  }
+
+  /** Creates a feed's view, and its internal table unless that exists. */
+  static void store(Connection connection, Feed feed, boolean marksCopies) throws SQLException {
+    Feeds.execute(connection, feed.createView());
+    FeedStorage storage = new FeedStorage(connection, feed);
+    storage.create();
+    if (marksCopies) {
+      storage.addCopiedColumn();
+    }
   }
 
   private Feed altered(Feed present) {
     return new Feed(
         present.name(),
         tables == null ? present.tables() : tables,
+        tables == null ? present.excluded() : excluded,
         retention == null ? present.retention() : retention);
   }
 
@@ -130,7 +156,7 @@ public final class FeedStatement {
     }
     Set<String> ordinary = new TreeSet<>(SqlNames.ORDER);
     ordinary.addAll(Feeds.ordinaryTables(connection));
-    for (String table : tables) {
+    for (String table : tables.isEmpty() ? excluded : tables) {
       if (!ordinary.contains(table)) {
         throw exists(connection, table)
             ? Refusal.of(
@@ -155,6 +181,7 @@ public final class FeedStatement {
     if (!verb.equals("DROP")) {
       if (takes("ON")) {
         tables = takes("ALL", "TABLES") ? List.of() : tableList();
+        excluded = tables.isEmpty() && takes("EXCEPT") ? tableList() : List.of();
       } else if (creates) {
         throw expected("ON with a list of tables, or ON ALL TABLES,");
       }

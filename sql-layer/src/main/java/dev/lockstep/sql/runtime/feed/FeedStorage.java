@@ -42,7 +42,10 @@ public final class FeedStorage {
   /** The approximate size of a change without its JSON. */
   private static final int OVERHEAD_BYTES = 70;
 
-  private static final int SIZE_SAMPLES = 64;
+  private static final int SIZE_SAMPLES = 256;
+
+  private static final String COLUMNS = "position, tx, time, table_name, op, old_row, new_row";
+  private static final String COPIED = ", copied BOOLEAN NOT NULL DEFAULT 0)";
 
   // The maximum number of expired changes that one Raft log entry deletes. Together with the byte
   // limit below, this ensures that the entry is applied quickly.
@@ -88,6 +91,41 @@ public final class FeedStorage {
             + " old_row TEXT, new_row TEXT)");
   }
 
+  /** Adds the column {@code copied}, if it is missing. ALTER TABLE refuses internal tables. */
+  void addCopiedColumn() throws SQLException {
+    if (!marksCopies()) {
+      withWritableSchema(
+          "UPDATE sqlite_schema SET sql = rtrim(sql, ')') || '%s' WHERE name = %s"
+              .formatted(COPIED, Words.string(feed.storage())));
+      execute("PRAGMA writable_schema = RESET");
+    }
+  }
+
+  boolean marksCopies() throws SQLException {
+    String sql = "SELECT 1 FROM temp.pragma_table_info(?, 'main') WHERE name = 'copied'";
+    return !Feeds.texts(connection, sql, feed.storage()).isEmpty();
+  }
+
+  long endPosition() throws SQLException {
+    return number("max(position)");
+  }
+
+  /** Whether the change at a position is the truncation of this table. */
+  boolean isTruncation(long position, String truncated) throws SQLException {
+    String sql = "SELECT 1 FROM %s WHERE position = %s AND op = 'truncate' AND table_name = ?";
+    return !Feeds.texts(connection, sql.formatted(table, position), truncated).isEmpty();
+  }
+
+  /** Marks the inserts into a table that follow a position as copied rows. */
+  void markCopied(String target, long after) throws SQLException {
+    if (marksCopies()) {
+      // The call keeps the updated rows out of total_changes().
+      execute(
+          "UPDATE %s SET copied = 1, tx = %s() WHERE position > %s AND op = 'insert' AND table_name = %s COLLATE NOCASE"
+              .formatted(table, FeedFunctions.TRANSACTION, after, Words.string(target)));
+    }
+  }
+
   /**
    * Drops the feed's internal table. The table is renamed first, because SQLite refuses to drop a
    * table whose name begins with {@code sqlite_}.
@@ -129,8 +167,8 @@ public final class FeedStorage {
    * newRow} are SQL expressions that yield JSON or NULL.
    */
   String insertion(String changedTable, String operation, String oldRow, String newRow) {
-    return "INSERT INTO %s VALUES (%s)"
-        .formatted(table, values(changedTable, operation, oldRow, newRow));
+    return "INSERT INTO %s(%s) VALUES (%s)"
+        .formatted(table, COLUMNS, values(changedTable, operation, oldRow, newRow));
   }
 
   /** Returns a query that fails if the change that was inserted last is too large. */
@@ -180,14 +218,32 @@ public final class FeedStorage {
     long end = number("max(position)");
     List<CapturedTable.Field> columns = source.columns(connection);
     List<String> key = source.locator(connection, columns);
+    boolean marks = marksCopies();
     execute(
         "INSERT INTO %s SELECT %s FROM main.%s AS copied NOT INDEXED%s"
             .formatted(
                 table,
-                values(source.name(), "insert", "NULL", RowJson.expression("copied", columns)),
+                values(source.name(), "insert", "NULL", RowJson.expression("copied", columns))
+                    + (marks ? ", 1" : ""),
                 SqlNames.quoted(source.name()),
                 key.isEmpty() ? "" : " ORDER BY " + String.join(", ", key)));
-    execute(sizeCheck(source.name(), "position > " + end));
+    checkSizesAfter(source.name(), end);
+  }
+
+  /**
+   * Appends an {@code update} for each row of a query.
+   *
+   * @param source the query from its FROM clause on
+   */
+  void appendUpdates(String changedTable, String oldRow, String newRow, String source)
+      throws SQLException {
+    execute(
+        "INSERT INTO %s(%s) SELECT %s %s"
+            .formatted(table, COLUMNS, values(changedTable, "update", oldRow, newRow), source));
+  }
+
+  void checkSizesAfter(String changedTable, long position) throws SQLException {
+    execute(sizeCheck(changedTable, "position > " + position));
   }
 
   /**
@@ -283,9 +339,17 @@ public final class FeedStorage {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       row.next();
-      long bytes = (row.getLong(1) + OVERHEAD_BYTES) * (end - start);
+      // One huge change in the sample can inflate the estimate beyond the size of the database.
+      long bytes =
+          Math.min(
+              (row.getLong(1) + OVERHEAD_BYTES) * (end - start),
+              pragma("page_count") * pragma("page_size"));
       return new Extent(start, end, bytes, TIME.parse(row.getString(2), Instant::from));
     }
+  }
+
+  private long pragma(String name) throws SQLException {
+    return Long.parseLong(Feeds.texts(connection, "PRAGMA " + name).get(0));
   }
 
   private long number(String aggregate) throws SQLException {

@@ -5,6 +5,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -42,13 +43,20 @@ final class RowJson {
    * @param row the name that qualifies the columns, such as {@code new}
    */
   static String expression(String row, List<CapturedTable.Field> columns) {
+    return expression(columns, column -> row + "." + SqlNames.quoted(column));
+  }
+
+  /**
+   * Like {@link #expression(String, List)}, with an SQL expression for the value of each column.
+   */
+  static String expression(List<CapturedTable.Field> columns, UnaryOperator<String> valueOf) {
     StringBuilder sql = new StringBuilder("concat(");
     for (int i = 0; i < columns.size(); i++) {
       String name = columns.get(i).name();
       if (i > 0) {
         sql.append(i % COLUMNS_PER_CALL == 0 ? ") || concat(" : ", ");
       }
-      String value = row + "." + SqlNames.quoted(name);
+      String value = valueOf.apply(name);
       sql.append(Words.string((i == 0 ? "{" : ",") + string(name) + ":"))
           .append(", ")
           .append(VALUE.formatted(value, FeedFunctions.REAL, VALUE_BYTES_MAX));

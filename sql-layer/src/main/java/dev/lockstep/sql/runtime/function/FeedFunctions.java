@@ -1,8 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.sqlite.Function;
@@ -29,12 +27,6 @@ public final class FeedFunctions {
 
   /** The name of the SQL function that fails a statement whose change cannot be recorded. */
   public static final String REFUSE = "sqlite_lockstep_refuse";
-
-  /** Every decimal of this many digits survives the conversion to a double and back. */
-  private static final int EXACT_DIGITS = 15;
-
-  /** The number of significant decimal digits that is enough to tell any two doubles apart. */
-  private static final int DIGITS_MAX = 17;
 
   private FeedFunctions() {}
 
@@ -88,24 +80,8 @@ public final class FeedFunctions {
     if (value == 0) {
       return Double.toString(value);
     }
-    BigDecimal decimal = decimal(value).stripTrailingZeros();
+    BigDecimal decimal = ShortDecimal.of(value).stripTrailingZeros();
     boolean whole = decimal.scale() <= 0 && Math.abs(value) < 1e21;
     return whole ? decimal.toPlainString() + ".0" : decimal.toString();
-  }
-
-  private static BigDecimal decimal(double value) {
-    // Fast path for values with at most four decimal places, such as amounts of money. It avoids
-    // BigDecimal arithmetic.
-    long scaled = Math.round(value * 1e4);
-    if (Math.abs(value) < 1e11 && (double) scaled / 1e4 == value) {
-      return BigDecimal.valueOf(scaled, 4);
-    }
-    BigDecimal exact = new BigDecimal(value);
-    for (int digits = EXACT_DIGITS; ; digits++) {
-      BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-      if (digits == DIGITS_MAX || Double.parseDouble(rounded.toString()) == value) {
-        return rounded;
-      }
-    }
   }
 }

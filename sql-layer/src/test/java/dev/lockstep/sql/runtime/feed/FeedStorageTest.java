@@ -29,7 +29,7 @@ final class FeedStorageTest {
   /** Returns how many changes with these times are trimmed from a feed that keeps one hour. */
   private static long trimmed(String... times) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:")) {
-      Feed feed = new Feed("f", List.of(), Duration.ofHours(1));
+      Feed feed = new Feed("f", List.of(), List.of(), Duration.ofHours(1));
       FeedStorage storage = new FeedStorage(connection, feed);
       storage.create();
       storage.restart(NOW);

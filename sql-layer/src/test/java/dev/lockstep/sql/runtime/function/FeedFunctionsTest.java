@@ -34,4 +34,21 @@ final class FeedFunctionsTest {
       assertThat(new BigDecimal(json)).isEqualByComparingTo(decimal);
     }
   }
+
+  @Test
+  void shortcutsGiveTheDigitsOfExactArithmetic() {
+    for (int i = 0; i < 50_000; i++) {
+      double ten = Math.pow(10, i % 18 - 5);
+      double two = Math.scalb(1.0, i % 56 - 16);
+      for (double value :
+          new double[] {
+            -random.nextDouble() * ten,
+            (float) (random.nextDouble() * ten),
+            ten + (i % 7 - 3) * Math.ulp(ten),
+            two + (i % 5 - 2) * Math.ulp(two) / 2
+          }) {
+        assertThat(ShortDecimal.of(value)).isEqualByComparingTo(ShortDecimal.ofAnySize(value));
+      }
+    }
+  }
 }

@@ -273,4 +273,22 @@ final class ChangeFeedIT {
         .isInstanceOf(ChangesMissedException.class)
         .hasFieldOrPropertyWithValue("SQLState", "72000");
   }
+
+  @Test
+  void interruptEndsAPollAndLeavesTheConnectionUsable() throws Exception {
+    try (ChangeFeed feed = ChangeFeed.open(connection, FEED, start)) {
+      Thread.currentThread().interrupt();
+      try {
+        // A poll checks for an interrupt before it waits; the query that it then sends does not.
+        assertThatThrownBy(() -> session.run("SELECT * FROM item WAIT 1 HOURS"))
+            .hasFieldOrPropertyWithValue("SQLState", "57014");
+        assertThatThrownBy(() -> feed.poll(PATIENCE))
+            .hasFieldOrPropertyWithValue("SQLState", "57014");
+      } finally {
+        assertThat(Thread.interrupted()).isTrue();
+      }
+      session.run("INSERT INTO item (id) VALUES (1)");
+      assertThat(feed.poll(PATIENCE)).hasSize(1);
+    }
+  }
 }

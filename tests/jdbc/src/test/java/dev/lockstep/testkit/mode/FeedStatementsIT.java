@@ -218,8 +218,9 @@ final class FeedStatementsIT {
   }
 
   @Test
-  void restoreRestartsFeedsAndAPlainFileHasNone() throws Exception {
+  void restoreRestartsFeedsAndAPlainFileKeepsTheirDefinitions() throws Exception {
     sql.run("CREATE TABLE r (a); CREATE FEED \"r f\" ON r KEEP 1 DAY; INSERT INTO r VALUES (1)");
+    sql.run("CREATE VIEW r_ops AS SELECT op, position, copied FROM [r f]");
     Path restored = Files.createDirectory(directory.resolve("restored"));
     Path file = StateCopy.fileIn(restored);
     ForeignFile.copy(cluster.stateFile("n1"), file);
@@ -233,9 +234,20 @@ final class FeedStatementsIT {
     }
     PlainFile.make(file);
     try (TypedSession plain = TypedSession.open("jdbc:sqlite:" + file)) {
-      assertThat(plain.run("SELECT name FROM sqlite_schema WHERE sql LIKE '%feed%'")).isEmpty();
+      assertThat(plain.run("SELECT name FROM sqlite_schema WHERE sql LIKE '%sqlite_lockstep%'"))
+          .isEmpty();
+      assertThat(plain.run("SELECT * FROM r_ops")).isEmpty();
       assertThat(plain.run("PRAGMA integrity_check")).containsExactly("ok");
     }
+
+    Path again = Files.createDirectory(directory.resolve("again"));
+    Files.copy(file, StateCopy.fileIn(again));
+    InitialState.found(again, new StateOptions(again, "third", "shop"));
+    try (TypedSession state = TypedSession.open("jdbc:sqlite:" + StateCopy.fileIn(again))) {
+      assertThat(state.run("SELECT op || (position > " + seen + ") FROM r_ops"))
+          .containsExactly("start1");
+    }
+    sql.run("DROP VIEW r_ops");
   }
 
   @Test
@@ -253,9 +265,8 @@ final class FeedStatementsIT {
             """
             schema bill
             insert bill {"sum":1234567890123.57,"due":"2026-03-01"}
-            truncate bill
             schema bill
-            insert bill {"sum":1234567890123.6,"due":"2026-03-01"}
+            update bill {"sum":1234567890123.57,"due":"2026-03-01"} {"sum":1234567890123.6,"due":"2026-03-01"}
             delete bill {"sum":1234567890123.6,"due":"2026-03-01"}
             """
                 .lines()
