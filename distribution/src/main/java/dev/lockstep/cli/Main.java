@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.check.CheckCommand;
 import dev.lockstep.cli.dev.DevCommand;
 import dev.lockstep.cli.feed.FeedCommand;
 import dev.lockstep.cli.importer.ImportCommand;
@@ -11,7 +12,12 @@ import picocli.CommandLine;
 public final class Main {
   /** The subcommands that need the JDBC driver or other libraries that the server module lacks. */
   private static final Object[] COMMANDS = {
-    DevCommand.class, InitCommand.class, new SqlCommand(), ImportCommand.class, FeedCommand.class
+    DevCommand.class,
+    InitCommand.class,
+    new SqlCommand(),
+    CheckCommand.class,
+    ImportCommand.class,
+    FeedCommand.class
   };
 
   private Main() {}

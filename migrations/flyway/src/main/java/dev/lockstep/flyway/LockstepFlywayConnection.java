@@ -6,7 +6,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Connection;
 import org.flywaydb.core.internal.database.base.Table;
 
-/** Flyway's connection to Lockstep. The schema is always {@code main}. */
+/** Flyway's connection to Lockstep. The schema is always {@code main}, alias {@code public}. */
 final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> {
   private static final String SCHEMA = "main";
 
@@ -33,7 +33,8 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
 
   @Override
   public LockstepSchema getSchema(String name) {
-    return new LockstepSchema(jdbcTemplate, database, name);
+    return new LockstepSchema(
+        jdbcTemplate, database, name.equalsIgnoreCase("public") ? SCHEMA : name);
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.lockstep.flyway;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteParser;
 import org.flywaydb.core.internal.parser.ParserContext;
@@ -18,9 +21,18 @@ import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
  *
  * <p>A transaction runs wholly with foreign keys or wholly without. So it cannot hold both a {@code
  * PRAGMA foreign_keys = OFF} and a cascade. If a script may need both, and Flyway's {@code mixed}
- * option is on, the script runs without a transaction, as on SQLite. All other scripts run in one.
+ * option is on, the script runs without a transaction, as on SQLite. So does a plain VACUUM. All
+ * other scripts run in one.
  */
 final class LockstepParser extends SQLiteParser {
+  private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?!\\d)[\\w\\P{ASCII}]*\\$");
+
+  /** Matches SQLite's {@code [owner's name]}, but no array or subscript with a string. */
+  private static final Pattern BRACKETED_NAME =
+      Pattern.compile("\\[(?![Ee]')\\p{L}(?:\\b'|[\\p{L}\\w ;-])*]");
+
+  private static final int LOOKAHEAD_CHARS = 128;
+
   // What the script's statements so far have done.
   private boolean foreignKeys = true;
   private boolean switchedOff;
@@ -28,6 +40,33 @@ final class LockstepParser extends SQLiteParser {
 
   LockstepParser(Configuration configuration, ParsingContext context) {
     super(configuration, context);
+  }
+
+  @Override
+  protected boolean isAlternativeStringLiteral(String peek) {
+    return peek.startsWith("$") || peek.startsWith("[") || peek.regionMatches(true, 0, "E'", 0, 2);
+  }
+
+  /** Reads the quotes that Flyway's parser for SQLite lacks, or else a single symbol. */
+  @Override
+  protected Token handleAlternativeStringLiteral(
+      PeekingReader reader, ParserContext context, int position, int line, int column)
+      throws IOException {
+    String ahead = reader.peek(LOOKAHEAD_CHARS);
+    Matcher dollars = DOLLAR_QUOTE.matcher(ahead);
+    Matcher name = BRACKETED_NAME.matcher(ahead);
+    if (dollars.lookingAt()) {
+      reader.swallow(dollars.end());
+      reader.swallowUntilExcluding(dollars.group());
+      reader.swallow(dollars.end());
+    } else if (Character.isLetter(ahead.charAt(0))) {
+      reader.swallow(2);
+      reader.swallowUntilIncludingWithEscape('\'', true, '\\');
+    } else {
+      reader.swallow(name.lookingAt() ? name.end() : 1);
+    }
+    return new Token(
+        TokenType.STRING, position, line, column, null, null, context.getParensDepth());
   }
 
   /**
@@ -84,7 +123,9 @@ final class LockstepParser extends SQLiteParser {
       case DROP_TABLE -> mayHaveCascaded |= !switchedOff;
       default -> mayHaveCascaded |= foreignKeys && kind.mayCascade();
     }
-    boolean transactional = !(configuration.isMixed() && switchedOff && mayHaveCascaded);
+    boolean transactional =
+        kind != StatementKind.VACUUM
+            && !(configuration.isMixed() && switchedOff && mayHaveCascaded);
     return new ParsedSqlStatement(position, line, column, sql, delimiter, transactional, batchable);
   }
 }

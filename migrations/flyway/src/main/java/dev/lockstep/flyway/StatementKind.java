@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 /** The kinds of statement that affect a migration's transaction or its foreign keys. */
 enum StatementKind {
   BEGIN(
-      "(BEGIN (DEFERRED|IMMEDIATE|EXCLUSIVE)? (WORK|TRANSACTION( \\w+)?)?|START TRANSACTION) ;? $"),
+      "(BEGIN (DEFERRED|IMMEDIATE|EXCLUSIVE)? (WORK|TRANSACTION( \\w+)?)?|START TRANSACTION)"
+          + "( ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ (UN)?COMMITTED))? ;? $"),
   COMMIT("(COMMIT|END) (WORK|TRANSACTION( \\w+)?)? ;? $"),
   ROLLBACK("ROLLBACK (WORK|TRANSACTION( \\w+)?)? ;? $"),
   FOREIGN_KEYS_ON(foreignKeys("ON|YES|TRUE|1")),
@@ -16,6 +17,7 @@ enum StatementKind {
   /** Any other statement that can start a foreign key action, such as a cascade. */
   OVERWRITE("UPDATE|REPLACE|MERGE|WITH|INSERT OR REPLACE"),
   INSERT("INSERT"),
+  VACUUM("VACUUM ;? $"),
   OTHER("");
 
   /** Matches any white space and comments. */

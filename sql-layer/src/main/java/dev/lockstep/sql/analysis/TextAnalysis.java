@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -11,6 +12,8 @@ import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.sql.translate.expand.DefaultSchema;
+import dev.lockstep.sql.translate.hint.Hints;
+import dev.lockstep.sql.translate.hint.MissingFeatures;
 import dev.lockstep.sql.translate.written.SchemaQuery;
 import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
@@ -109,7 +112,7 @@ public final class TextAnalysis implements AutoCloseable {
       String piece = pieces.get(i);
       try {
         piece = normalized(piece);
-        List<AnalyzedStatement> analyzed = nextPiece(piece, isLast && i == pieces.size() - 1);
+        List<AnalyzedStatement> analyzed = nextWithHints(piece, isLast && i == pieces.size() - 1);
         statements.addAll(analyzed);
         List<String> updates = written.takeUpdates();
         if (!updates.isEmpty()) {
@@ -142,6 +145,23 @@ public final class TextAnalysis implements AutoCloseable {
           Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
     }
     return piece;
+  }
+
+  private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)
+      throws StatementException, SQLException {
+    if (!schema.isStandard()) {
+      return nextPiece(piece, isLast);
+    }
+    Hints hints =
+        Hints.mayBeIn(piece)
+            ? Hints.of(piece, new Catalog(schema.schema()))
+            : new Hints(piece, List.of());
+    String remainder = hints.remainder();
+    try {
+      return hints.addedTo(remainder.isEmpty() ? List.of() : nextPiece(remainder, isLast));
+    } catch (StatementException e) {
+      throw MissingFeatures.explain(remainder, e).tracedBack(remainder, piece);
+    }
   }
 
   private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)

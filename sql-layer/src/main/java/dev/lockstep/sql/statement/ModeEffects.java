@@ -4,6 +4,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The effects of the database's SQL mode on a statement, apart from the rewritten SQL.
@@ -41,6 +42,13 @@ public record ModeEffects(
       List<String> warnings, List<OneTimeWarning> oneTimeWarnings) {
     return new ModeEffects(
         null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), List.of());
+  }
+
+  /** Returns a copy with further warnings. */
+  public ModeEffects withWarnings(List<String> more) {
+    List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
+    return new ModeEffects(
+        originalSql, parameters, checks, all, oneTimeWarnings, assumed, resultTypes);
   }
 
   public boolean isRewritten() {

@@ -4,12 +4,15 @@ package dev.lockstep.sql.text;
  * Finds the ends of statements in a sequence of tokens.
  *
  * <p>The rules are those of SQLite's {@code sqlite3_complete()}: a semicolon ends a statement, but
- * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon.
+ * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon. A
+ * trigger of PostgreSQL, which has EXECUTE and no BEGIN, ends like any other statement.
  */
 public final class StatementBoundary {
   private int words;
   private boolean create;
   private boolean trigger;
+  private boolean begins;
+  private boolean executes;
   private boolean afterSemicolon;
   private boolean afterEnd;
 
@@ -18,15 +21,19 @@ public final class StatementBoundary {
     if (!token.isSymbol(text, ';')) {
       afterEnd = trigger && afterSemicolon && token.isWord(text, "END");
       afterSemicolon = false;
+      begins |= trigger && token.isWord(text, "BEGIN");
+      executes |= trigger && token.isWord(text, "EXECUTE");
       recogniseTrigger(token, text);
       return false;
-    } else if (trigger && !afterEnd) {
+    } else if (trigger && !afterEnd && (begins || !executes)) {
       afterSemicolon = true;
       return false;
     }
     words = 0;
     create = false;
     trigger = false;
+    begins = false;
+    executes = false;
     afterEnd = false;
     return true;
   }

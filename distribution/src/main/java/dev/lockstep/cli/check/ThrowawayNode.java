@@ -1,0 +1,72 @@
+package dev.lockstep.cli.check;
+
+import dev.lockstep.server.cli.start.SqlModeFlag;
+import dev.lockstep.server.disk.TemporaryDirectory;
+import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+
+/**
+ * A node on free loopback ports, whose data is deleted at the end. After Ctrl-C, a shutdown hook
+ * does that from its own thread.
+ */
+final class ThrowawayNode implements AutoCloseable {
+  private static final String HOST = "127.0.0.1";
+
+  private final TemporaryDirectory directory;
+  private final Thread hook = new Thread(this::discard, "lockstep-stop");
+  private LockstepNode node;
+  private boolean discarded;
+
+  ThrowawayNode() throws IOException {
+    directory = TemporaryDirectory.create("lockstep-check");
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /** Starts the node, and returns its JDBC URL. */
+  synchronized String start(SqlModeFlag mode) throws IOException, NodeStartException {
+    if (discarded) {
+      throw new IOException("interrupted");
+    }
+    node = LockstepNode.start(new NodeConfig("check", "n1", List.of(member()), directory.path()));
+    return "jdbc:lockstep://%s:%s/%s?loginTimeout=300s%s"
+        .formatted(
+            HOST,
+            node.clientPort(),
+            NodeConfig.DEFAULT_DATABASE,
+            mode == SqlModeFlag.STANDARD ? "&sqlMode=standard" : "");
+  }
+
+  private static NodeConfig.Member member() throws IOException {
+    InetAddress loopback = InetAddress.getByName(HOST);
+    try (ServerSocket raft = new ServerSocket(0, 1, loopback);
+        ServerSocket clients = new ServerSocket(0, 1, loopback)) {
+      return new NodeConfig.Member("n1", HOST, raft.getLocalPort(), clients.getLocalPort());
+    }
+  }
+
+  private synchronized void discard() {
+    if (!discarded) {
+      discarded = true;
+      try (directory) {
+        if (node != null) {
+          node.kill();
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    discard();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // The JVM is shutting down already.
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The command {@code lockstep check}, which tries migrations on a throwaway node. */
+package dev.lockstep.cli.check;
