@@ -11,12 +11,17 @@ const STATE_TONES = { active: "good", waiting: "warn", committing: "accent" };
 
 /** @type {import("../main.js").Page} */
 export function activityPage(root, signal) {
+  /** @type {Row[]} */
+  let locks = [];
   liveView(root, signal, async () => {
     const connections = await query("SELECT * FROM lockstep.connections WHERE text IS NOT NULL");
     const transactions = await query(
       "SELECT * FROM lockstep.transactions ORDER BY age_millis DESC",
     );
-    const locks = await query("SELECT * FROM lockstep.locks ORDER BY name");
+    // Named locks are replicated, so their query would wait until a long commit is applied.
+    if (!transactions.some((row) => row.commit_percent && Number(row.work_millis) > 1000)) {
+      locks = await query("SELECT * FROM lockstep.locks ORDER BY name");
+    }
     const byId = new Map(connections.map((row) => [row.connection_id, row]));
     const joined = transactions.map((row) => ({ ...byId.get(row.connection_id), ...row }));
     const waiting = joined.filter((row) => row.wait_type);
@@ -81,6 +86,7 @@ function transactionTable(transactions) {
       ["Last statement", statement, "wide"],
       ["Mode", ({ mode }) => mode],
       ["Steps", ({ steps }) => count(steps), "number"],
+      ["Progress", progress],
       ["Age", (row) => duration(row.age_millis), "number"],
       ["Idle", (row) => duration(row.idle_millis), "number"],
     ],
@@ -123,6 +129,12 @@ function client(row) {
   return row?.connection_id
     ? [h("b", row.connection_id), " ", h("span.hint", row.application)]
     : "–";
+}
+
+/** @param {Row} row */
+function progress({ runs, work_millis, commit_percent }) {
+  if (commit_percent) return `about ${commit_percent} % of ${duration(work_millis)}`;
+  return Number(runs) > 0 ? `${duration(work_millis)} in run ${runs}` : "–";
 }
 
 /** @param {Row} row */

@@ -300,6 +300,7 @@ final class Calls {
         yield ANSWERED_ELSEWHERE;
       }
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION -> {
+        transactions.releaseLog();
         writes.session(request);
         yield ANSWERED_ELSEWHERE;
       }

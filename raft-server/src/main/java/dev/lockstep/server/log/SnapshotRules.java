@@ -1,5 +1,6 @@
 package dev.lockstep.server.log;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,6 +23,12 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
 
   /** The log's overhead per entry. */
   static final int ENTRY_BYTES = 128;
+
+  /** Entries that are applied in less processor time count only by their size. */
+  private static final long SLOW_MILLIS = 250;
+
+  /** At the default rate, a snapshot then takes at most half as long as the work that it saves. */
+  private static final long BYTES_PER_WORK_SECOND = DEFAULT_BYTES_PER_SECOND / 4;
 
   public SnapshotRules {
     if (entries < 0) {
@@ -46,6 +53,15 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
 
   public SnapshotRules withBytesPerSecond(long newBytesPerSecond) {
     return new SnapshotRules(entries, logBytes, newBytesPerSecond);
+  }
+
+  /**
+   * Returns the growth of the log that a batch's processor time counts as. A migration is a tiny
+   * entry, but a new member would need as long for it as for gigabytes of log.
+   */
+  public static long bytesOfWork(long processorNanos) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(processorNanos);
+    return millis < SLOW_MILLIS ? 0 : millis * BYTES_PER_WORK_SECOND / 1_000;
   }
 
   /**

@@ -224,7 +224,10 @@ public final class SystemTables implements SystemContent {
         view.waitsFor(),
         view.waitsOn(),
         view.waitType(),
-        connection == null ? null : database.options().nodeId() + SEPARATOR + connection);
+        connection == null ? null : database.options().nodeId() + SEPARATOR + connection,
+        view.progress().runs(),
+        view.progress().workMillis(),
+        view.progress().commitPercent());
   }
 
   private void slowStatements(Rows rows) throws SQLException {

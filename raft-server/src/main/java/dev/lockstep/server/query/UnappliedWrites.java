@@ -5,8 +5,13 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.rows.MigratedTables;
 import dev.lockstep.sql.rows.TableUse;
+import dev.lockstep.sql.statement.ModeEffects;
+import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.system.SystemTable;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -31,6 +36,10 @@ final class UnappliedWrites {
    */
   private static final int ENTRY_BYTES_MAX = 4 << 20;
 
+  /** The system tables that show how a long write is getting on. They are not replicated. */
+  private static final Set<SystemTable> ACTIVITY =
+      Set.of(SystemTable.TRANSACTIONS, SystemTable.CONNECTIONS);
+
   private final StateVersion state;
   private final StatementAnalyzer analyzer;
   private final LongFunction<ByteBuffer> log;
@@ -52,11 +61,10 @@ final class UnappliedWrites {
   private boolean atBarrier;
 
   /**
-   * Whether an unapplied log entry adds a unique key to the schema. Writes after that entry may
-   * affect other tables than the current schema suggests, so all reads must wait for those writes.
-   * Guarded by {@code examining}.
+   * Follows all entries from the first one with DDL, after which the applied schema no longer tells
+   * what a statement writes. Null before that. Changed only under {@code examining}.
    */
-  private boolean hasNewUniqueKey;
+  private volatile MigratedTables migrated;
 
   /**
    * Creates a tracker for the log entries that have not been applied yet.
@@ -99,7 +107,20 @@ final class UnappliedWrites {
         examining.unlock();
       }
     }
-    return examinedIndex >= readIndex && !areWritten(tables, readIndex);
+    return examinedIndex >= readIndex
+        && !areWritten(tables, readIndex)
+        && (migrated == null || !areWritten(namesIn(queries), readIndex));
+  }
+
+  /** Returns the words of the queries. DDL also affects views and tables that they never open. */
+  private static Set<String> namesIn(Plan queries) {
+    Set<String> names = new HashSet<>();
+    for (Plan.Statement query : queries.statements()) {
+      ModeEffects mode = query.analyzed().mode();
+      names.addAll(
+          MigratedTables.namesIn(mode.isRewritten() ? mode.originalSql() : query.call().sql()));
+    }
+    return names;
   }
 
   private boolean areWritten(Set<String> tables, long lastIndex) {
@@ -113,6 +134,10 @@ final class UnappliedWrites {
   private Set<String> tablesOf(Plan queries) throws SQLException {
     if (queries.usesSession() || queries.schemaVersion() != state.schemaVersion()) {
       return null;
+    }
+    SystemRead system = queries.systemRead();
+    if (system != null) {
+      return system.content().isEmpty() && ACTIVITY.containsAll(system.tables()) ? Set.of() : null;
     }
     Set<String> tables = new HashSet<>();
     for (Plan.Statement query : queries.statements()) {
@@ -142,6 +167,12 @@ final class UnappliedWrites {
     if (statements == null) {
       return false;
     }
+    if (migrated == null && ScriptContext.containsDefinition(statements)) {
+      migrated = analyzer.migratedTables(state.schemaVersion());
+      if (migrated == null) {
+        return false;
+      }
+    }
     for (StatementCommand statement : statements) {
       if (!wanted.getAsBoolean()) {
         atBarrier = false;
@@ -151,16 +182,25 @@ final class UnappliedWrites {
         // Only queries of the schema read the texts, and those always wait.
         continue;
       }
-      TableUse use = useOf(statement.call().sql());
-      if (use.writes() == null || (hasNewUniqueKey && !use.writes().isEmpty())) {
+      String sql = statement.call().sql();
+      if (!(migrated == null ? addWrites(useOf(sql).writes(), index) : migrated.add(sql))) {
         return false;
       }
-      use.writes().forEach(table -> firstWrites.putIfAbsent(table, index));
-      hasNewUniqueKey |= use.addsUniqueKey();
+    }
+    if (migrated != null) {
+      addWrites(migrated.changed(), index);
     }
     atBarrier = false;
     examinedIndex = index;
     return true;
+  }
+
+  /** Records the tables that an entry writes. Returns false for null, which means unknown. */
+  private boolean addWrites(Set<String> tables, long index) {
+    if (tables != null) {
+      tables.forEach(table -> firstWrites.putIfAbsent(table, index));
+    }
+    return tables != null;
   }
 
   /**

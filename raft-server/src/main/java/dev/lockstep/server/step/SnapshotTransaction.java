@@ -217,7 +217,8 @@ final class SnapshotTransaction {
             null,
             null,
             null,
-            null);
+            null,
+            TransactionView.Progress.NONE);
   }
 
   /** Resets the idle timer while the client fetches rows. */

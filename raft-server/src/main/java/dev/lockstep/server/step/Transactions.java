@@ -158,6 +158,11 @@ public final class Transactions {
     readOnly.end();
   }
 
+  /** Ends the open transaction's hold on the log, for which its own client would wait in vain. */
+  public void releaseLog() {
+    writing.releaseLog();
+  }
+
   /** Resets the transaction's idle timer while the client fetches rows. */
   public void used() {
     readOnly.used();

@@ -355,6 +355,13 @@ public final class WritingTransactions {
     latest.results().closeAll();
   }
 
+  void releaseLog() {
+    OpenTransaction transaction = latest;
+    if (transaction != null) {
+      transaction.provisional().releaseLog();
+    }
+  }
+
   /** Rolls back the open transaction, if any. Never blocks. */
   public void rollback() {
     if (latest != null) {

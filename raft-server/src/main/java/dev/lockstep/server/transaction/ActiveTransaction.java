@@ -333,6 +333,11 @@ public final class ActiveTransaction {
     return limits.resultBytesMax();
   }
 
+  /** Stops blocking other writes, because the transaction's own client needs the log. */
+  public void releaseLog() {
+    longWork.release();
+  }
+
   /** Resets the idle timer while the client fetches rows. Thread-safe. */
   public void used() {
     state.touch();
@@ -505,6 +510,7 @@ public final class ActiveTransaction {
         locks.owner().id(),
         wait == null ? null : wait.blockerId(),
         wait == null ? null : wait.resource(),
-        waitType);
+        waitType,
+        session.progress.view());
   }
 }

@@ -79,6 +79,10 @@ public final class BlockingBudget {
     interruptions = INTERRUPTIONS_MAX;
   }
 
+  void allowInterruptions() {
+    interruptions = 0;
+  }
+
   void interrupted() {
     interruptions = Math.min(interruptions + 1, INTERRUPTIONS_MAX);
   }

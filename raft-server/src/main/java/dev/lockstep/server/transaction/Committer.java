@@ -266,6 +266,7 @@ final class Committer {
     proposed = entry;
     try {
       state.beginCommit();
+      session.progress.beginCommit();
       if (result != null && !limitedValues && start.foreignKeys() && session.holdsAllSteps()) {
         keepInPlace(entry, result);
       }

@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
  *   <li>The transaction keeps other writes out of the log until it commits or its client pauses.
  * </ol>
  *
- * A {@link BlockingBudget} limits how long other writes wait. Thread-safe; the monitor is held only
- * briefly.
+ * A <em>migration</em> begins at the last stage, and may pause for longer. A {@link BlockingBudget}
+ * limits how long other writes wait. Thread-safe; the monitor is held only briefly.
  */
 final class LongWork implements WriterLock.Interruptible {
   /**
@@ -33,6 +33,12 @@ final class LongWork implements WriterLock.Interruptible {
    * the client's previous pause between two requests.
    */
   private static final int PAUSE_MARGIN = 4;
+
+  /** The longest pause of a migration's client for which other writes wait. */
+  private static final long MIGRATION_PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /** How long any idle migration keeps a hold that nobody waits for. A new one costs a replay. */
+  private static final long UNCONTENDED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TransactionContext context;
   private final SessionId session;
@@ -57,6 +63,9 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile boolean mayHang;
 
   private boolean isAutocommit;
+
+  /** Whether the transaction has DDL, or is long and its session has a named lock. */
+  private volatile boolean isMigration;
 
   /** The processor time that a transaction with priority is expected to take, otherwise 0. */
   private volatile long expectedNanos;
@@ -94,9 +103,31 @@ final class LongWork implements WriterLock.Interruptible {
     budget.skipInterruptions();
   }
 
-  /** Whether a transaction whose replay takes this long should hold the log. */
-  boolean deservesHold(long replayNanos) {
-    return budget.isStarved() && Math.max(replayNanos, expectedNanos) > BlockingBudget.SHORT_NANOS;
+  /**
+   * Whether a transaction whose replay takes this long should take a hold now.
+   *
+   * @param isIntact whether its work is still on the writer. A hold's first entry undoes that work
+   */
+  boolean deservesHold(long replayNanos, boolean isIntact) {
+    if (isMigration) {
+      return !isIntact || replayNanos <= BlockingBudget.SHORT_NANOS;
+    }
+    return !isIntact
+        && budget.isStarved()
+        && Math.max(replayNanos, expectedNanos) > BlockingBudget.SHORT_NANOS;
+  }
+
+  /** Records that the transaction is long. Migration tools run under a named lock. */
+  void noteLong() {
+    if (!isAutocommit && context.replica.lockHolders().contains(session)) {
+      becomeMigration();
+    }
+  }
+
+  private void becomeMigration() {
+    isMigration = true;
+    // A migration cannot be split into shorter transactions.
+    budget.allow(BlockingBudget.LONGEST_MILLIS);
   }
 
   /** An autocommit write advances sequences itself, and would skip all numbers set aside. */
@@ -135,7 +166,7 @@ final class LongWork implements WriterLock.Interruptible {
       polledNanos = hold == null ? now : polledNanos;
     }
     if (ScriptContext.containsDefinition(statements)) {
-      budget.allow(BlockingBudget.LONGEST_MILLIS);
+      becomeMigration();
     }
     if (lastHold != null) {
       lastHold.expect(statements, () -> !state.isCancelledOrEnded());
@@ -147,15 +178,19 @@ final class LongWork implements WriterLock.Interruptible {
    * writes while it waits for the next one.
    *
    * @param replayNanos how long it would take to rerun the transaction if another write rolled it
-   *     back. Other writes are blocked for at most this long, and not at all if the client's last
-   *     pause was longer
+   *     back. Other writes are blocked for at most this long. Unless this is a migration, they are
+   *     not blocked at all if the client's last pause was longer
    */
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
     rested = true;
     idleSinceNanos = context.nanoTime.getAsLong();
-    long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
     long workNanos = Math.max(replayNanos, expectedNanos);
+    if (isMigration) {
+      idleNanosMax = Math.min(workNanos, MIGRATION_PAUSE_NANOS_MAX);
+      return;
+    }
+    long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
     idleNanosMax =
         pauseNanos < workNanos
             ? Math.min(workNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
@@ -182,11 +217,6 @@ final class LongWork implements WriterLock.Interruptible {
   void interrupted() throws TransactionLostException {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
-    if (budget.isStarved() && context.replica.lockHolders().contains(session)) {
-      // A session that holds a named lock is probably running a schema migration, which cannot be
-      // split into shorter statements. Let it block other writes for the longest time allowed.
-      budget.allow(BlockingBudget.LONGEST_MILLIS);
-    }
     if (budget.isStarved() && budget.isUsedUp()) {
       throw state.lose(budget.exceeded());
     }
@@ -269,6 +299,9 @@ final class LongWork implements WriterLock.Interruptible {
       locks.owner().setIrrevocable(true);
     }
     lastHold = made;
+    if (isMigration) {
+      budget.skipInterruptions();
+    }
   }
 
   private void pollOrRelease() {
@@ -306,7 +339,8 @@ final class LongWork implements WriterLock.Interruptible {
       }
       polledNanos = now;
       works = working && (waitedFor || hold != null);
-      pauses = !working && now - idleSinceNanos >= idleNanosMax;
+      long idleNanosMin = isMigration && !waitedFor ? UNCONTENDED_PAUSE_NANOS : 0;
+      pauses = !working && now - idleSinceNanos >= Math.max(idleNanosMin, idleNanosMax);
     }
     if (works && budget.isUsedUp()) {
       state.end(budget.exceeded());
@@ -389,6 +423,10 @@ final class LongWork implements WriterLock.Interruptible {
     }
     if (ended != null) {
       ended.close();
+      if (isMigration) {
+        // A step without a hold would be undone anyway. An interruption makes it take a new one.
+        budget.allowInterruptions();
+      }
     }
   }
 }

@@ -285,9 +285,9 @@ public final class TransactionStatements {
       List<StatementCommand> write, int schemaVersion, Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
+    longWork.noteAutocommit();
     session.becomeLong();
     session.analysedUnder(schemaVersion);
-    longWork.noteAutocommit();
     try {
       committer.holdLog(write);
       NewStep step =

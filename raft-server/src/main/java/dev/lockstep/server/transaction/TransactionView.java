@@ -28,4 +28,17 @@ public record TransactionView(
     Long number,
     Long waitsFor,
     String waitsOn,
-    String waitType) {}
+    String waitType,
+    Progress progress) {
+
+  /**
+   * The transaction's work on the writer.
+   *
+   * @param runs how often it has begun there; each run but the last was undone
+   * @param workMillis the time of the last run so far
+   * @param commitPercent an estimate of how much of the commit is applied; null before the commit
+   */
+  public record Progress(int runs, long workMillis, Long commitPercent) {
+    public static final Progress NONE = new Progress(0, 0, null);
+  }
+}

@@ -95,8 +95,7 @@ final class WriterSession {
   /** The oldest schema version under which a statement may have been analysed. */
   private int analysedVersion;
 
-  /** The time spent so far in the open SQLite transaction, which estimates the cost of a replay. */
-  private long replayNanos;
+  final RunProgress progress = new RunProgress(System::nanoTime);
 
   WriterSession(
       TransactionContext context,
@@ -128,6 +127,7 @@ final class WriterSession {
   void becomeLong() {
     if (!isLong) {
       isLong = true;
+      longWork.noteLong();
       context.counters.count(Event.BECAME_LONG);
     }
   }
@@ -224,7 +224,7 @@ final class WriterSession {
     try {
       boolean triedHold = false;
       while (true) {
-        if (!triedHold && longWork.deservesHold(replayNanos) && !holdsAllSteps()) {
+        if (!triedHold && longWork.deservesHold(progress.workNanos(), holdsAllSteps())) {
           triedHold = true;
           holdLog(statements);
         }
@@ -242,7 +242,7 @@ final class WriterSession {
         }
       }
     } finally {
-      longWork.end(replayNanos);
+      longWork.end(progress.workNanos());
     }
   }
 
@@ -318,7 +318,7 @@ final class WriterSession {
           TransactionLostException,
           LockWaitException,
           Interrupted {
-    long began = System.nanoTime();
+    progress.beginWork();
     access.start(longWork);
     try {
       if (state.isCancelledOrEnded()) {
@@ -340,7 +340,7 @@ final class WriterSession {
       throw e;
     } finally {
       access.finish();
-      replayNanos += System.nanoTime() - began;
+      progress.endWork();
     }
   }
 
@@ -351,7 +351,7 @@ final class WriterSession {
     access.begin(this, start.foreignKeys());
     ran.clear();
     invalid = false;
-    replayNanos = 0;
+    progress.restart();
     script = context.newScript(start);
     if (analysedVersion != access.schema().version()) {
       script.recheckStatements(new SchemaRecheck());

@@ -9,6 +9,12 @@ final class SnapshotRulesTest {
   private static final SnapshotRules RULES = new SnapshotRules(0, 64 * MIB, MIB);
 
   @Test
+  void slowEntriesCountByTheirProcessorTime() {
+    assertThat(SnapshotRules.bytesOfWork(249_000_000)).isZero();
+    assertThat(SnapshotRules.bytesOfWork(4_000_000_000L)).isEqualTo(64 * MIB);
+  }
+
+  @Test
   void smallStateIsCopiedWhenTheLogHasGrownByItsLimit() {
     assertThat(RULES.due(1, 63 * MIB, () -> 5 * MIB)).isFalse();
     assertThat(RULES.due(1, 64 * MIB, () -> 5 * MIB)).isTrue();

@@ -305,6 +305,35 @@ final class LongWorkTest extends TransactionFixture {
     assertThat(holds.held).isFalse();
   }
 
+  @Test
+  void migrationHoldsTheLogFromItsFirstDefinitionAndThroughAPause() throws Exception {
+    Holds holds = new Holds();
+    cluster.registry().useHolds(holds);
+    TestTransaction transaction = begin(alice, "ALTER TABLE t ADD COLUMN w");
+    assertThat(holds.held).isTrue();
+    while (progress().workMillis() <= 200) {
+      transaction.step("UPDATE t SET w = " + LONG);
+    }
+
+    cluster.pass(200);
+    holds.poll.run();
+    holds.unlessHeld(() -> cluster.execute(bob, "INSERT INTO t(v) VALUES (1)"));
+    transaction.step("CREATE TABLE tag(v)");
+    assertThat(progress().runs()).isEqualTo(1);
+
+    cluster.pass(10_000);
+    holds.poll.run();
+    holds.unlessHeld(() -> cluster.execute(bob, "UPDATE t SET v = 11"));
+    transaction.step("INSERT INTO tag VALUES (1)");
+    assertThat(progress().runs()).as("after too long a pause").isEqualTo(2);
+    commit(transaction);
+    cluster.assertEqual();
+  }
+
+  private TransactionView.Progress progress() {
+    return cluster.registry().views().get(0).progress();
+  }
+
   /** It would undo the steps, and its commit would have to wait for theirs. */
   @Test
   void noOtherTransactionComesBetweenTheStepsOfOneThatHasTheLogForItself() throws Exception {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
+import dev.lockstep.sql.rows.MigratedTables;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.Schema;
@@ -182,6 +183,10 @@ final class AnalysisConnection implements AutoCloseable {
 
   TableUse tableUse(String sql) throws SQLException {
     return TableUse.of(sql, connection, compiler.sqlite().programs());
+  }
+
+  MigratedTables migratedTables() throws SQLException {
+    return MigratedTables.of(connection);
   }
 
   private Schema schema() throws SQLException {

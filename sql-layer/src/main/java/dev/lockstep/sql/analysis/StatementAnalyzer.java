@@ -5,6 +5,7 @@ import dev.lockstep.sql.analysis.AnalysisConnection.Versioned;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.MigratedTables;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
@@ -233,6 +234,21 @@ public final class StatementAnalyzer implements AutoCloseable {
     }
     return findOrElse(
         present, Fact.TABLES, sql, connection -> connection.tableUse(sql), TableUse.UNKNOWN);
+  }
+
+  /**
+   * Begins to follow a migration from the given schema version. May block on disk I/O.
+   *
+   * @return null if the database has another version, or the analyzer is overloaded
+   */
+  public MigratedTables migratedTables(int schemaVersion) throws SQLException {
+    try {
+      Versioned<MigratedTables> found =
+          read(0, Cancellation.ENDLESS, AnalysisConnection::migratedTables);
+      return found.schemaVersion() == schemaVersion ? found.result() : null;
+    } catch (StatementException tooMuchToAnalyse) {
+      return null;
+    }
   }
 
   /**

@@ -27,12 +27,10 @@ import java.util.stream.Collectors;
  * @param reads null if the result may depend on more than the rows of user tables
  * @param writes null if the statement may change more than rows, or tables that its bytecode does
  *     not name
- * @param addsUniqueKey whether the statement creates a unique index. Later writes may then reach
- *     more tables, because REPLACE and upserts run other cascades and triggers
  */
-public record TableUse(Set<String> reads, Set<String> writes, boolean addsUniqueKey) {
+public record TableUse(Set<String> reads, Set<String> writes) {
   /** The value for a statement that may read and change anything. */
-  public static final TableUse UNKNOWN = new TableUse(null, null, false);
+  public static final TableUse UNKNOWN = new TableUse(null, null);
 
   /** The maximum length of a statement that is analysed. */
   public static final int CHARACTERS_MAX = 16 << 10;
@@ -55,7 +53,7 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
     return switch (shape.kind()) {
       case QUERY, DML -> of(programs.of(sql), connection);
       case DDL -> ofDefinition(shape, connection);
-      case SAVEPOINT_CONTROL -> new TableUse(null, Set.of(), false);
+      case SAVEPOINT_CONTROL -> new TableUse(null, Set.of());
       case PRAGMA_READ, PRAGMA_WRITE, TRANSACTION_CONTROL, MAINTENANCE, EXPLAIN, ACCESS -> UNKNOWN;
     };
   }
@@ -64,7 +62,7 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
       throws SQLException {
     boolean unique = shape.word(1).equals("UNIQUE");
     return shape.word(0).equals("CREATE") && shape.word(unique ? 2 : 1).equals("INDEX")
-        ? new TableUse(null, allFeeds(connection), unique)
+        ? new TableUse(null, allFeeds(connection))
         : UNKNOWN;
   }
 
@@ -80,7 +78,7 @@ public record TableUse(Set<String> reads, Set<String> writes, boolean addsUnique
             || program.calls(NextValueFunction.NAME)
             || writes.stream().anyMatch(table -> table.startsWith(InternalTables.PREFIX));
     return new TableUse(
-        hiddenReads ? null : reads, hiddenWrites ? null : withFeeds(writes, connection), false);
+        hiddenReads ? null : reads, hiddenWrites ? null : withFeeds(writes, connection));
   }
 
   /**

@@ -22,8 +22,9 @@ public enum SystemTable {
   TRANSACTIONS(
       "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
           + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
-          + " waits_for BIGINT, waits_on TEXT, wait_type TEXT, connection_id TEXT",
-      13),
+          + " waits_for BIGINT, waits_on TEXT, wait_type TEXT, connection_id TEXT,"
+          + " runs INTEGER, work_millis BIGINT, commit_percent INTEGER",
+      16),
   CONNECTIONS(
       "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
           + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",

@@ -24,6 +24,7 @@ import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
 import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.log.jraft.transport.EntryAdmission;
 import dev.lockstep.server.log.jraft.transport.Peers;
+import dev.lockstep.server.thread.ProcessorTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   private final StatusTracker statusTracker;
   private final Executor copier;
   private final SnapshotRules snapshots;
-  private final Runnable snapshotDue;
+  private final DueSnapshot snapshotDue;
   private final ApplyThrottle throttle =
       new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
 
@@ -78,6 +79,16 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   /** The total size of the commands applied since {@link #snapshotIndex}. */
   private long bytesSinceSnapshot;
 
+  /**
+   * The work of slow entries since {@link #snapshotIndex}; see {@link SnapshotRules#bytesOfWork}.
+   */
+  private long workSinceSnapshot;
+
+  /** Starts a snapshot that has become due. */
+  interface DueSnapshot {
+    void take(boolean coversSlowEntries);
+  }
+
   EngineCallbacks(
       StateMachine machine,
       EngineStorage storage,
@@ -85,7 +96,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
       StatusTracker statusTracker,
       Executor copier,
       SnapshotRules snapshots,
-      Runnable snapshotDue) {
+      DueSnapshot snapshotDue) {
     this.machine = machine;
     this.storage = storage;
     this.peers = peers;
@@ -133,7 +144,9 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     try {
       skipApplied(engine);
       while (batch.begin()) {
+        long began = ProcessorTime.coarseNanos();
         machine.apply(batch);
+        workSinceSnapshot += SnapshotRules.bytesOfWork(ProcessorTime.coarseNanos() - began);
         if (batch.hasNext()) {
           throw new IllegalStateException(
               "the state machine left entries of a batch after index " + batch.lastIndex());
@@ -151,7 +164,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     if (batch.lastIndex() > snapshotIndex && isSnapshotDue(batch.lastIndex())) {
       snapshotIndex = batch.lastIndex();
       bytesSinceSnapshot = 0;
-      snapshotDue.run();
+      snapshotDue.take(workSinceSnapshot > 0);
+      workSinceSnapshot = 0;
     }
   }
 
@@ -175,7 +189,9 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   private boolean isSnapshotDue(long index) {
     int quarters = 4 + peers.position();
     return snapshots.due(
-        (index - snapshotIndex) * 4 / quarters, bytesSinceSnapshot * 4 / quarters, stateBytes::get);
+        (index - snapshotIndex) * 4 / quarters,
+        (bytesSinceSnapshot + workSinceSnapshot) * 4 / quarters,
+        stateBytes::get);
   }
 
   @Override
@@ -239,6 +255,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
           meta.getLastIncludedTerm());
       snapshotIndex = meta.getLastIncludedIndex();
       bytesSinceSnapshot = 0;
+      workSinceSnapshot = 0;
       return true;
     } catch (Exception | Error e) {
       fail("load of the snapshot at index " + meta.getLastIncludedIndex(), e);

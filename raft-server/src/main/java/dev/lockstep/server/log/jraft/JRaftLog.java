@@ -155,7 +155,7 @@ public final class JRaftLog implements ReplicatedLog {
             statusTracker,
             copier,
             options.snapshots(),
-            () -> snapshot(failure -> {}));
+            this::takeDueSnapshot);
     this.node =
         new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
@@ -438,6 +438,15 @@ public final class JRaftLog implements ReplicatedLog {
     // locks or on its full queue.
     tasks.submit(
         completion, () -> node.snapshot(status -> AdminTasks.complete(completion, status)));
+  }
+
+  private void takeDueSnapshot(boolean coversSlowEntries) {
+    snapshot(
+        failure -> {
+          if (failure == null && coversSlowEntries) {
+            tasks.submit(ignored -> {}, node::dropFirstEntry);
+          }
+        });
   }
 
   @Override

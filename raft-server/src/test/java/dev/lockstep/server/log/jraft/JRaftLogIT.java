@@ -266,6 +266,27 @@ final class JRaftLogIT {
   }
 
   @Test
+  void newMemberGetsASnapshotInsteadOfASlowEntry() throws Exception {
+    cluster = new LogCluster(root, 3).snapshotLogBytes(1 << 20);
+    cluster.start("n0");
+    cluster.start("n1");
+    Running leader = cluster.leader();
+    leader.machine().workOnNextBatch(Duration.ofMillis(300));
+    cluster.write("migration", 1);
+    await().atMost(LogCluster.PATIENCE).until(() -> leader.log().committedCommand(1) == null);
+
+    Running joined = cluster.start("n2");
+    cluster.write("later", 1);
+    cluster.awaitSameState();
+
+    assertThat(joined.machine().loadedSnapshots()).isEqualTo(1);
+    cluster.stop(leader);
+    cluster.start(leader.id());
+    cluster.write("after a restart", 1);
+    cluster.awaitSameState();
+  }
+
+  @Test
   void logIsTrimmedByItsSizeAndItsDiskSpaceComesBack() throws Exception {
     cluster = new LogCluster(root, 1).snapshotLogBytes(4 << 20).startAll();
     String large = "x".repeat(1 << 20);

@@ -3,20 +3,24 @@ package dev.lockstep.server.log.jraft;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.thread.ProcessorTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A state that is the list of all commands as texts, held in memory; so a restarted member begins
  * with an empty one. Read by the test's thread while the engine's thread writes it.
  */
 public class ListMachine implements StateMachine {
+  private final AtomicLong nextWorkNanos = new AtomicLong();
   private static final String FILE = "commands";
 
   private final List<String> commands = new ArrayList<>();
@@ -36,6 +40,10 @@ public class ListMachine implements StateMachine {
     try {
       List<CommittedEntry> taken = new ArrayList<>();
       batch.forEachRemaining(taken::add);
+      long until = ProcessorTime.nanos() + nextWorkNanos.getAndSet(0);
+      while (ProcessorTime.nanos() < until) {
+        Thread.onSpinWait();
+      }
       applyAll(taken);
       for (CommittedEntry entry : taken) {
         if (entry.proposal() instanceof WaitingProposal waiting) {
@@ -177,6 +185,10 @@ public class ListMachine implements StateMachine {
   /** Keeps the engine's thread in the next {@link #apply} until {@link #resume}. */
   void pause() {
     gate.acquireUninterruptibly();
+  }
+
+  void workOnNextBatch(Duration processorTime) {
+    nextWorkNanos.set(processorTime.toNanos());
   }
 
   void resume() {

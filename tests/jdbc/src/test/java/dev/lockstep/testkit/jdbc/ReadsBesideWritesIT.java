@@ -240,6 +240,24 @@ final class ReadsBesideWritesIT {
   }
 
   @Test
+  void otherTablesAndProgressCanBeReadWhileAMigrationIsApplied() throws Exception {
+    stall(leader);
+    writer.setAutoCommit(false);
+    write("ALTER TABLE large ADD COLUMN m INTEGER");
+    write("UPDATE large SET m = (SELECT n FROM other), n = 2");
+    write("ALTER TABLE large ALTER COLUMN m TYPE TEXT");
+    write("ALTER TABLE large ALTER COLUMN m SET DEFAULT 'none'");
+    Future<?> commit = threads.submit(() -> write("COMMIT"));
+    stalled.get();
+
+    assertPasses("SELECT n FROM other", 7);
+    assertPasses("SELECT count(*) FROM child", 1);
+    assertPasses("SELECT count(commit_percent) FROM lockstep.transactions WHERE runs > 0", 1);
+    assertWaits("SELECT n FROM shown", 2);
+    commit.get();
+  }
+
+  @Test
   void newUniqueKeyMakesReplaceCascade() throws Exception {
     stall(follower);
     write("CREATE UNIQUE INDEX by_n ON large (n)");

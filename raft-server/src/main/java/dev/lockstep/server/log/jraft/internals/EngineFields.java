@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft.internals;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Method;
 import java.util.List;
 
 /** Gives reflective access to SOFAJRaft's private fields. A missing field fails at startup. */
@@ -19,6 +20,7 @@ public final class EngineFields {
               AppliedEntries.class,
               ApplyThread.class,
               FailedStart.class,
+              FirstEntry.class,
               RaftNode.class,
               TaskQueue.class)) {
         MethodHandles.lookup().ensureInitialized(user);
@@ -33,6 +35,16 @@ public final class EngineFields {
       return Class.forName(owner.getName() + "$" + name, false, owner.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw new LinkageError("this version of the engine has no class " + name, e);
+    }
+  }
+
+  static Method method(Class<?> owner, String name, Class<?>... parameters) {
+    try {
+      Method method = owner.getDeclaredMethod(name, parameters);
+      method.setAccessible(true);
+      return method;
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError("this version of the engine has no method " + name, e);
     }
   }
 

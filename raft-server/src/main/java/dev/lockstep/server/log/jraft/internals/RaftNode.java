@@ -334,6 +334,11 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     settledTerm = term;
   }
 
+  /** Makes new members start from the snapshot, which must exist, instead of the whole log. */
+  public void dropFirstEntry() {
+    FirstEntry.drop((LogManager) LOG_MANAGER.get((NodeImpl) this));
+  }
+
   // ---- Methods that maintain the leader's read lease
 
   public ReadLease lease() {
