@@ -31,26 +31,37 @@ final class SqlText {
     List<String> names = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     DriverSqlToken token = DriverSqlToken.next(sql, 0);
+    int openBrackets = 0;
+    boolean afterValue = false;
     while (token != null) {
       int start = token.start();
       int end = token.end();
-      if (token.is("?")) {
+      openBrackets += token.is("[") ? 1 : token.is("]") ? -1 : 0;
+      boolean dividesSlice =
+          openBrackets > 0 && token.is(":") && (afterValue || endOfDigits(sql, end) > end);
+      if (sql.startsWith("::", start) || sql.startsWith("??", start)) {
+        // Neither the type in x::type nor the operator ?? is a parameter.
+        end++;
+      } else if (token.is("?")) {
         end = endOfDigits(sql, end);
         if (end == start + 1) {
           names.add(null);
         } else {
           addNumbered(names, sql.substring(start, end));
         }
-      } else if (sql.startsWith("::", start)) {
-        // Skip the cast operator, so that the type in x::type is not mistaken for a parameter.
-        end++;
-      } else if (":@$".indexOf(sql.charAt(start)) >= 0) {
+      } else if (":@$".indexOf(sql.charAt(start)) >= 0
+          && token.kind() != DriverSqlToken.Kind.LITERAL
+          && !dividesSlice) {
         end = DriverSqlToken.endOfName(sql, start + 1);
         String name = sql.substring(start, end);
         if (name.length() > 1 && seen.add(name)) {
           names.add(name);
         }
       }
+      afterValue =
+          token.kind() != DriverSqlToken.Kind.SYMBOL
+              || end > token.end()
+              || ")]?".contains(token.text());
       token = DriverSqlToken.next(sql, end);
     }
     return names;

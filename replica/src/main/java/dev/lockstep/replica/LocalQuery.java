@@ -12,6 +12,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.WaitClause;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
@@ -77,7 +78,7 @@ final class LocalQuery {
    * UPDATE.
    */
   static boolean isCandidate(String sql, Set<String> tables) {
-    Words words = Words.of(sql);
+    Words words = new Words(sql, ClientTokens.of(sql));
     boolean namesTable = false;
     for (int i = 0; i < words.size(); i++) {
       String name = SqlNames.lower(words.unquoted(i));

@@ -48,7 +48,7 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
    */
   public static int endOfOpaque(String sql, int start) {
     return switch (sql.charAt(start)) {
-      case '\'', '"', '`', '[' -> at(sql, start).end;
+      case '\'', '"', '`', '[', '$' -> at(sql, start).end;
       case '-', '/' -> afterBlank(sql, start);
       default -> start;
     };
@@ -85,7 +85,11 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
     if (c == '"' || c == '`' || c == '\'') {
       return quoted(sql, start, c);
     }
-    if (c == '[') {
+    DriverSqlToken string = c == '$' ? PostgresQuoting.dollarQuoted(sql, start) : null;
+    if (string != null) {
+      return string;
+    }
+    if (c == '[' && !PostgresQuoting.opensArray(sql, start)) {
       int close = sql.indexOf(']', start);
       int inside = close < 0 ? sql.length() : close;
       int end = close < 0 ? sql.length() : close + 1;
@@ -101,10 +105,13 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
 
   private static DriverSqlToken quoted(String sql, int start, char quote) {
     StringBuilder text = new StringBuilder();
+    boolean hasEscapes = PostgresQuoting.hasEscapes(sql, start);
     int i = start + 1;
     while (i < sql.length()) {
       char c = sql.charAt(i++);
-      if (c != quote) {
+      if (c == '\\' && hasEscapes && i < sql.length()) {
+        text.append(c).append(sql.charAt(i++));
+      } else if (c != quote) {
         text.append(c);
       } else if (i < sql.length() && sql.charAt(i) == quote) {
         text.append(c);

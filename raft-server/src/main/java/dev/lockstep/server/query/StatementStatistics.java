@@ -7,8 +7,8 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.system.SystemContent;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -250,7 +250,7 @@ public final class StatementStatistics {
     String read = sql.length() <= TEXT_CHARACTERS_MAX ? sql : sql.substring(0, TEXT_CHARACTERS_MAX);
     StringBuilder out = new StringBuilder(read.length());
     int end = 0;
-    List<SqlToken> tokens = SqlTokens.of(read);
+    List<SqlToken> tokens = ClientTokens.ofBeginning(read);
     boolean begins = true;
     int secretFrom = Integer.MAX_VALUE;
     for (int i = 0; i < tokens.size(); i++) {

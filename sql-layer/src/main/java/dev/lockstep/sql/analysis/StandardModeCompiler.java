@@ -13,6 +13,7 @@ import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
+import dev.lockstep.sql.translate.expand.StatementForms;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
 import java.sql.SQLException;
@@ -79,6 +80,7 @@ final class StandardModeCompiler {
           next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
       statement = next(statement, LocalTimeWord.expand(statement, compiler.mode().catalog()));
+      statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
       statement = next(statement, Expander.expand(statement));
       statement = next(statement, withQueriesTranslated(statement));
       return DefinitionPlanner.plans(statement.tree())

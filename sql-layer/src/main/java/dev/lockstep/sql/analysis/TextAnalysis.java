@@ -12,6 +12,7 @@ import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.sql.translate.expand.DefaultSchema;
+import dev.lockstep.sql.translate.expand.SelectInto;
 import dev.lockstep.sql.translate.hint.Hints;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
 import dev.lockstep.sql.translate.written.SchemaQuery;
@@ -135,10 +136,11 @@ public final class TextAnalysis implements AutoCloseable {
         textUpdates);
   }
 
-  /** Removes the spellings that no later stage needs to know: dollar quotes and schema prefixes. */
+  /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
   private String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
-      return DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece));
+      return SelectInto.asDefinition(
+          DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece)));
     } else if (piece.indexOf(';') >= 0 && StatementSplitter.splitAsSqlite(piece).size() > 1) {
       // SQLite would ignore all that follows the semicolon.
       throw Refusal.of(

@@ -4,6 +4,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.expand.ChangeForms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,6 +57,10 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
                 join ->
                     join.source() instanceof QueryTree.Named named
                         && SqlNames.same(SCALAR, named.name()))
-        || select.outputs().stream().anyMatch(output -> SqlNames.same(ONE_ROW, output.alias()));
+        || select.outputs().stream()
+            .anyMatch(
+                output ->
+                    SqlNames.same(ONE_ROW, output.alias())
+                        || ChangeForms.DELETED.equals(output.alias()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.syntax.QueryTree.IndexHint;
@@ -57,6 +58,7 @@ final class ChangeParser {
           default -> null;
         };
     tokens.expect(beforeTable);
+    queries.from.only();
     ObjectName table = tokens.objectName(queries.names::name);
     String alias = targetAlias();
     IndexHint hint = queries.from.indexHint();
@@ -67,7 +69,10 @@ final class ChangeParser {
   private String targetAlias() throws StatementException {
     if (tokens.at("AS")) {
       return queries.alias();
-    } else if (!tokens.isExtended() || tokens.at("WITH") || tokens.at("VALUE", "(")) {
+    } else if (!tokens.isExtended()
+        || tokens.at("WITH")
+        || tokens.at("VALUE", "(")
+        || (tokens.at("OVERRIDING") && tokens.peek(2).equals("VALUE"))) {
       return null;
     }
     int start = tokens.start();
@@ -83,6 +88,11 @@ final class ChangeParser {
     boolean atRows =
         tokens.isExtended() && queries.atSubquery() && !Set.of(",", ")").contains(tokens.peek(2));
     List<String> columns = atRows ? List.of() : queries.names.list();
+    // An identity column always takes a given value.
+    queries.acceptSynonym("", "OVERRIDING", "SYSTEM", "VALUE");
+    if (tokens.isStandardMode() && tokens.at("OVERRIDING", "USER")) {
+      throw Refusal.unsupported("OVERRIDING USER VALUE is not supported; leave the column out");
+    }
     int start = tokens.start();
     QueryTree rows = tokens.accept("DEFAULT", "VALUES") ? null : queries.query();
     Span source = tokens.since(start);
@@ -99,12 +109,22 @@ final class ChangeParser {
 
   private Upsert upsert() throws StatementException {
     IndexKey key = tokens.at("(") ? expressions.indexKey() : null;
+    ObjectName constraint = key == null ? conflictConstraint() : null;
     tokens.expect("DO");
     if (tokens.accept("NOTHING")) {
-      return new Upsert(key, List.of(), null);
+      return new Upsert(key, constraint, List.of(), null);
     }
     tokens.expect("UPDATE");
-    return new Upsert(key, assignments(), expressions.conditionAfter("WHERE"));
+    return new Upsert(key, constraint, assignments(), expressions.conditionAfter("WHERE"));
+  }
+
+  private ObjectName conflictConstraint() throws StatementException {
+    int start = tokens.start();
+    if (!tokens.isStandardMode() || !tokens.accept("ON", "CONSTRAINT")) {
+      return null;
+    }
+    String name = tokens.name();
+    return new ObjectName(tokens.since(start), null, name);
   }
 
   private StatementTree update(Target target) throws StatementException {
@@ -121,6 +141,7 @@ final class ChangeParser {
   private StatementTree delete(Target target) throws StatementException {
     return new StatementTree.Delete(
         target,
+        tokens.isStandardMode() && tokens.accept("USING") ? queries.from.joins() : List.of(),
         expressions.conditionAfter("WHERE"),
         returning(),
         expressions.orderBy(),

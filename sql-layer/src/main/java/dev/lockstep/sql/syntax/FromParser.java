@@ -33,7 +33,7 @@ final class FromParser {
     return tokens.accept("FROM") ? joins() : List.of();
   }
 
-  private List<Join> joins() throws StatementException {
+  List<Join> joins() throws StatementException {
     List<Join> joins = new ArrayList<>();
     do {
       joins.add(join(Set.of()));
@@ -65,7 +65,9 @@ final class FromParser {
     }
     boolean atUpsert =
         tokens.isExtended()
-            && (tokens.at("ON", "CONFLICT", "(") || tokens.at("ON", "CONFLICT", "DO"));
+            && (tokens.at("ON", "CONFLICT", "(")
+                || tokens.at("ON", "CONFLICT", "DO")
+                || tokens.at("ON", "CONFLICT", "ON"));
     Expression on = atUpsert ? null : expressions.conditionAfter("ON");
     List<String> using =
         on == null && tokens.accept("USING")
@@ -121,11 +123,24 @@ final class FromParser {
     return new QueryTree.Nested(joins);
   }
 
+  /** Skips the ONLY before a table's name. It changes nothing, since no table inherits. */
+  void only() {
+    if (tokens.isStandardMode()
+        && tokens.isName(1)
+        && !Keywords.BEFORE_JOIN.contains(tokens.peek(1))) {
+      queries.acceptSynonym("", "ONLY");
+    }
+  }
+
   QueryTree.Named named() throws StatementException {
+    only();
     ObjectName table = tokens.objectName(queries.names::name);
     sources.add(SqlNames.lower(table.name()));
     return new QueryTree.Named(
-        table.schema(), table.name(), tokens.at("(") ? expressions.arguments() : List.of());
+        table.schema(),
+        table.name(),
+        tokens.at("(") ? expressions.arguments() : List.of(),
+        tokens.isStandardMode() && tokens.accept("WITH", "ORDINALITY"));
   }
 
   private QueryTree.Pivot pivot(Join input) throws StatementException {

@@ -176,6 +176,14 @@ final class QueryParser {
     List<String> columns = names.list();
     tokens.expect("AS");
     QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
+    if (tokens.isStandardMode() && Set.of("INSERT", "UPDATE", "DELETE").contains(tokens.peek(1))) {
+      throw Refusal.unsupported(
+          "a common table cannot change rows; run the "
+              + tokens.peek(1)
+              + " of "
+              + name
+              + " as a statement of its own, in the same transaction");
+    }
     return new CommonTable(name, columns, recursive, hint, subquery());
   }
 
@@ -183,6 +191,10 @@ final class QueryParser {
     int start = tokens.start();
     tokens.expect("SELECT");
     boolean distinct = !tokens.accept("ALL") && tokens.accept("DISTINCT");
+    List<Expression> distinctOn =
+        distinct && tokens.isStandardMode() && tokens.accept("ON")
+            ? tokens.inParentheses(expressions::list)
+            : List.of();
     List<Output> outputs = outputs();
     List<Join> joins = from.clause();
     Expression where = expressions.conditionAfter("WHERE");
@@ -198,6 +210,7 @@ final class QueryParser {
         tokens.since(start),
         false,
         distinct,
+        distinctOn,
         outputs,
         joins,
         where,

@@ -81,6 +81,7 @@ public record QueryTree(
       Span span,
       boolean isValues,
       boolean distinct,
+      List<Expression> distinctOn,
       List<Output> outputs,
       List<Join> from,
       Expression where,
@@ -90,7 +91,9 @@ public record QueryTree(
       List<NamedWindow> windows,
       Expression qualify) {
     Select(Span span, boolean isValues, List<Output> outputs, List<Join> from) {
-      this(span, isValues, false, outputs, from, null, false, List.of(), null, List.of(), null);
+      this(
+          span, isValues, false, List.of(), outputs, from, null, false, List.of(), null, List.of(),
+          null);
     }
 
     /** Whether it has DISTINCT or GROUP BY. */
@@ -98,9 +101,9 @@ public record QueryTree(
       return distinct || !groupBy.isEmpty();
     }
 
-    /** Returns the expressions of WHERE, GROUP BY, HAVING, WINDOW and QUALIFY. */
+    /** Returns the expressions of DISTINCT ON, WHERE, GROUP BY, HAVING, WINDOW and QUALIFY. */
     public List<Expression> clauses() {
-      List<Expression> all = new ArrayList<>();
+      List<Expression> all = new ArrayList<>(distinctOn);
       all.add(where);
       all.addAll(groupBy);
       all.add(having);
@@ -166,7 +169,9 @@ public record QueryTree(
   public sealed interface Source {}
 
   /** A table, view, common table or table-valued function. The schema may be null. */
-  public record Named(String schema, String name, List<Expression> arguments) implements Source {}
+  public record Named(
+      String schema, String name, List<Expression> arguments, boolean withOrdinality)
+      implements Source {}
 
   /** A subquery. */
   public record Derived(QueryTree query, boolean lateral) implements Source {}

@@ -100,9 +100,10 @@ public sealed interface StatementTree
       Limit limit)
       implements SearchedChange {}
 
-  /** DELETE. */
+  /** DELETE, with the sources after USING. */
   record Delete(
       Target target,
+      List<Join> from,
       Expression where,
       List<Output> returning,
       List<Expression> orderBy,
@@ -161,9 +162,11 @@ public sealed interface StatementTree
    * The ON CONFLICT clause of an INSERT.
    *
    * @param key identifies a unique index
+   * @param constraint the name after ON CONSTRAINT, whose span includes these words; or null
    * @param assignments empty for DO NOTHING
    */
-  record Upsert(IndexKey key, List<Assignment> assignments, Expression where) {
+  record Upsert(
+      IndexKey key, ObjectName constraint, List<Assignment> assignments, Expression where) {
     /** Returns the expressions that identify the index. */
     public List<Expression> index() {
       return key == null ? List.of() : key.expressions();

@@ -1,11 +1,10 @@
 package dev.lockstep.sql.text;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Cuts a client's text into tokens. To the rules of {@link SqlTokens}, it adds PostgreSQL's dollar
@@ -53,7 +52,20 @@ public final class ClientTokens {
   }
 
   public static List<SqlToken> of(String text) {
-    return Stream.generate(new ClientTokens(text)::next).takeWhile(Objects::nonNull).toList();
+    return new ClientTokens(text).rest();
+  }
+
+  /** Returns the tokens of a text that may have been cut off, even inside a dollar quote. */
+  public static List<SqlToken> ofBeginning(String text) {
+    return new ClientTokens(text, true).rest();
+  }
+
+  private List<SqlToken> rest() {
+    List<SqlToken> tokens = new ArrayList<>();
+    for (SqlToken token = next(); token != null; token = next()) {
+      tokens.add(token);
+    }
+    return tokens;
   }
 
   /** Returns the text with strings that end where {@link SqlTokens} ends them. */

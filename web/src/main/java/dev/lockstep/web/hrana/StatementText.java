@@ -1,8 +1,8 @@
 package dev.lockstep.web.hrana;
 
 import dev.lockstep.sql.statement.WaitClause;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
@@ -62,7 +62,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
 
   static StatementText of(String sql) {
     Scanner scanner = new Scanner(sql);
-    SqlTokens tokens = new SqlTokens(sql);
+    ClientTokens tokens = new ClientTokens(sql);
     SqlToken beforePrevious = null;
     SqlToken previous = null;
     for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {

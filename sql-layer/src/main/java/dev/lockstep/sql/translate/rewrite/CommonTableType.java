@@ -32,7 +32,7 @@ final class CommonTableType {
     started = true;
     result =
         queries
-            .query(
+            .source(
                 table.query(),
                 scope,
                 first -> firstSelect = first.renamed(table.columns()).nullable())

@@ -45,7 +45,7 @@ final class ExpressionRewriter {
     numbers = new NumberRules(context);
     dates = new DateTimeRules(context, casts);
     calls = new CallRules(context, casts, comparisons, numbers, dates);
-    operators = new OperatorRules(context);
+    operators = new OperatorRules(context, casts);
   }
 
   List<Operand> rewriteAll(List<Expression> nodes, NameScope scope)

@@ -10,9 +10,11 @@ import java.util.stream.Collectors;
 /** Hands each placeholder of {@link TypedOperators} to the rules for the types of its operands. */
 final class OperatorRules {
   private final RewriteContext context;
+  private final CastRules casts;
 
-  OperatorRules(RewriteContext context) {
+  OperatorRules(RewriteContext context, CastRules casts) {
     this.context = context;
+    this.casts = casts;
   }
 
   /** Returns the operator for which a node is the placeholder, or null for any other node. */
@@ -29,6 +31,8 @@ final class OperatorRules {
    */
   Operand apply(Expression node, String name, List<Operand> operands) throws StatementException {
     return switch (name) {
+      case "SERIES START", "SERIES STOP", "SERIES STEP", "SERIES RISES" ->
+          new SeriesRules(context, casts).apply(node, name, operands);
       case "@@" -> refuseTextSearch();
       default -> throw context.located(undefined(name, operands), node);
     };

@@ -57,6 +57,7 @@ final class RowOperand {
       if (query.selects().get(0).outputs().get(0).expression().span().equals(query.span())) {
         throw Refusal.unsupported("the table behind IN has other types; write IN (SELECT …)");
       }
+      VolatileResults.fence(context, query);
       // "WHERE 1" keeps SQLite from parsing the ON of a following ON CONFLICT as a join condition.
       context.text.replace(
           query.span(),

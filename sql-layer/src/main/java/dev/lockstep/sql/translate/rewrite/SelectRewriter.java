@@ -42,19 +42,22 @@ final class SelectRewriter {
     this.expressions = new ExpressionRewriter(context, this, schema.catalog);
   }
 
+  /** Rewrites a query in place in the statement's SQL, and returns its result columns. */
   Relation query(QueryTree query, NameScope outer) throws StatementException, SQLException {
-    return query(query, outer, first -> {});
+    return rewrite(query, outer, first -> {}).result();
   }
 
   /**
-   * Rewrites a query in place in the statement's SQL, and returns its result columns.
+   * Like {@link #query}, for a query from which another one selects.
    *
    * @param afterFirstSelect receives the columns of the first SELECT before the rest of a UNION is
    *     rewritten; a recursive query needs them for its references to itself
    */
-  Relation query(QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
+  Relation source(QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
       throws StatementException, SQLException {
-    return rewrite(query, outer, afterFirstSelect).result();
+    Relation result = rewrite(query, outer, afterFirstSelect).result();
+    VolatileResults.fence(context, query);
+    return result;
   }
 
   /**
@@ -202,7 +205,7 @@ final class SelectRewriter {
           relation = LateralRows.withElements(relation, query(lateral, scope));
         }
       } else if (join.source() instanceof QueryTree.Derived derived) {
-        relation = query(derived.query(), outer);
+        relation = source(derived.query(), outer, first -> {});
       } else if (join.source() instanceof QueryTree.Nested group) {
         NameScope nested = new NameScope(outer);
         pending.addAll(from(group.joins(), nested, outer));

@@ -180,7 +180,7 @@ public final class StatementRewriter {
       return queries.query(table.query(), scope);
     } else if (tree instanceof Definition.CreateView view) {
       context.destination = Destination.VIEW;
-      queries.query(view.query(), scope);
+      queries.source(view.query(), scope, first -> {});
     } else if (tree instanceof Definition.CreateIndex index) {
       context.destination = Destination.TABLE;
       scope.add(index.table().name(), queries.table(index.table().name()), List.of());

@@ -1,0 +1,36 @@
+package dev.lockstep.sql.translate.expand;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The set-returning functions. To add one, add an entry. */
+final class SetFunctions {
+  /** Adds the step row by row, so a series takes no memory, and months add up as in PostgreSQL. */
+  private static final String SERIES =
+      """
+      WITH RECURSIVE lockstep_series (c1, ordinal, stop, step, rises) AS (\
+      SELECT c1, CAST(1 AS BIGINT), stop, step, \
+      lockstep_operator('SERIES RISES', c1, c1 + step) \
+      FROM (SELECT lockstep_operator('SERIES START', $*) AS c1, \
+      lockstep_operator('SERIES STOP', $*) AS stop, \
+      lockstep_operator('SERIES STEP', $*) AS step) \
+      UNION ALL SELECT c1 + step, ordinal + 1, stop, step, rises FROM lockstep_series \
+      WHERE rises AND c1 < stop OR NOT rises AND c1 > stop) \
+      SELECT c1, ordinal FROM lockstep_series \
+      WHERE rises AND c1 <= stop OR NOT rises AND c1 >= stop\
+      """;
+
+  private static final Map<String, SetFunction> BY_NAME =
+      Stream.of(new SetFunction("generate_series", List.of("generate_series"), SERIES))
+          .collect(Collectors.toMap(SetFunction::name, function -> function));
+
+  private SetFunctions() {}
+
+  /** Returns the function with this name, or null. */
+  static SetFunction find(String name) {
+    return BY_NAME.get(SqlNames.lower(name));
+  }
+}

@@ -1,0 +1,34 @@
+CREATE TABLE item (id INTEGER PRIMARY KEY, value INTEGER, due DATE)
+INSERT INTO item SELECT g, g - 1, DATE '2026-01-30' + g FROM generate_series(1, 3) g
+SELECT * FROM generate_series(5, 1, -2) WITH ORDINALITY
+SELECT generate_series / 2 FROM generate_series(1, 4, 2)
+SELECT n, place FROM generate_series(0.1, 0.35, 0.1) WITH ORDINALITY AS s (n, place)
+SELECT * FROM generate_series(2, 1) UNION ALL SELECT * FROM generate_series(1, NULL)
+SELECT * FROM generate_series(9223372036854775806, 9223372036854775807)
+fails 22023: SELECT * FROM generate_series(1, 2, 0)
+fails 42883: SELECT * FROM generate_series(1)
+SELECT * FROM generate_series(TIMESTAMP '2026-01-31 10:00', '2026-04-30', '1 month')
+SELECT * FROM generate_series(TIMESTAMP '2026-01-02', '2026-01-01', INTERVAL '-12 hours')
+SELECT d::date, count(i.id) FROM generate_series(DATE '2026-02-01', DATE '2026-02-03', INTERVAL '1 day') d
+  LEFT JOIN item i ON i.due = d::date GROUP BY 1 ORDER BY 1
+SELECT * FROM generate_series((SELECT min(id) FROM item), (SELECT max(id) FROM item))
+-- A call reads the sources before it.
+SELECT id, g FROM item, generate_series(1, value) g ORDER BY 1, 2
+SELECT * FROM item i LEFT JOIN LATERAL generate_series(2, i.id) g ON g < 3 ORDER BY id
+SELECT a, b, c FROM generate_series(1, 2) a, generate_series(a, 2) b, generate_series(a, b) c ORDER BY 1, 2, 3
+SELECT id, (SELECT sum(g) FROM generate_series(1, id) g) FROM item ORDER BY id
+SELECT id FROM item JOIN generate_series(2, 9) s (id) USING (id) ORDER BY id
+-- In the select list.
+SELECT generate_series(1, 2) * 2, generate_series(5, 7)
+SELECT *, generate_series(1, value) AS n FROM item WHERE id > 1 ORDER BY id, n
+SELECT generate_series(1, id) AS n, count(*) FROM item GROUP BY n ORDER BY n
+SELECT id FROM item WHERE id IN (SELECT generate_series(2, 5)) ORDER BY id
+SELECT generate_series FROM (SELECT generate_series(1, 2)) s
+refused 0AL01: SELECT generate_series(1, 2), row_number() OVER () FROM item
+refused 0AL01: SELECT generate_series(1, max(id)) FROM item
+-- In definitions and changes.
+CREATE VIEW days AS SELECT id, d::date AS day FROM item, generate_series(due, due + 1, '1 day') d
+SELECT id, day + 1 FROM days ORDER BY 1, 2
+UPDATE item SET value = g * 10 FROM generate_series(1, 2) g WHERE id = g
+INSERT INTO item (id) SELECT generate_series(3, 4) ON CONFLICT DO NOTHING
+SELECT * FROM item ORDER BY id

@@ -1,0 +1,46 @@
+CREATE TABLE customer (id INTEGER GENERATED ALWAYS AS IDENTITY PRIMARY KEY, name TEXT UNIQUE)
+CREATE TABLE orders (id INTEGER PRIMARY KEY, customer_id INTEGER, total NUMERIC(8,2), status TEXT)
+INSERT INTO customer OVERRIDING SYSTEM VALUE VALUES (1, 'ann'), (2, 'bob')
+INSERT INTO orders VALUES (1, 1, 5, 'a,b'), (2, 1, NULL, '^c'), (3, 2, 7.5, 'a,b'), (4, 2, 9, ''), (5, NULL, 1, NULL)
+-- DISTINCT ON.
+SELECT DISTINCT ON (customer_id) * FROM ONLY orders ORDER BY customer_id, total DESC
+SELECT DISTINCT ON (1) customer_id AS c, total * 2 AS id FROM orders ORDER BY c DESC, id LIMIT 2
+SELECT DISTINCT ON (upper(name)) o.id FROM orders o JOIN customer c ON c.id = customer_id ORDER BY upper(name), id DESC
+SELECT DISTINCT ON (count(*)) count(*), customer_id FROM orders GROUP BY 2 ORDER BY count(*), 2
+SELECT name, (SELECT DISTINCT ON (customer_id) total FROM orders WHERE customer_id = c.id
+  ORDER BY customer_id, total DESC NULLS LAST) FROM customer c ORDER BY 1
+CREATE VIEW latest AS SELECT DISTINCT ON (o.customer_id) o.* FROM orders o ORDER BY o.customer_id, o.id DESC
+SELECT id, total / 2 FROM latest WHERE total > 1 ORDER BY id
+-- Other forms of queries.
+SELECT string_agg(DISTINCT status, ', ^c' ORDER BY status) FILTER (WHERE id <> 2), string_agg(DISTINCT status, '') FILTER (WHERE id = 2) FROM orders
+VALUES (2, 'b'), (NULL, 'c'), (1, 'a') ORDER BY column1 LIMIT 2
+SELECT id, total INTO kept FROM orders WHERE total > 5
+SELECT * FROM kept ORDER BY id
+-- Conflicts.
+INSERT INTO orders SELECT id, id FROM customer ON CONFLICT ON CONSTRAINT orders_pkey DO NOTHING
+INSERT INTO customer AS c (id, name) OVERRIDING SYSTEM VALUE VALUES (9, 'ann')
+  ON CONFLICT ON CONSTRAINT customer_name_key DO UPDATE SET name = c.name || '!' RETURNING c.*
+ALTER TABLE kept ADD CONSTRAINT one_id UNIQUE (id)
+INSERT INTO kept SELECT id, total FROM orders ON CONFLICT ON CONSTRAINT one_id DO NOTHING
+fails 42704: INSERT INTO kept VALUES (1, 1) ON CONFLICT ON CONSTRAINT missing DO NOTHING
+-- A volatile value is drawn once for each row.
+CREATE SEQUENCE s
+CREATE TABLE invoice (id BIGINT, code TEXT)
+INSERT INTO invoice SELECT n, 'INV-' || n FROM (SELECT nextval('s') n FROM customer) x WHERE n > 0
+SELECT * FROM invoice ORDER BY id
+WITH n AS (SELECT id, gen_random_uuid() u FROM customer) SELECT count(DISTINCT u) FROM orders o JOIN n ON customer_id = n.id
+CREATE VIEW drawn AS SELECT random() r FROM orders LIMIT 4
+SELECT r = r FROM drawn
+SELECT count(*) FROM (VALUES (random()), (random())) v (r) WHERE r = r
+-- Changes with joins.
+UPDATE ONLY orders o SET total = v.b FROM (VALUES (1, 1.255), (7, 2)) v (a, b) WHERE o.id = v.a RETURNING o.total + 1
+WITH job AS (SELECT id FROM orders ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
+  UPDATE orders o SET status = 'BUSY' FROM job WHERE o.id = job.id RETURNING o.id
+DELETE FROM orders a USING orders b WHERE a.customer_id = b.customer_id AND a.id < b.id
+DELETE FROM orders USING customer c JOIN kept k ON k.id = c.id WHERE c.id = customer_id AND name = 'bob' RETURNING orders.*
+fails 42702: DELETE FROM orders USING customer WHERE id = 1
+WITH job AS (SELECT id FROM orders ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
+  DELETE FROM orders o USING job WHERE o.id = job.id RETURNING o.id
+SELECT * FROM orders ORDER BY id
+refused 0AL01: DELETE FROM orders USING customer c RETURNING c.name
+refused 0AL01: WITH gone AS (DELETE FROM orders RETURNING id) SELECT * FROM gone
