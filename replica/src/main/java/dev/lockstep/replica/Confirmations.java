@@ -36,6 +36,9 @@ final class Confirmations {
   private volatile Confirmation latest;
   private boolean hasDemand;
 
+  /** Whether the feed has changes that the latest poll may have missed. */
+  private boolean hasNews;
+
   /**
    * Whether the last poll of the feed took longer than a read may wait. If so, reads do not wait
    * for the next poll.
@@ -103,17 +106,27 @@ final class Confirmations {
     }
   }
 
+  void feedMoved() {
+    lock.lock();
+    try {
+      hasNews = true;
+      demanded.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /**
-   * Blocks the polling thread until a read requests another poll of the feed, or until the pause
-   * has elapsed.
+   * Blocks the polling thread until the feed moves, a read requests a poll, or the pause is over.
    */
   void awaitDemand(Duration pause) throws InterruptedException {
     lock.lockInterruptibly();
     try {
       long leftNanos = pause.toNanos();
-      while (!hasDemand && leftNanos > 0) {
+      while (!hasDemand && !hasNews && leftNanos > 0) {
         leftNanos = demanded.awaitNanos(leftNanos);
       }
+      hasNews = false;
     } finally {
       lock.unlock();
     }

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Writes the rows of one table in the replica's file. Generated columns are left to SQLite. */
 final class CopiedTable {
+  static final String ROWID = "_rowid_";
+
   private final SqliteWriter writer;
   private final String quotedName;
   private final List<String> columns = new ArrayList<>();
@@ -28,6 +30,9 @@ final class CopiedTable {
   private final String insert;
   private final String update;
   private final String delete;
+
+  /** Null if the table has a primary key. */
+  private final RowHashes hashes;
 
   CopiedTable(SqliteWriter writer, String name) throws SQLException {
     this.writer = writer;
@@ -41,7 +46,8 @@ final class CopiedTable {
         }
       }
     }
-    String byKey = " WHERE " + join(keyColumns, " = ?", " AND ");
+    this.hashes = keyColumns.isEmpty() ? new RowHashes(writer, name) : null;
+    String byKey = " WHERE " + join(hashes == null ? keyColumns : List.of(ROWID), " = ?", " AND ");
     String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
     this.select = "SELECT " + join(columns, "", ", ") + " FROM " + quotedName;
     this.selectByKey = select + byKey;
@@ -73,15 +79,23 @@ final class CopiedTable {
    */
   long insert(Object[] row) throws SQLException {
     Stepping.start(writer.prepare(insert), row);
+    if (hashes != null) {
+      hashes.add(
+          row, Stepping.queryLong(writer.prepare("SELECT max(" + ROWID + ") FROM " + quotedName)));
+    }
     return StoredRows.hash(row);
   }
 
   /**
    * Whether a change from the feed has all the values needed to apply it. The new row, if any, must
-   * be complete. The old row, if any, must have a complete primary key without NULLs.
+   * be complete. The old row, if any, must have a complete primary key without NULLs, or be
+   * complete if the table has no key.
    */
   boolean canApply(Change change) throws SQLException {
     if (change.oldRow() != null) {
+      if (hashes != null && change.oldRow().hasOmittedValues()) {
+        return false;
+      }
       for (String column : keyColumns) {
         if (change.oldRow().isOmitted(column) || change.oldRow().get(column) == null) {
           return false;
@@ -103,18 +117,24 @@ final class CopiedTable {
     if (old == null) {
       return insert(values(change.newRow(), columns));
     }
-    Object[] key = values(old, keyColumns);
+    Object[] key = hashes == null ? values(old, keyColumns) : rowidOf(values(old, columns));
     Object[] stored = find(key);
     boolean comparable = !hasTriggers && !old.hasOmittedValues();
     if (stored == null || (comparable && !Arrays.deepEquals(stored, values(old, columns)))) {
       throw new DamagedCopyException(
           "table " + quotedName + " lacks the row that position " + change.position() + " changes");
     }
+    if (hashes != null) {
+      hashes.remove(stored, (Long) key[0]);
+    }
     if (change.newRow() == null) {
       Stepping.start(writer.prepare(delete), key);
       return -StoredRows.hash(stored);
     }
     Object[] row = values(change.newRow(), columns);
+    if (hashes != null) {
+      hashes.add(row, (Long) key[0]);
+    }
     Stepping.start(
         writer.prepare(update), Stream.concat(Arrays.stream(row), Arrays.stream(key)).toArray());
     return StoredRows.hash(row) - StoredRows.hash(stored);
@@ -126,6 +146,15 @@ final class CopiedTable {
       values[i] = row.get(names.get(i));
     }
     return values;
+  }
+
+  /** Returns the rowid of the first row with these values as a key. It is 0 if there is none. */
+  private Object[] rowidOf(Object[] row) throws SQLException {
+    long rowid = hashes.next(row, 0);
+    while (rowid != 0 && !Arrays.deepEquals(row, find(new Object[] {rowid}))) {
+      rowid = hashes.next(row, rowid);
+    }
+    return new Object[] {rowid};
   }
 
   /** Returns the row with a key, or null unless there is exactly one. */

@@ -14,14 +14,13 @@ import org.slf4j.LoggerFactory;
  * Runs the thread {@code lockstep-replica}, which polls the change feed and retries after every
  * failure.
  *
- * <p>The thread does not use long polling ({@code WAIT}). A read may need immediate confirmation
- * that the replica is current, and a long poll on an unchanged feed could not be made to return
- * early.
+ * <p>The thread polls when the {@link FeedWatcher} reports changes, when a read needs a newer
+ * confirmation, and once a second.
  */
 final class FeedFollower {
   private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
 
-  private static final Duration POLL_PAUSE = Duration.ofMillis(50);
+  private static final Duration POLL_PAUSE = Duration.ofSeconds(1);
   private static final Duration AUDIT_INTERVAL = Duration.ofHours(1);
 
   /** How often the warning is repeated while the replica cannot follow its feed. */
@@ -139,21 +138,24 @@ final class FeedFollower {
       }
       boolean audit = isAuditDue();
       current.start(audit);
-      while (current.catchUp()) {
-        if (audit) {
-          // The audit (a periodic verification of the replica's file) is complete only now, because
-          // catchUp() performs its last step: comparing row counts with the cluster.
-          auditedNanos = auditClock.getAsLong();
-          audit = false;
+      try (FeedWatcher watcher = FeedWatcher.start(source, feed, confirmations::feedMoved)) {
+        while (current.catchUp()) {
+          if (audit) {
+            // The audit (a periodic verification of the replica's file) is complete only now,
+            // because
+            // catchUp() performs its last step: comparing row counts with the cluster.
+            auditedNanos = auditClock.getAsLong();
+            audit = false;
+          }
+          if (problem != null) {
+            problem = null;
+            LOG.info("the replica in {} follows feed {} again", directory, feed);
+          }
+          if (isAuditDue()) {
+            return 0;
+          }
+          confirmations.awaitDemand(POLL_PAUSE);
         }
-        if (problem != null) {
-          problem = null;
-          LOG.info("the replica in {} follows feed {} again", directory, feed);
-        }
-        if (isAuditDue()) {
-          return 0;
-        }
-        confirmations.awaitDemand(POLL_PAUSE);
       }
     }
     LOG.info(

@@ -6,20 +6,24 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The CREATE statements of the tables and indexes that a replica copies. A table of the feed is
- * copied if it has a primary key and the user may read it.
+ * copied if the user may read it, and its changes identify their rows.
  *
  * @param withTriggers the lower-case names of the tables that have triggers
  */
@@ -28,6 +32,11 @@ record FeedSchema(
     List<StoredDefinition> tables,
     List<StoredDefinition> indexes,
     Set<String> withTriggers) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FeedSchema.class);
+
+  /** The comments with which nodes mark their own parts of a definition. */
+  private static final Pattern MARKER = Pattern.compile("/\\* ?lockstep.*?\\*/");
 
   /**
    * Reads the schema of a feed's tables from a node. Fails with an SQLSTATE of class 42 if the feed
@@ -38,11 +47,17 @@ record FeedSchema(
     List<StoredDefinition> definitions =
         StoredDefinition.ofTypes(node, "table", "index", "trigger").stream()
             .filter(definition -> fed.contains(SqlNames.lower(definition.table())))
-            .sorted(Comparator.comparing(StoredDefinition::name))
             .toList();
+    Set<String> withTriggers = tableNames(ofType(definitions, "trigger"));
     List<StoredDefinition> tables = new ArrayList<>();
     for (StoredDefinition table : ofType(definitions, "table").toList()) {
-      if (hasPrimaryKey(table) && mayRead(node, table.name())) {
+      if (!identifiesRows(table, withTriggers)) {
+        LOG.warn(
+            "nodes answer for table {} of feed {}, because it has no primary key, but a trigger or"
+                + " a column _rowid_",
+            table.name(),
+            feed);
+      } else if (mayRead(node, table.name())) {
         tables.add(table);
       }
     }
@@ -53,7 +68,7 @@ record FeedSchema(
         ofType(definitions, "index")
             .filter(index -> copied.contains(SqlNames.lower(index.table())))
             .toList(),
-        tableNames(ofType(definitions, "trigger")));
+        withTriggers);
   }
 
   private static Stream<StoredDefinition> ofType(List<StoredDefinition> definitions, String type) {
@@ -72,8 +87,11 @@ record FeedSchema(
     return ChangeFeed.tables(node, feed).stream().map(SqlNames::lower).collect(Collectors.toSet());
   }
 
-  private static boolean hasPrimaryKey(StoredDefinition table) {
-    return !TableModel.of(table.sql()).clauses(TableModel.Kind.PRIMARY_KEY).isEmpty();
+  /** Without a key, a row is found by its old values, which a trigger may have changed. */
+  private static boolean identifiesRows(StoredDefinition table, Set<String> withTriggers) {
+    return !TableModel.of(table.sql()).clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()
+        || !(withTriggers.contains(SqlNames.lower(table.name()))
+            || SqlNames.lower(table.sql()).contains(CopiedTable.ROWID));
   }
 
   private static boolean mayRead(Connection node, String table) throws SQLException {
@@ -98,12 +116,27 @@ record FeedSchema(
   }
 
   /**
-   * Returns the SQL mode and all CREATE statements as one string. When this string changes, the
-   * tables must be copied again.
+   * Returns the SQL mode and the definitions of the tables as one string. When this string changes,
+   * the tables must be copied again.
    */
   String signature() {
-    return Stream.concat(tables.stream(), indexes.stream())
-        .map(StoredDefinition::sql)
+    return tables.stream()
+        .map(table -> withoutComments(table.sql()))
+        .sorted()
         .collect(Collectors.joining(";\n", standardMode ? "standard\n" : "sqlite\n", ""));
+  }
+
+  /** Whether one of the tables has this definition, apart from the user's comments. */
+  boolean hasTable(String sql) {
+    return tables.stream()
+        .map(table -> withoutComments(table.sql()))
+        .anyMatch(withoutComments(sql)::equals);
+  }
+
+  private static String withoutComments(String sql) {
+    return Stream.concat(
+            SqlTokens.of(sql).stream().map(token -> sql.substring(token.start(), token.end())),
+            MARKER.matcher(sql).results().map(MatchResult::group))
+        .collect(Collectors.joining(" "));
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class FeedSubscription implements AutoCloseable {
   /** The version of the file's layout. A file with another version is replaced. */
-  private static final String LAYOUT_VERSION = "1";
+  private static final String LAYOUT_VERSION = "2";
 
   /** The row counts that a node had at a position of the feed. */
   private record RowCounts(long position, Map<String, Long> byTable) {}

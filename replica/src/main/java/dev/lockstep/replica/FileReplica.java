@@ -117,6 +117,9 @@ final class FileReplica implements LocalReplica {
     private ReplicaReader reader;
     private boolean closed;
 
+    /** Whether a query has failed in SQLite, which can end the snapshot. */
+    private boolean faulted;
+
     @Override
     public Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements) {
       try {
@@ -141,8 +144,14 @@ final class FileReplica implements LocalReplica {
         }
         return reader.read(query, parameters, rowsMax);
       } catch (SQLException e) {
+        faulted = true;
         throw readers.failed(e);
       }
+    }
+
+    @Override
+    public synchronized long position() {
+      return reader == null || faulted ? 0 : reader.position();
     }
 
     @Override

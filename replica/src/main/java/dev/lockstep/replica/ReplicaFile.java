@@ -11,6 +11,7 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class ReplicaFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaFile.class);
 
-  private static final String STATE = "sqlite_lockstep_replica";
+  static final String STATE = "sqlite_lockstep_replica";
 
   /**
    * The name of the table that stores {@link #origin}. Its row is inserted after all tables have
@@ -97,6 +98,7 @@ final class ReplicaFile implements AutoCloseable {
     writer.limitTime(() -> Thread.currentThread().isInterrupted());
     writer.createInternalTable("CREATE TABLE IF NOT EXISTS " + STATE + " (position, checksum)");
     writer.createInternalTable("CREATE TABLE IF NOT EXISTS " + ORIGIN + " (origin)");
+    RowHashes.createTable(writer);
     readState();
   }
 
@@ -164,13 +166,17 @@ final class ReplicaFile implements AutoCloseable {
     // Building the indexes must not count against the first change.
     takeClockUse();
     for (CopiedTable table : tables.values()) {
-      if (table.countRows(writer.connection()) >= ANALYZED_ROWS_MIN) {
-        writer.execute("ANALYZE main." + table.quotedName());
-      }
+      analyze(table);
     }
     Stepping.start(writer.prepare("INSERT INTO " + ORIGIN + " VALUES (?)"), newOrigin);
     commit(feedPosition);
     origin = newOrigin;
+  }
+
+  private void analyze(CopiedTable table) throws SQLException {
+    if (table.countRows(writer.connection()) >= ANALYZED_ROWS_MIN) {
+      writer.execute("ANALYZE main." + table.quotedName());
+    }
   }
 
   private void copyRows(RawConnection node, CopiedTable table) throws SQLException {
@@ -185,6 +191,46 @@ final class ReplicaFile implements AutoCloseable {
           bytes = 0;
         }
       }
+    }
+  }
+
+  /**
+   * Gives a table the indexes that a schema change lists. Returns false if its definition has
+   * changed too. The caller must first close all read connections.
+   */
+  boolean redefine(Change change, FeedSchema schema) throws SQLException {
+    if (!schema.hasTable(texts(change, "$.sql").get(0))) {
+      return false;
+    }
+    List<String> missing = texts(change, "$.indexes");
+    for (StoredDefinition index : StoredDefinition.ofTypes(writer.connection(), "index")) {
+      if (SqlNames.same(index.table(), change.table()) && !missing.remove(index.sql())) {
+        writer.execute(index.drop());
+      }
+    }
+    for (String index : missing) {
+      writer.execute(index);
+    }
+    takeClockUse();
+    if (!missing.isEmpty()) {
+      analyze(table(change.table()));
+    }
+    return true;
+  }
+
+  /** Returns the text or the list of texts at a path of a schema change. */
+  private List<String> texts(Change change, String path) throws SQLException {
+    try (PreparedStatement query =
+        writer.connection().prepareStatement("SELECT value FROM temp.json_each(?, ?)")) {
+      query.setString(1, change.newRow().json());
+      query.setString(2, path);
+      List<String> texts = new ArrayList<>();
+      try (ResultSet rows = query.executeQuery()) {
+        while (rows.next()) {
+          texts.add(rows.getString(1));
+        }
+      }
+      return texts;
     }
   }
 

@@ -98,6 +98,18 @@ final class ReplicaReader {
     }
   }
 
+  /** Returns the feed's position in the pinned snapshot, or 0 if that is unknown. */
+  synchronized long position() {
+    try {
+      return closed
+          ? 0
+          : Stepping.queryLong(sqlite.prepare("SELECT position FROM " + ReplicaFile.STATE));
+    } catch (SQLException e) {
+      LOG.debug("the position of a snapshot cannot be read", e);
+      return 0;
+    }
+  }
+
   synchronized Optional<LocalQuery> compile(String sql) throws SQLException, RemoteReadException {
     checkOpen();
     if (compiler == null) {

@@ -80,16 +80,19 @@ final class ServedCopy {
 
   /**
    * Applies a change without committing. Returns false if the tables must be copied again, which is
-   * the case after a schema change or TRUNCATE.
+   * the case after TRUNCATE, or a change of more than indexes and comments.
    */
   boolean apply(Change change, FeedSchema schema) throws SQLException, DamagedCopyException {
     CopiedTable table = file.table(change.table());
     if (table == null) {
       return true;
     }
-    if (change.operation() == Change.Operation.SCHEMA
-        || change.operation() == Change.Operation.TRUNCATE) {
+    if (change.operation() == Change.Operation.TRUNCATE) {
       return false;
+    }
+    if (change.operation() == Change.Operation.SCHEMA) {
+      withdraw();
+      return file.redefine(change, schema);
     }
     boolean isComplete = table.canApply(change);
     if (isComplete) {

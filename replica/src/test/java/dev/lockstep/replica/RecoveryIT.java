@@ -134,11 +134,12 @@ final class RecoveryIT extends ShopFixture {
     }
   }
 
+  private record FixedUpstream(
+      Connection connection, String identity, long logIndex, long definitionIndex)
+      implements ReplicaProvider.Upstream {}
+
   @Test
   void auditThatLosesItsConnectionIsRepeated() throws SQLException {
-    record FixedUpstream(
-        Connection connection, String identity, long logIndex, long definitionIndex)
-        implements ReplicaProvider.Upstream {}
     AtomicLong clock = new AtomicLong();
     AtomicBoolean lost = new AtomicBoolean();
     ReplicaProvider.Source source =
@@ -217,6 +218,37 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
+  void indexesAndCommentsKeepTheCopy() throws SQLException {
+    try (Connection replica = readyReplica()) {
+      execute(
+          node,
+          "COMMENT ON COLUMN product.name IS 'as sold'",
+          "CREATE UNIQUE INDEX one_name ON product (name)",
+          "DROP INDEX one_name",
+          "INSERT INTO product VALUES (3, 'tea')",
+          "CREATE INDEX by_name ON product (name)");
+
+      assertThat(localRows(replica, "SELECT name FROM product INDEXED BY by_name"))
+          .containsExactly("tea", "tea", "toast");
+      assertThat(status(replica).copies()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void watcherReportsEachChangeAndEndsWithItsConnection() throws Exception {
+    AtomicLong reports = new AtomicLong();
+    Connection watching = connect(plainUrl());
+    try (FeedWatcher watcher =
+        FeedWatcher.start(
+            () -> new FixedUpstream(watching, "test", 0, 0), "catalog", reports::incrementAndGet)) {
+      patiently().until(() -> reports.get() == 1);
+      execute(node, "DELETE FROM orders", "DELETE FROM price");
+      patiently().until(() -> reports.get() == 2);
+    }
+    assertThat(watching.isClosed()).isTrue();
+  }
+
+  @Test
   void migrationOfAnotherTableKeepsTheCopy() throws SQLException {
     try (Connection replica = readyReplica()) {
       execute(replica, "ALTER TABLE orders ADD COLUMN paid INTEGER");
@@ -239,7 +271,7 @@ final class RecoveryIT extends ShopFixture {
           "CREATE FEED catalog ON ALL TABLES KEEP 1 HOUR");
       try (Connection replica = connect(url(url(own), directory))) {
         assertThat(localRows(replica, like)).containsExactly("1");
-        assertThat(status(replica).tables()).containsExactly("t");
+        assertThat(status(replica).tables()).containsExactlyInAnyOrder("t", "keyless");
 
         execute(writer, SqlMode.SWITCH);
 

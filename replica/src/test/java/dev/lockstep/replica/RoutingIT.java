@@ -184,6 +184,64 @@ final class RoutingIT extends ShopFixture {
     }
   }
 
+  @Test
+  void oneMoveSendsOnlyTheNextTransactionToANode() throws SQLException {
+    try (Connection transaction = beginLocally()) {
+      rows(transaction, "SELECT note FROM orders");
+      transaction.commit();
+      long before = status(transaction).remoteReads().get(RemoteReason.TRANSACTION);
+      for (int i = 0; i < 10; i++) {
+        rows(transaction, NAMES);
+        transaction.commit();
+      }
+      assertThat(status(transaction).remoteReads())
+          .containsEntry(RemoteReason.TRANSACTION, before + 1);
+    }
+  }
+
+  @Test
+  void transactionMovesDespiteAnotherChoiceOfRowsIfNothingWasWritten() throws SQLException {
+    // The replica numbers its rows anew, so it keeps these two in their old order.
+    String any = "SELECT code FROM price NOT INDEXED LIMIT 1";
+    execute(node, "INSERT INTO price VALUES ('retail', 100)");
+    try (Connection replica = readyReplica("readOnly", "true")) {
+      execute(node, "UPDATE price SET rowid = 9 WHERE code = 'wholesale'");
+      assertThat(localRows(replica, any)).isNotEqualTo(rows(node, any));
+      replica.setAutoCommit(false);
+      Replicas.locally(
+          replica,
+          () -> {
+            replica.rollback();
+            return rows(replica, any);
+          });
+
+      assertThat(rows(replica, "SELECT note FROM orders")).containsExactly("confidential");
+    }
+  }
+
+  @Test
+  void tableWithoutAKeyIsCopiedWithItsDuplicates() throws SQLException {
+    String all = "SELECT * FROM price ORDER BY 1, 2";
+    // "Aa" and "BB" have the same hash.
+    execute(
+        node,
+        "DROP TABLE price",
+        "CREATE TABLE price (code TEXT, cents INTEGER)",
+        "INSERT INTO price VALUES ('Aa', NULL), ('BB', NULL), ('BB', NULL)");
+    try (Connection replica = readyReplica()) {
+      for (String write :
+          List.of(
+              "UPDATE price SET cents = 1 WHERE rowid = 3",
+              "INSERT INTO price SELECT * FROM price",
+              "DELETE FROM price WHERE code = 'BB'",
+              "UPDATE price SET cents = 2")) {
+        execute(node, write);
+        assertThat(localRows(replica, all)).isEqualTo(rows(node, all));
+      }
+      assertThat(status(replica).copies()).isEqualTo(1);
+    }
+  }
+
   /** Returns a connection whose read-only transaction has read the names from the replica. */
   private Connection beginLocally() throws SQLException {
     Connection connection = readyReplica("readOnly", "true", "defaultRowFetchSize", "1");

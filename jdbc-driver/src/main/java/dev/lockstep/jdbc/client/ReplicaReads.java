@@ -97,7 +97,7 @@ final class ReplicaReads {
    */
   Execution executeStep(ExecutionRequest request, boolean first, boolean follower)
       throws SQLException {
-    if (first && request.readOnly() && !shared.shouldBeginAtNode(request.text())) {
+    if (first && request.readOnly() && !shared.moves().beginsAtNode(request.text())) {
       local = new ReplicaTransaction(replica.snapshot());
     }
     ReplicaTransaction transaction = local;
@@ -112,10 +112,11 @@ final class ReplicaReads {
       transaction.record(request, execution);
       return execution;
     }
-    endTransaction();
+    long position = transaction.snapshot().position();
+    releaseSnapshot();
     if (!transaction.isEmpty()) {
-      shared.movedToNode(transaction.firstSql());
-      transaction.replay(client, state.transaction, follower);
+      shared.moves().moved(transaction.firstSql());
+      transaction.replay(client, state.transaction, follower, shared.feed(), position);
     }
     return null;
   }
@@ -124,6 +125,14 @@ final class ReplicaReads {
    * Ends the transaction that is running on the local replica, if any, and releases its snapshot.
    */
   void endTransaction() {
+    ReplicaTransaction transaction = local;
+    if (transaction != null && !transaction.isEmpty()) {
+      shared.moves().stayedLocal(transaction.firstSql());
+    }
+    releaseSnapshot();
+  }
+
+  private void releaseSnapshot() {
     ReplicaTransaction transaction = local;
     if (transaction != null) {
       local = null;
@@ -201,7 +210,7 @@ final class ReplicaReads {
 
   /** Releases the replica. Call once, from any thread. */
   void close() {
-    endTransaction();
+    releaseSnapshot();
     shared.release();
   }
 }

@@ -2,8 +2,11 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Rows;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.protocol.WireWriter;
 import java.sql.SQLException;
@@ -62,14 +65,20 @@ final class ReplicaTransaction {
    * Moves this transaction to a cluster node by rerunning its queries in the transaction {@code
    * remote}. Any failure rolls {@code remote} back.
    *
-   * @throws SQLException 40001 if a query returns different rows than it did on the replica,
-   *     ignoring row order
+   * @param position the feed's position in the local snapshot
+   * @throws SQLException 40001 if the feed has moved, and a query returns different rows than it
+   *     did on the replica, ignoring row order
    */
-  void replay(ClusterClient client, Transaction remote, boolean follower) throws SQLException {
+  void replay(
+      ClusterClient client, Transaction remote, boolean follower, String feed, long position)
+      throws SQLException {
     try {
       for (Step step : steps) {
+        // The same data can give other rows, as with ties under ORDER BY and LIMIT.
         if (!hasRows(
-            client, client.transactions().step(remote, step.request(), follower), step.rows())) {
+                client, client.transactions().step(remote, step.request(), follower), step.rows())
+            && !hasRow(
+                client.transactions().step(remote, ifFeedEndsAt(feed, position), follower))) {
           throw DriverSqlState.TRANSACTION_LOST.exception(
               "the read-only transaction had to move from the replica to a node, and rows that it"
                   + " has read have changed; run it again");
@@ -82,6 +91,17 @@ final class ReplicaTransaction {
       }
       throw e;
     }
+  }
+
+  private static ExecutionRequest ifFeedEndsAt(String feed, long position) {
+    String name = '"' + feed.replace("\"", "\"\"") + '"';
+    String sql = "SELECT 1 WHERE (SELECT max(position) FROM " + name + ") = ?";
+    StatementCall call = new StatementCall(sql, List.<Object[]>of(new Object[] {position}));
+    return new ExecutionRequest(true, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(call));
+  }
+
+  private static boolean hasRow(Execution execution) {
+    return execution.results().get(0).rows().batch().rowCount() > 0;
   }
 
   private static boolean hasRows(ClusterClient client, Execution execution, RowSet expected)

@@ -20,12 +20,6 @@ final class SharedReplica {
   private static final int TEXTS_MAX = 1_000;
 
   /**
-   * How long the driver remembers that a transaction had to move from the local replica to a node.
-   * During this time, transactions that start with the same query go directly to a node.
-   */
-  private static final long REMOTE_START_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  /**
    * How long a query's parameter and column types stay cached. Entries must expire, because they
    * may have come from a lagging follower with an outdated schema.
    */
@@ -50,12 +44,7 @@ final class SharedReplica {
    */
   private final AtomicLong floor;
 
-  /**
-   * Remembers transactions that could not finish on the local replica and moved to a cluster node.
-   * The key is the SQL of the transaction's first query. The value is the {@code System.nanoTime()}
-   * of the latest move.
-   */
-  private final Map<String, Long> movedNanos = new ConcurrentHashMap<>();
+  private final MovedTransactions moves = new MovedTransactions();
 
   private final Map<String, CachedDescription> descriptions = new ConcurrentHashMap<>();
 
@@ -133,17 +122,12 @@ final class SharedReplica {
     return floor;
   }
 
-  /**
-   * Records that a transaction which began with this query could not finish on the local replica
-   * and had to move to a cluster node.
-   */
-  void movedToNode(String firstSql) {
-    putBounded(movedNanos, firstSql, System.nanoTime());
+  String feed() {
+    return key.feed();
   }
 
-  boolean shouldBeginAtNode(String firstSql) {
-    Long moved = movedNanos.get(firstSql);
-    return moved != null && System.nanoTime() - moved < REMOTE_START_NANOS;
+  MovedTransactions moves() {
+    return moves;
   }
 
   /**
@@ -160,13 +144,9 @@ final class SharedReplica {
   }
 
   void cacheDescription(String sql, long schemaId, Described description) {
-    putBounded(descriptions, sql, new CachedDescription(description, schemaId, System.nanoTime()));
-  }
-
-  private static <T> void putBounded(Map<String, T> bySql, String sql, T value) {
-    if (bySql.size() >= TEXTS_MAX) {
-      bySql.clear();
+    if (descriptions.size() >= TEXTS_MAX) {
+      descriptions.clear();
     }
-    bySql.put(sql, value);
+    descriptions.put(sql, new CachedDescription(description, schemaId, System.nanoTime()));
   }
 }

@@ -40,6 +40,11 @@ public interface LocalReplica extends AutoCloseable {
      */
     Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements);
 
+    /** Returns the feed's position in this snapshot, or 0 if that is unknown. */
+    default long position() {
+      return 0;
+    }
+
     @Override
     void close();
   }
