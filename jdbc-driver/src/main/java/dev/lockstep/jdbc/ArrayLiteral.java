@@ -18,6 +18,7 @@ final class ArrayLiteral {
           "(?s)\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:\\s*+(?:[^\\s{},\"\\\\]++|\\\\.))++))"
               + "\\s*+(?:,(?!\\z)|\\z)");
 
+  private static final Pattern BARE = Pattern.compile("(?i)(?!NULL\\z)[^\\s{},\"\\\\]++");
   private static final Pattern BRACES = Pattern.compile("(?s)\\s*+\\{\\s*+(.*)}\\s*+");
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
 
@@ -40,12 +41,15 @@ final class ArrayLiteral {
     StringJoiner literal = new StringJoiner(",", "{", "}");
     for (int i = 0; i < Array.getLength(elements); i++) {
       Object element = Array.get(elements, i);
-      literal.add(
-          element == null
-              ? "NULL"
-              : '"' + text(element, moments).replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+      literal.add(element == null ? "NULL" : quoted(text(element, moments)));
     }
     return literal.toString();
+  }
+
+  private static String quoted(String text) {
+    return BARE.matcher(text).matches()
+        ? text
+        : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
   private static String text(Object element, MomentFormat moments) throws SQLException {

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
@@ -128,7 +129,11 @@ final class LockstepArray implements Array {
     RowReader row = new RowReader(RowBatch.of(rows), columns.size());
     Cell cell = new Cell(columns, new ColumnFacts(null, null, 0, columns));
     for (int i = 0; row.next(); i++) {
-      Object value = Conversions.toClass(cell.at(row, 1, elementType), boxed, connection.moments());
+      cell.at(row, 1, elementType);
+      Object value =
+          boxed == byte[].class && cell.value() instanceof String text
+              ? bytes(text)
+              : Conversions.toClass(cell, boxed, connection.moments());
       if (value == null && component.isPrimitive()) {
         throw DriverSqlState.INVALID_CAST.exception(component + "[] cannot hold the array's NULL");
       }
@@ -168,10 +173,16 @@ final class LockstepArray implements Array {
     return rows;
   }
 
+  private static byte[] bytes(String text) {
+    return text.matches("\\\\x(?:\\p{XDigit}{2})*+")
+        ? HexFormat.of().parseHex(text, 2, text.length())
+        : text.getBytes(StandardCharsets.UTF_8);
+  }
+
   /** Returns the value that a column of the element type would hold for a text. */
   private Object stored(String text) throws SQLException {
-    if (elementClass() == byte[].class && text.matches("\\\\x(?:\\p{XDigit}{2})*+")) {
-      return HexFormat.of().parseHex(text, 2, text.length());
+    if (elementClass() == byte[].class) {
+      return bytes(text);
     } else if (elementType.isNumber() && text.endsWith("Infinity")) {
       return text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
     } else if (elementType.isNumber() || elementType.jdbcType() == Types.BOOLEAN) {

@@ -35,6 +35,25 @@ final class HqlFunctions {
     all.aggregates();
   }
 
+  static void registerArrays(FunctionContributions contributions) {
+    CommonFunctionFactory common = new CommonFunctionFactory(contributions);
+    common.array_postgresql();
+    common.arrayAggregate();
+    common.arrayPosition_postgresql();
+    common.arrayPositions_postgresql();
+    common.arrayLength_cardinality();
+    common.arrayConcat_postgresql();
+    common.arrayPrepend_postgresql();
+    common.arrayAppend_postgresql();
+    common.arrayContains_postgresql();
+    common.arrayIntersects_postgresql();
+    common.arrayGet_bracket();
+    common.arrayRemove();
+    common.arraySlice_operator();
+    common.arrayReplace();
+    common.arrayToString_postgresql();
+  }
+
   private void texts() {
     common.concat_pipeOperator();
     common.characterLength_length(SqlAstNodeRenderingMode.DEFAULT);

@@ -109,12 +109,14 @@ public class LockstepDialect extends BaseDialect {
   /**
    * Also treats BLOB as equivalent to UUID, so that schema validation accepts UUID columns created
    * as BLOB before the database was switched to the standard mode. JSON and long texts are mapped
-   * to CLOB, and may be in JSON, JSONB or TEXT columns, which the driver reports as VARCHAR.
+   * to CLOB, and may be in JSON, JSONB or TEXT columns, which the driver reports as VARCHAR. Binary
+   * columns may hold {@linkplain SqlArrays serialized arrays}.
    */
   @Override
   public boolean equivalentTypes(int expected, int found) {
     return super.equivalentTypes(expected, found)
         || (expected == SqlTypes.UUID && found == SqlTypes.BLOB)
+        || (expected == SqlTypes.ARRAY && (found == SqlTypes.BLOB || found == SqlTypes.VARBINARY))
         || (found == SqlTypes.VARCHAR && super.equivalentTypes(expected, SqlTypes.CLOB));
   }
 
@@ -124,6 +126,10 @@ public class LockstepDialect extends BaseDialect {
     contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
     contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
     Uuids.contribute(contributions, this, standardMode);
+    if (standardMode) {
+      contributions.contributeJdbcTypeConstructor(SqlArrays.CONSTRUCTOR);
+      NamedEnums.contribute(contributions, this);
+    }
     Map<String, Object> settings =
         services.requireService(ConfigurationService.class).getSettings();
     if (!INSTANT.equals(settings.get(LOCAL_DATE_TIME))) {
@@ -138,6 +144,32 @@ public class LockstepDialect extends BaseDialect {
   @Override
   public NullOrdering getNullOrdering() {
     return standardMode ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
+  }
+
+  @Override
+  public boolean supportsStandardArrays() {
+    return standardMode;
+  }
+
+  /** Keeps IN lists for loading by ids, whose UUIDs may have to be bound as bytes. */
+  @Override
+  public boolean useArrayForMultiValuedParameters() {
+    return false;
+  }
+
+  @Override
+  public String getEnumTypeDeclaration(String name, String[] labels) {
+    return standardMode ? name : null;
+  }
+
+  @Override
+  public String[] getCreateEnumTypeCommand(String name, String[] labels) {
+    return standardMode ? new String[] {NamedEnums.definition(name, labels)} : new String[0];
+  }
+
+  @Override
+  public String[] getDropEnumTypeCommand(String name) {
+    return standardMode ? new String[] {"drop type if exists " + name + " cascade"} : new String[0];
   }
 
   @Override
@@ -223,6 +255,8 @@ public class LockstepDialect extends BaseDialect {
     HqlFunctions.register(contributions);
     if (sqliteMode) {
       new CommonFunctionFactory(contributions).leastGreatest_minMax();
+    } else if (standardMode) {
+      HqlFunctions.registerArrays(contributions);
     }
   }
 

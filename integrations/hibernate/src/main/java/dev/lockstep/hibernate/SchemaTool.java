@@ -13,6 +13,7 @@ import org.hibernate.boot.registry.selector.spi.StrategySelector;
 import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
+import org.hibernate.jdbc.ReturningWork;
 import org.hibernate.mapping.Table;
 import org.hibernate.resource.transaction.spi.DdlTransactionIsolator;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
@@ -25,6 +26,7 @@ import org.hibernate.tool.schema.spi.ExecutionOptions;
 import org.hibernate.tool.schema.spi.SchemaFilter;
 import org.hibernate.tool.schema.spi.SchemaFilterProvider;
 import org.hibernate.tool.schema.spi.SchemaMigrator;
+import org.hibernate.tool.schema.spi.SchemaValidator;
 import org.hibernate.tool.schema.spi.ScriptTargetOutput;
 import org.hibernate.tool.schema.spi.TargetDescriptor;
 
@@ -40,27 +42,21 @@ final class SchemaTool extends HibernateSchemaManagementTool {
   public SchemaMigrator getSchemaMigrator(Map<String, Object> options) {
     SchemaMigrator migrator = super.getSchemaMigrator(options);
     return (metadata, execution, filter, target) -> {
-      JdbcConnectionAccess access =
-          services.requireService(JdbcServices.class).getBootstrapJdbcConnectionAccess();
-      AddedColumns columns;
-      List<String> widenings = List.of();
-      try {
-        Connection connection = access.obtainConnection();
-        try {
-          if (metadata.getDatabase().getDialect().hasAlterTable()) {
-            UuidColumns.omitMixedForeignKeys(metadata, connection);
-            // Only the standard mode enforces the sizes of columns.
-            widenings =
-                WidenedColumns.statements(
-                    migratedTables(metadata, options, filter), metadata, connection.getMetaData());
-          }
-          columns = AddedColumns.find(metadata, connection.getMetaData());
-        } finally {
-          access.releaseConnection(connection);
-        }
-      } catch (SQLException e) {
-        throw new HibernateException("The tables' columns cannot be read", e);
-      }
+      // Only the standard mode has serial keys and foreign keys, and enforces the sizes of columns.
+      List<String> widenings =
+          !metadata.getDatabase().getDialect().hasAlterTable()
+              ? List.of()
+              : inspect(
+                  connection -> {
+                    SerialSequences.omitTables(metadata, connection);
+                    UuidColumns.omitMixedForeignKeys(metadata, connection);
+                    return WidenedColumns.statements(
+                        migratedTables(metadata, options, filter),
+                        metadata,
+                        connection.getMetaData());
+                  });
+      AddedColumns columns =
+          inspect(connection -> AddedColumns.find(metadata, connection.getMetaData()));
       try (columns) {
         columns.relax();
         migrator.doMigration(metadata, execution, filter, new ExtendedScript(target, widenings));
@@ -69,6 +65,36 @@ final class SchemaTool extends HibernateSchemaManagementTool {
         execute(widenings, execution);
       }
     };
+  }
+
+  @Override
+  public SchemaValidator getSchemaValidator(Map<String, Object> options) {
+    SchemaValidator validator = super.getSchemaValidator(options);
+    return (metadata, execution, filter) -> {
+      if (metadata.getDatabase().getDialect().hasAlterTable()) {
+        inspect(
+            connection -> {
+              SerialSequences.omitTables(metadata, connection);
+              return null;
+            });
+      }
+      validator.doValidation(metadata, execution, filter);
+    };
+  }
+
+  private <T> T inspect(ReturningWork<T> inspection) {
+    JdbcConnectionAccess access =
+        services.requireService(JdbcServices.class).getBootstrapJdbcConnectionAccess();
+    try {
+      Connection connection = access.obtainConnection();
+      try {
+        return inspection.execute(connection);
+      } finally {
+        access.releaseConnection(connection);
+      }
+    } catch (SQLException e) {
+      throw new HibernateException("The tables' columns cannot be read", e);
+    }
   }
 
   private List<Table> migratedTables(

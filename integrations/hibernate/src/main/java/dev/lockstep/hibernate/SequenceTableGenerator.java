@@ -112,10 +112,11 @@ final class SequenceTableGenerator
   }
 
   /**
-   * Returns the UPDATE that reserves a block of ids. The sequence table may have several rows if
+   * Returns the statement that reserves a block of ids. The sequence table may have several rows if
    * several applications initialized it. Like Hibernate, the UPDATE uses the first row.
    */
-  private String takeBlock(SharedSessionContractImplementor session) {
+  private String takeBlock(SharedSessionContractImplementor session, Connection connection)
+      throws SQLException {
     if (takeBlock == null) {
       String table =
           session
@@ -126,15 +127,28 @@ final class SequenceTableGenerator
           getOptimizer().applyIncrementSizeToSourceValues()
               ? structure(hibernates).getIncrementSize()
               : 1;
+      String name = structure(hibernates).getPhysicalName().getObjectName().getText();
       takeBlock =
-          "update %1$s set %2$s = %2$s + (%3$d) where rowid = (select min(rowid) from %1$s) returning %2$s - (%3$d)"
-              .formatted(table, column, step);
+          SerialSequences.exists(name, connection)
+              ? nextOfSerial(name, step)
+              : "update %1$s set %2$s = %2$s + (%3$d) where rowid = (select min(rowid) from %1$s) returning %2$s - (%3$d)"
+                  .formatted(table, column, step);
     }
     return takeBlock;
   }
 
-  private IntegralDataTypeHolder firstOfBlock(Connection connection, String sql)
-      throws SQLException {
+  private static String nextOfSerial(String sequence, int step) {
+    if (step != 1) {
+      throw new IdentifierGenerationException(
+          "The sequence " + sequence + " of a serial key counts by 1: set allocationSize = 1");
+    }
+    return "select nextval('" + sequence.replace("'", "''") + "')";
+  }
+
+  private IntegralDataTypeHolder firstOfBlock(
+      SharedSessionContractImplementor session, Connection connection) throws SQLException {
+    String sql = takeBlock(session, connection);
+    session.getFactory().getJdbcServices().getSqlStatementLogger().logStatement(sql);
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       if (!rows.next() || rows.getObject(1) == null) {
@@ -169,14 +183,12 @@ final class SequenceTableGenerator
      */
     @Override
     public IntegralDataTypeHolder execute(Connection connection) throws SQLException {
-      String sql = takeBlock(session);
-      session.getFactory().getJdbcServices().getSqlStatementLogger().logStatement(sql);
       if (connection.getAutoCommit()) {
-        return firstOfBlock(connection, sql);
+        return firstOfBlock(session, connection);
       }
       connection.setAutoCommit(true);
       try {
-        return firstOfBlock(connection, sql);
+        return firstOfBlock(session, connection);
       } finally {
         // A closed connection would throw here and mask the original error.
         if (!connection.isClosed()) {

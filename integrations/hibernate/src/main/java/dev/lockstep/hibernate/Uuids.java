@@ -84,7 +84,7 @@ final class Uuids implements JdbcType {
 
   @Override
   public Class<?> getPreferredJavaTypeClass(WrapperOptions options) {
-    return byte[].class;
+    return standardMode ? UUID.class : byte[].class;
   }
 
   @Override

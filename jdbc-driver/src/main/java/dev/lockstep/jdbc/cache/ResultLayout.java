@@ -35,8 +35,10 @@ public final class ResultLayout {
       Column column = columns.get(i);
       labels[i] = column.label();
       declarations[i] = column.declaredType();
-      DeclaredType type = DeclaredType.of(declarations[i]);
-      types[i] = standardMode ? StandardTypes.withSynonyms(type) : type;
+      types[i] =
+          standardMode
+              ? StandardTypes.asDeclared(declarations[i])
+              : DeclaredType.of(declarations[i]);
     }
   }
 

@@ -26,8 +26,6 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   private static final Pattern DECLARATION =
       Pattern.compile("([^(]*)(?:\\(\\s*(\\d+)\\s*(?:,\\s*(\\d+)\\s*)?\\))?.*", Pattern.DOTALL);
 
-  private static final Pattern ARRAY = Pattern.compile("(?i)(.+?)(?: ARRAY\\b| ?\\[).*");
-
   private static final Map<String, Integer> TYPES =
       Map.ofEntries(
           Map.entry("BOOLEAN", Types.BOOLEAN),
@@ -171,8 +169,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
 
   /** Returns the name of an array's element type. Any other column is read as an array of texts. */
   public String elementName() {
-    Matcher array = ARRAY.matcher(name);
-    return array.matches() ? array.group(1) : "TEXT";
+    return jdbcType == Types.ARRAY ? name.substring(0, name.length() - "[]".length()) : "TEXT";
   }
 
   /** Whether values are signed numbers. */

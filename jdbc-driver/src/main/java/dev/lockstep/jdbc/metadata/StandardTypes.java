@@ -2,6 +2,8 @@ package dev.lockstep.jdbc.metadata;
 
 import java.sql.Types;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What declarations mean in the standard SQL mode, which enforces them. Keep this in line with the
@@ -15,11 +17,16 @@ public final class StandardTypes {
 
   private static final int SECOND_SCALE_DEFAULT = 6;
 
+  private static final Pattern ARRAY = Pattern.compile("(?i)([^\\[]+?)(?: ARRAY| ?\\[\\d*])");
+
+  /** A name such as {@code decision} or {@code point}, which only resembles that of a number. */
+  private static final Pattern WORD = Pattern.compile("[A-Z_]{5,}");
+
   private StandardTypes() {}
 
   /** Parses a declaration, and adds the precision and scale that the mode implies. */
   public static DeclaredType of(String declaration) {
-    DeclaredType type = withSynonyms(DeclaredType.of(declaration));
+    DeclaredType type = asDeclared(declaration);
     if (type.hasSeconds()) {
       // The number in TIMESTAMP(3) is what JDBC calls the scale.
       int scale =
@@ -43,9 +50,18 @@ public final class StandardTypes {
     return strict && type.jdbcType() == Types.INTEGER ? as(Types.BIGINT, type) : type;
   }
 
-  /** Recognizes the names of times and timestamps that SQLite's mode takes for unknown types. */
-  public static DeclaredType withSynonyms(DeclaredType type) {
-    return switch (type.name().toUpperCase(Locale.ROOT)) {
+  /** Parses a declaration, including the names that SQLite's mode takes for other types. */
+  public static DeclaredType asDeclared(String declaration) {
+    Matcher array = ARRAY.matcher(declaration);
+    if (array.matches()) {
+      return DeclaredType.of(array.group(1)).asArray();
+    }
+    DeclaredType type = DeclaredType.of(declaration);
+    String name = type.name().toUpperCase(Locale.ROOT);
+    if (type.isNumber() && !DeclaredType.names().contains(name) && WORD.matcher(name).matches()) {
+      return as(Types.VARCHAR, type);
+    }
+    return switch (name) {
       case "TIME WITHOUT TIME ZONE" -> as(Types.TIME, type);
       case "TIMESTAMP WITHOUT TIME ZONE" -> as(Types.TIMESTAMP, type);
       case "TIMESTAMP WITH LOCAL TIME ZONE" -> as(Types.TIMESTAMP_WITH_TIMEZONE, type);

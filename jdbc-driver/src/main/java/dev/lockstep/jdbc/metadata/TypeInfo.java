@@ -46,7 +46,7 @@ record TypeInfo(String name, String parameters, String prefix) {
 
   /** The further types of the standard SQL mode. */
   private static final List<TypeInfo> STANDARD =
-      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ")
+      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ", "BYTEA", "CITEXT", "TEXT[]")
           .map(name -> new TypeInfo(name, null, "'"))
           .toList();
 
@@ -62,7 +62,7 @@ record TypeInfo(String name, String parameters, String prefix) {
   }
 
   private Object[] row(boolean standardMode) {
-    DeclaredType type = DeclaredType.of(name);
+    DeclaredType type = StandardTypes.asDeclared(name);
     boolean decimal = parameters != null && parameters.endsWith("scale");
     boolean roundsSeconds = standardMode && type.hasSeconds();
     // SQLite's mode puts no limit on a declared scale.

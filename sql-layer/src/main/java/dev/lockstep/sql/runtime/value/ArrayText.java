@@ -4,13 +4,15 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /**
  * Parses and formats PostgreSQL's text for an array of one dimension, such as <code>
  * {a,"b c",NULL}</code>. An element is a string or null.
  */
 public final class ArrayText {
+  private static final int ELEMENTS_MAX = 1_000_000;
+  private static final int CHARACTERS_MAX = 64 << 20;
   private static final String BLANKS = " \t\n\r\f\013";
   private static final String PUNCTUATION = "{},\"";
   private static final String QUOTED = BLANKS + PUNCTUATION + "\\";
@@ -29,8 +31,20 @@ public final class ArrayText {
     throw malformed();
   }
 
-  public static String format(List<String> elements) {
-    return elements.stream().map(ArrayText::quote).collect(Collectors.joining(",", "{", "}"));
+  public static String format(List<String> elements) throws InvalidValueException {
+    StringJoiner array = new StringJoiner(",", "{", "}");
+    for (String element : elements) {
+      checkSize(elements.size(), array.add(quote(element)).length());
+    }
+    return array.toString();
+  }
+
+  /** Refuses an oversized array while it is built, because a full heap stops a replica. */
+  public static void checkSize(int elements, long characters) throws InvalidValueException {
+    if (elements > ELEMENTS_MAX || characters > CHARACTERS_MAX) {
+      throw new InvalidValueException(
+          "54000", "an array can have at most " + ELEMENTS_MAX + " elements and 64 MiB");
+    }
   }
 
   /** Returns an element as it stands between the commas, with quotes only if it needs them. */
@@ -50,7 +64,7 @@ public final class ArrayText {
         SqlState.NOT_SUPPORTED.code(), "arrays of several dimensions are not supported; use JSONB");
   }
 
-  public static InvalidValueException otherLowerBound() {
+  private static InvalidValueException otherLowerBound() {
     return new InvalidValueException(
         SqlState.NOT_SUPPORTED.code(),
         "arrays with bounds of their own are not supported; the first element has the index 1");
@@ -68,6 +82,7 @@ public final class ArrayText {
         throw malformed();
       }
       elements.add(accept('"') ? quotedElement() : bareElement());
+      checkSize(elements.size(), 0);
     }
     skipBlanks();
     if (position < text.length()) {

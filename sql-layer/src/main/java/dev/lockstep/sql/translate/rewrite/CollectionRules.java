@@ -16,19 +16,15 @@ final class CollectionRules {
   static OperandType inherit(OperandType result, List<Operand> sources) {
     OperandType type = result;
     for (Operand source : sources) {
-      for (Trait trait : List.of(Trait.JSONB, Trait.ARRAY)) {
-        type = has(source, trait) ? type.with(trait, true) : type;
-      }
+      type = has(source, Trait.JSONB) ? type.with(Trait.JSONB, true) : type;
+      type = type.withArray(ArrayOperands.typeOf(source));
     }
     return type;
   }
 
   /** Refuses {@code ||} where PostgreSQL merges, because SQLite would join the two texts. */
   static void checkConcatenation(List<Operand> sides) throws StatementException {
-    if (sides.stream().anyMatch(side -> has(side, Trait.ARRAY))) {
-      throw Refusal.unsupported(
-          "|| is not supported on arrays; keep the list as JSON, and use json_insert()");
-    } else if (sides.stream().anyMatch(side -> has(side, Trait.JSONB))
+    if (sides.stream().anyMatch(side -> has(side, Trait.JSONB))
         && sides.stream().noneMatch(CollectionRules::isTextColumn)) {
       throw Refusal.unsupported(
           "|| is not supported on JSONB; merge objects with json_patch(), or cast the value to"
@@ -59,7 +55,7 @@ final class CollectionRules {
     Relation.Column column =
         last.form() == Expression.Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
     Operand subscripted = column == null ? value : column.operand(last.name());
-    if (has(subscripted, Trait.ARRAY) || has(subscripted, Trait.JSONB)) {
+    if (ArrayOperands.typeOf(subscripted) != null || has(subscripted, Trait.JSONB)) {
       throw Refusal.unsupported("subscripts are not supported; for JSON, use -> or ->>");
     }
   }

@@ -79,7 +79,8 @@ final class CustomRules {
   }
 
   /** Converts alternatives, such as the branches of a CASE, to a custom type. */
-  OperandType unify(List<Operand> alternatives, OperandType type) throws StatementException {
+  OperandType unify(List<Operand> alternatives, OperandType first) throws StatementException {
+    OperandType type = of(first).commonType(alternatives, first);
     for (Operand operand : alternatives) {
       if (!operand.type().matches(type)) {
         Operand converted =

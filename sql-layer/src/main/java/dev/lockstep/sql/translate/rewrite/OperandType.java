@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ColumnType.Variant;
 import dev.lockstep.sql.runtime.value.CustomType;
@@ -19,7 +20,7 @@ import java.util.Set;
  * @param magnitude an upper bound of a number's absolute value, used to omit unnecessary overflow
  *     checks
  * @param parameters the numbers of the parameters whose bound types decide the actual type
- * @param custom null unless the kind is CUSTOM
+ * @param custom null unless the kind is CUSTOM, or the value is an unchecked array
  */
 record OperandType(
     Kind kind,
@@ -77,8 +78,7 @@ record OperandType(
     ZONED,
     /** PostgreSQL's number of decimal places varies by row, as in {@code coalesce(price, 0)}. */
     MIXED_SCALE,
-    JSONB,
-    ARRAY
+    JSONB
   }
 
   static final int UNLIMITED = ColumnType.UNLIMITED;
@@ -191,7 +191,14 @@ record OperandType(
     String name = SqlNames.upper(declaration);
     return with(Trait.VARYING, is(Kind.TEXT) && name.contains("VAR"))
         .with(Trait.JSONB, name.equals("JSONB"))
-        .with(Trait.ARRAY, name.contains("[") || name.endsWith(" ARRAY"));
+        .withArray(ArrayType.ofUnchecked(name));
+  }
+
+  /** Notes that an untyped value is meant as an array, unless the array type is null. */
+  OperandType withArray(ArrayType array) {
+    return array == null || is(Kind.CUSTOM)
+        ? this
+        : new OperandType(Kind.ANY, size, scale, magnitude, traits, variant, parameters, array);
   }
 
   boolean ignoresCase() {

@@ -70,6 +70,11 @@ abstract class TypeRules {
     return operand.with(casts().convert(operand, target, use, column), type);
   }
 
+  /** Returns the type of a choice among alternatives, given the first custom type among them. */
+  OperandType commonType(List<Operand> alternatives, OperandType first) throws StatementException {
+    return first;
+  }
+
   /** Converts a value of this family to the text that PostgreSQL shows. */
   Operand toText(Operand operand) throws StatementException {
     return operand.with(operand.sql(), OperandType.TEXT);

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.type;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
 
@@ -8,8 +9,8 @@ import dev.lockstep.sql.runtime.value.CustomType;
 final class ArrayNames {
   private ArrayNames() {}
 
-  /** Returns null if such an array is not supported. */
+  /** Returns null for several dimensions. Such a column holds any value, unchecked. */
   static CustomType of(ColumnType element, int dimensions) throws StatementException {
-    return null;
+    return dimensions == 1 ? ArrayType.of(element) : null;
   }
 }

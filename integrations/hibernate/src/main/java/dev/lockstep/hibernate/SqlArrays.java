@@ -1,0 +1,80 @@
+package dev.lockstep.hibernate;
+
+import java.sql.CallableStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.tool.schema.extract.spi.ColumnTypeInformation;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.ValueExtractor;
+import org.hibernate.type.descriptor.WrapperOptions;
+import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.descriptor.jdbc.ArrayJdbcType;
+import org.hibernate.type.descriptor.jdbc.BasicExtractor;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.hibernate.type.descriptor.jdbc.JdbcTypeConstructor;
+import org.hibernate.type.spi.TypeConfiguration;
+
+/**
+ * The JDBC type of Java arrays and lists in the standard SQL mode. It writes SQL arrays. It also
+ * reads the serialized objects that Hibernate stores in SQLite's mode, and stored with 0.2.0.
+ */
+final class SqlArrays extends ArrayJdbcType {
+  private static final long serialVersionUID = 1;
+
+  static final JdbcTypeConstructor CONSTRUCTOR =
+      new JdbcTypeConstructor() {
+        @Override
+        public JdbcType resolveType(
+            TypeConfiguration types,
+            Dialect dialect,
+            JdbcType element,
+            ColumnTypeInformation column) {
+          return new SqlArrays(element);
+        }
+
+        @Override
+        public int getDefaultSqlTypeCode() {
+          return SqlTypes.ARRAY;
+        }
+      };
+
+  private SqlArrays(JdbcType element) {
+    super(element);
+  }
+
+  @Override
+  public <X> ValueExtractor<X> getExtractor(JavaType<X> type) {
+    return new BasicExtractor<>(type, this) {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      protected X doExtract(ResultSet rows, int index, WrapperOptions options) throws SQLException {
+        if (rows.getObject(index) instanceof byte[] bytes && !isArrayText(bytes)) {
+          return type.wrap(bytes, options);
+        }
+        // A BLOB column does not tell the driver the type of the elements, so the mapping does.
+        Class<?> element = getElementJdbcType().getPreferredJavaTypeClass(options);
+        Class<?> wanted = element == null ? String[].class : element.arrayType();
+        return type.wrap(rows.getObject(index, wanted), options);
+      }
+
+      @Override
+      protected X doExtract(CallableStatement statement, int index, WrapperOptions options)
+          throws SQLException {
+        return type.wrap(statement.getArray(index), options);
+      }
+
+      @Override
+      protected X doExtract(CallableStatement statement, String name, WrapperOptions options)
+          throws SQLException {
+        return type.wrap(statement.getArray(name), options);
+      }
+    };
+  }
+
+  /** Whether a BYTEA column has turned the text of an array into these bytes. */
+  private static boolean isArrayText(byte[] bytes) {
+    return bytes.length > 1 && bytes[0] == '{' && bytes[bytes.length - 1] == '}';
+  }
+}
