@@ -12,6 +12,7 @@ import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.IgnoredClauses;
+import dev.lockstep.sql.translate.ddl.ParentKeys;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ final class DefinitionCompiler {
     } catch (StatementException e) {
       throw e.tracedBack(plan.get(0), definition.sql());
     }
-    List<String> warnings = IgnoredClauses.warnings(definition.tree());
+    List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
+    warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(
           0, analyzed.get(0).withMode(ModeEffects.ofWarnings(warnings, List.of()), List.of()));

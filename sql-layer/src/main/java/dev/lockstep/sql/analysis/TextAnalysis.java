@@ -34,7 +34,8 @@ public final class TextAnalysis implements AutoCloseable {
   static final int STATEMENTS_MAX = 10_000;
 
   /** Recognises DDL without cutting every statement into tokens once more. */
-  private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT");
+  private static final Pattern DEFINITION =
+      Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE");
 
   private final Connection connection;
   private final StatementCompiler present;

@@ -63,7 +63,8 @@ public final class GeneratedNames {
   private static String nameOf(Expression key) {
     return switch (key.form()) {
       case SORT_KEY, COLLATE, GROUP, CAST, POSTFIX_CAST -> nameOf(key.operand(0));
-      case COLUMN, CALL -> key.name();
+      case COLUMN -> key.name();
+      case CALL -> key.name().replaceFirst("^lockstep_", "");
       default -> "expr";
     };
   }

@@ -198,7 +198,7 @@ public final class TableEditor {
   }
 
   /** Returns the offset after the comment at {@code begin}, or {@code begin} if there is none. */
-  static int endOfComment(String definition, int begin) {
+  public static int endOfComment(String definition, int begin) {
     return definition.startsWith(COMMENT_OPEN, begin)
         ? definition.indexOf("*/", begin) + "*/".length()
         : begin;

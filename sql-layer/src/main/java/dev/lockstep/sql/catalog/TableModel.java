@@ -220,8 +220,8 @@ public final class TableModel {
         columns().stream()
             .filter(column -> keys.get(0).covers(column.name()))
             .findFirst()
-            .orElseThrow();
-    boolean isInteger = SqlNames.same("INTEGER", text.unquoted(key.type().span()));
+            .orElse(null);
+    boolean isInteger = key != null && SqlNames.same("INTEGER", text.unquoted(key.type().span()));
     return isInteger && !((Constraint.PrimaryKey) keys.get(0).rule()).descending()
         ? key.name()
         : null;

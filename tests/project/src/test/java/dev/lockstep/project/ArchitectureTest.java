@@ -80,6 +80,7 @@ final class ArchitectureTest {
       "translate.ddl",
       "translate.rewrite",
       "translate.mode",
+      "translate.steps",
       "translate.written",
       "translate",
       // The checks and facts of the translated text.

@@ -1,6 +1,10 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Clause;
+import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
@@ -10,14 +14,18 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Translates {@code ADD COLUMN} with a computed default such as {@code CURRENT_TIMESTAMP}. SQLite
- * compiles such a statement, but fails to run it if the table has rows. Also rebuilds the indexes
- * whose meaning a new column changes.
+ * Translates an {@code ADD COLUMN} that SQLite has compiled. If the table has rows, SQLite refuses
+ * to run many forms, and scans the table for any CHECK, even that of a type.
+ *
+ * <p>Values that must be computed for each row take a rebuild. Otherwise only the definition
+ * changes, and old rows show the default. Indexes whose meaning the new column changes are built
+ * again.
  */
 final class AddedColumn {
   private AddedColumn() {}
@@ -30,18 +38,53 @@ final class AddedColumn {
   static List<String> translate(
       String sql, String table, Definition.Column column, Catalog catalog, ColumnTyping typing)
       throws InvalidStatementException, SQLException {
-    if (column.constraints().stream()
-        .noneMatch(
-            each -> each.rule() instanceof Constraint.Default given && isComputed(given.value()))) {
-      return mayBeIndexedAsText(column.name(), table, catalog)
-          ? List.of(sql, "REINDEX main." + Words.name(table))
-          : null;
+    boolean standard = catalog.convertsValues();
+    List<Constraint.Rule> rules = column.constraints().stream().map(Constraint::rule).toList();
+    boolean rebuilds =
+        rules.stream()
+            .anyMatch(
+                rule ->
+                    (rule instanceof Constraint.Default given && isComputed(given.value()))
+                        || (standard
+                            && rule instanceof Constraint.Generated generated
+                            && generated.stored()));
+    List<String> statements = new ArrayList<>();
+    if (rebuilds || (standard && !rules.isEmpty() && !catalog.table(table).strict())) {
+      TableDefinition present = TableDefinition.of(catalog, table);
+      String changed = present.edit().withColumn(column.span().in(sql));
+      if (rebuilds) {
+        return new TableRebuild(present, changed, catalog, typing)
+            .checkForeignKeysOf(column.name())
+            .statements();
+      }
+      statements.addAll(present.extendedTo(changed, catalog));
+      statements.addAll(checks(TableModel.of(changed), column.name(), catalog));
+    } else {
+      statements.add(sql);
     }
-    TableDefinition present = TableDefinition.of(catalog, table);
-    String changed = present.edit().withColumn(column.span().in(sql));
-    return new TableRebuild(present, changed, catalog, typing)
-        .checkForeignKeysOf(column.name())
-        .statements();
+    if (mayBeIndexedAsText(column.name(), table, catalog)) {
+      statements.add("REINDEX main." + Words.name(table));
+    }
+    return statements.equals(List.of(sql)) ? null : statements;
+  }
+
+  /** Checks the new column's constraints, on one row unless they depend on other columns. */
+  private static List<String> checks(TableModel table, String column, Catalog catalog)
+      throws SQLException {
+    boolean isGenerated = table.clause(Kind.GENERATED, column) != null;
+    boolean isNull = !isGenerated && table.clause(Kind.DEFAULT, column) == null;
+    ConstraintNames names = new ConstraintNames(table);
+    List<String> checks = new ArrayList<>();
+    for (Clause clause : table.clauses()) {
+      if (clause.covers(column) && !(isNull && clause.kind() == Kind.FOREIGN_KEY)) {
+        boolean isAlike =
+            !isGenerated && names.columnsOf(clause).equals(List.of(SqlNames.lower(column)));
+        checks.addAll(
+            new RowChecks(table, catalog)
+                .of(clause, isAlike ? RowChecks.Rows.ONE : RowChecks.Rows.ALL));
+      }
+    }
+    return checks;
   }
 
   /**

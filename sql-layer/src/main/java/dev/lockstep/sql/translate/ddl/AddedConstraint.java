@@ -1,8 +1,8 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Detail;
@@ -15,14 +15,12 @@ import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Translates {@code ALTER TABLE … ADD CONSTRAINT} for keys, which SQLite lacks.
  *
  * <p>A primary key rebuilds the table. A unique key becomes a unique index. A foreign key changes
- * only the table's stored definition. It is first tried on a scratch table filled with the existing
- * values, so that SQLite validates both the key and the rows.
+ * only the table's stored definition. {@link RowChecks} validate it first.
  */
 final class AddedConstraint {
   private final SourceText text;
@@ -48,6 +46,9 @@ final class AddedConstraint {
     } else if (added.rule() instanceof Constraint.PrimaryKey) {
       TableDefinition present = TableDefinition.of(catalog, table.name());
       String changed = present.edit().withConstraint(text.of(added.span()));
+      if (catalog.convertsValues()) {
+        changed = KeyDefault.honoured(TableModel.of(changed), false);
+      }
       return new TableRebuild(present, changed, catalog, typing).requireKeyValues().statements();
     }
     return added.rule() instanceof Constraint.ForeignKey key
@@ -95,39 +96,13 @@ final class AddedConstraint {
   private List<String> statements(
       TableDefinition present, String key, String constraint, List<String> columns)
       throws InvalidStatementException, SQLException {
-    String scratch = catalog.scratchName(present.name() + "_foreign_key");
-    String check = Words.name(scratch);
-    // Requote the column names with backticks. SQLite would treat an unknown name in double quotes
-    // as a string literal.
-    String list = columns.stream().map(Words::name).collect(Collectors.joining(", "));
     String changed = present.edit().withConstraint(constraint);
     present.checkSyntax(changed, catalog);
-    List<String> statements = new ArrayList<>();
-    statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");
-    statements.add(
-        "INSERT INTO "
-            + check
-            + " SELECT DISTINCT "
-            + list
-            + " FROM "
-            + Words.name(present.name()));
-    statements.add(requireParents(scratch));
-    statements.add("DROP TABLE " + check);
+    RowChecks.Rows rows = NotValid.isMarked(constraint) ? RowChecks.Rows.NONE : RowChecks.Rows.ALL;
+    List<String> statements =
+        new ArrayList<>(
+            new RowChecks(TableModel.of(changed), catalog).ofForeignKey(key, columns, rows));
     statements.addAll(present.replacedBy(changed));
     return statements;
-  }
-
-  /**
-   * Returns a check for the case that keys are deferred, when DROP TABLE would hide a violation.
-   */
-  private static String requireParents(String table) {
-    return ("DELETE FROM %s WHERE (SELECT CASE WHEN NOT foreign_keys THEN 0"
-            + " WHEN EXISTS (SELECT 1 FROM pragma_foreign_key_check(%s)) THEN %s END"
-            + " FROM pragma_foreign_keys)")
-        .formatted(
-            Words.name(table),
-            Words.string(table),
-            TableDefinition.error(
-                SqlState.FOREIGN_KEY_VIOLATION.code(), "FOREIGN KEY constraint failed"));
   }
 }

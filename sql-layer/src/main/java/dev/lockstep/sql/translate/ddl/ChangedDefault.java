@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
@@ -18,7 +19,8 @@ import java.util.Set;
 /**
  * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows that
  * were inserted before an ADD COLUMN store no value for that column, and SQLite returns the current
- * default for them. To preserve those values, all rows are rewritten before the default changes.
+ * default for them. To preserve those values, all rows are rewritten before the default changes,
+ * unless they are known to be {@link FullRows}.
  */
 final class ChangedDefault {
   private ChangedDefault() {}
@@ -39,16 +41,37 @@ final class ChangedDefault {
     present.checkSyntax(untyped, catalog);
     String changed = typing.typed(untyped);
     present.checkSyntax(changed, catalog);
+    boolean standard = catalog.convertsValues();
+    if (standard && column.equals(table.rowidAlias())) {
+      String ordinary = KeyDefault.honoured(TableModel.of(untyped), true);
+      if (!ordinary.equals(untyped)) {
+        return new TableRebuild(present, ordinary, catalog, typing).statements();
+      }
+    }
     List<String> statements = new ArrayList<>(present.requireUnchanged(catalog));
     if (changed.equals(present.sql())) {
       return statements;
     }
-    List<Catalog.SchemaObject> triggers = catalog.triggers(present.name());
+    TableDefinition replaced = present;
+    if (!standard || !FullRows.have(table, column)) {
+      replaced = new TableDefinition(present.name(), NotValid.withoutChecks(present.sql()));
+      if (!replaced.equals(present)) {
+        statements.addAll(present.replacedBy(replaced.sql()));
+      }
+      statements.addAll(rewriteRows(present.name(), column, catalog));
+    }
+    statements.addAll(
+        replaced.replacedBy(standard ? FullRows.marked(TableModel.of(changed), column) : changed));
+    return statements;
+  }
+
+  private static List<String> rewriteRows(String table, String column, Catalog catalog)
+      throws SQLException {
+    List<String> statements = new ArrayList<>();
+    List<Catalog.SchemaObject> triggers = catalog.triggers(table);
     triggers.forEach(trigger -> statements.add(trigger.drop()));
-    statements.add(
-        "UPDATE %1$s SET %2$s = %2$s".formatted(Words.name(present.name()), Words.name(column)));
+    statements.add("UPDATE %1$s SET %2$s = %2$s".formatted(Words.name(table), Words.name(column)));
     triggers.forEach(trigger -> statements.add(trigger.sql()));
-    statements.addAll(present.replacedBy(changed));
     return statements;
   }
 

@@ -54,13 +54,17 @@ final class ChangedType {
     // INTEGER.
     String changed =
         wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
+    if (catalog.convertsValues() && table.rowidAlias() == null) {
+      changed = KeyDefault.honoured(TableModel.of(changed), false);
+    }
     boolean isRowid = column.name().equals(TableModel.of(changed).rowidAlias());
     boolean checksTypes = catalog.convertsValues();
+    boolean keepsKey = Objects.equals(table.integerKey(), TableModel.of(changed).integerKey());
+    if (checksTypes && keepsKey && Widening.is(table, column, set)) {
+      return present.checkedAndReplacedBy(typing.typed(changed), catalog);
+    }
     boolean onlyDeclares =
-        changed.equals(present.sql())
-            || (!checksTypes
-                && Objects.equals(table.integerKey(), TableModel.of(changed).integerKey())
-                && keepsValues(type));
+        changed.equals(present.sql()) || (!checksTypes && keepsKey && keepsValues(type));
     if (set.using() == null && onlyDeclares) {
       return present.checkedAndReplacedBy(changed, catalog);
     }

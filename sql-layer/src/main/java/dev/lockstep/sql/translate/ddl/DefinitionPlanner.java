@@ -108,6 +108,12 @@ public final class DefinitionPlanner {
     if (simpler.equals(sql)) {
       simpler = ColumnDefaults.translate(sql, tree, standard);
     }
+    if (standard && simpler.equals(sql)) {
+      simpler =
+          tree instanceof Definition.CreateTable table
+              ? KeyDefault.honoured(new TableModel(text, table), false)
+              : NotValid.marked(text, tree);
+    }
     boolean definesTable =
         tree instanceof Definition.CreateTable
             || tree instanceof Definition.CreateTableAs
@@ -123,6 +129,13 @@ public final class DefinitionPlanner {
       return new AddedConstraint(text, table, add.constraint(), catalog).translate(typing);
     } else if (action instanceof Alteration.DropConstraint drop) {
       return DroppedConstraint.translate(table.name(), drop, catalog, typing);
+    } else if (standard && action instanceof Alteration.RenameTable) {
+      // SQLite reports why the name after ALTER INDEX or ALTER VIEW cannot be renamed.
+      return List.of(text.replace(text.token(1), "TABLE"));
+    } else if (standard && action instanceof Alteration.RenameConstraint rename) {
+      return RenamedConstraint.translate(definition(table), rename, catalog);
+    } else if (standard && action instanceof Alteration.ValidateConstraint validate) {
+      return NotValid.validate(definition(table), validate.name(), catalog);
     } else if (action instanceof Alteration.SetType set) {
       return new ChangedType(definition(table), set.column(), catalog, typing)
           .translate(text, set, expressions);
@@ -155,6 +168,10 @@ public final class DefinitionPlanner {
     try {
       if (action instanceof Alteration.DropConstraint drop) {
         return DroppedConstraint.translate(table, drop, catalog, typing);
+      } else if (standard
+          && action instanceof Alteration.AddConstraint add
+          && NotValid.isMarked(alterTable)) {
+        return NotValid.add(definition(alter.name()), add.constraint(), alterTable, catalog);
       }
       return action instanceof Alteration.AddColumn add
           ? AddedColumn.translate(alterTable, table, add.column(), catalog, typing)

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
@@ -8,11 +9,12 @@ import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Translates {@code ALTER TABLE … DROP CONSTRAINT}, {@code DROP FOREIGN KEY} and {@code DROP
@@ -60,24 +62,48 @@ final class DroppedConstraint {
       requireUnreferenced(indexed, false);
       return List.of("DROP INDEX " + Words.name(name));
     }
-    Clause unnamed = table.unnamedKey(name);
+    Clause unnamed = catalog.convertsValues() ? generated(name, ifExists) : table.unnamedKey(name);
     if (unnamed != null) {
       return drop(unnamed);
     }
     return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
   }
 
-  private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {
-    return switch (clause.kind()) {
-      case FOREIGN_KEY ->
-          present.checkedAndReplacedBy(new TableEditor(table).without(clause), catalog);
-      case PRIMARY_KEY, UNIQUE -> {
-        requireUnreferenced(clause.columns(), clause.kind() == Kind.PRIMARY_KEY);
-        yield new TableRebuild(present, new TableEditor(table).without(clause), catalog, typing)
-            .statements();
+  /**
+   * Finds a constraint by PostgreSQL's name, or else by one that 0.2.0 accepted. Those names
+   * followed each rename. Returns null only if the constraint need not exist.
+   */
+  private Clause generated(String name, boolean ifExists) throws InvalidStatementException {
+    Clause found = new ConstraintNames(table).find(name);
+    if (found != null || ifExists) {
+      return found != null ? found : table.unnamedKey(name);
+    }
+    for (Clause key : table.clauses()) {
+      if ((key.name() == null || key.name().matches(".*_[pf]?key\\d*"))
+          && table.impliedNames(key).anyMatch(implied -> SqlNames.same(name, implied))) {
+        return key;
       }
-      case DEFAULT, GENERATED, OTHER -> leftToSqlite(clause.name());
-    };
+    }
+    return present.constraint(name);
+  }
+
+  private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {
+    if (clause.kind() == Kind.PRIMARY_KEY || clause.kind() == Kind.UNIQUE) {
+      requireUnreferenced(clause.columns(), clause.kind() == Kind.PRIMARY_KEY);
+      return new TableRebuild(present, without(clause), catalog, typing).statements();
+    }
+    return clause.kind() == Kind.FOREIGN_KEY
+            || (catalog.convertsValues() && clause.rule() instanceof Constraint.Check)
+        ? present.checkedAndReplacedBy(without(clause), catalog)
+        : leftToSqlite(clause.name());
+  }
+
+  /** Returns the definition without a constraint, in which the others keep their names. */
+  private String without(Clause clause) {
+    ConstraintNames names = new ConstraintNames(table);
+    TableModel pinned =
+        catalog.convertsValues() ? TableModel.of(names.pinned(names::isNumbered)) : table;
+    return new TableEditor(pinned).without(pinned.clauses().get(table.clauses().indexOf(clause)));
   }
 
   private List<String> leftToSqlite(String name) {
@@ -91,14 +117,9 @@ final class DroppedConstraint {
    */
   private void requireUnreferenced(List<String> key, boolean primary)
       throws InvalidStatementException, SQLException {
-    List<List<String>> keys = new ArrayList<>(catalog.uniqueIndexes(present.name()).values());
-    table.clauses(Kind.PRIMARY_KEY).forEach(clause -> keys.add(clause.columns()));
-    table.clauses(Kind.UNIQUE).forEach(clause -> keys.add(clause.columns()));
-    boolean isLast = keys.stream().filter(other -> sameColumns(key, other)).count() == 1;
+    Predicate<List<String>> needsKey = new ParentKeys(table, catalog).needOf(key, primary);
     for (Catalog.Reference reference : catalog.referencesTo(present.name())) {
-      if (reference.parentColumns().isEmpty()
-          ? primary
-          : isLast && sameColumns(key, reference.parentColumns())) {
+      if (needsKey.test(reference.parentColumns())) {
         throw new InvalidStatementException(
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),
             "a foreign key of table "
@@ -106,13 +127,5 @@ final class DroppedConstraint {
                 + " needs this key; drop the foreign key first");
       }
     }
-  }
-
-  private static boolean sameColumns(List<String> some, List<String> others) {
-    return some.stream()
-        .map(SqlNames::lower)
-        .sorted()
-        .toList()
-        .equals(others.stream().map(SqlNames::lower).sorted().toList());
   }
 }

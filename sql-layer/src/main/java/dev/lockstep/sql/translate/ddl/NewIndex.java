@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
@@ -45,6 +46,9 @@ final class NewIndex {
   static String unusedName(
       ObjectName table, List<Expression> sortKeys, String ending, Catalog catalog)
       throws SQLException {
+    if (catalog.convertsValues()) {
+      return Words.name(GeneratedNames.ofIndex(table.name(), sortKeys, ending, catalog));
+    }
     String columns = sortKeys.stream().map(NewIndex::label).collect(Collectors.joining("_"));
     return Words.name(catalog.unusedName(table.name() + "_" + columns + "_" + ending));
   }

@@ -1,8 +1,10 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -11,6 +13,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +37,44 @@ public record TableDefinition(String name, String sql) {
               SqlState.UNDEFINED_TABLE.code(), "no such table: " + table);
     }
     return new TableDefinition(stored.name(), stored.sql());
+  }
+
+  /** Returns the constraint of this name, and throws if there is none. */
+  Clause constraint(String constraint) throws InvalidStatementException {
+    Clause found = new ConstraintNames(TableModel.of(sql)).find(constraint);
+    if (found == null) {
+      throw new InvalidStatementException(
+          SqlState.UNDEFINED_OBJECT.code(),
+          "no such constraint: " + constraint + " of table " + name);
+    }
+    return found;
+  }
+
+  /**
+   * Returns the statements that overwrite the stored definition with one that has a further column,
+   * as SQLite's ADD COLUMN does. They hold only the new part, since one ALTER may add many columns.
+   */
+  List<String> extendedTo(String changed, Catalog catalog)
+      throws InvalidStatementException, SQLException {
+    checkSyntax(changed, catalog);
+    int start = Arrays.mismatch(sql.toCharArray(), changed.toCharArray());
+    String addition = changed.substring(start, start + changed.length() - sql.length());
+    int kept = sql.codePointCount(0, start);
+    // The scratch table increments the schema version.
+    String scratch = Words.name(catalog.scratchName(name + "_check"));
+    return List.of(
+        "CREATE TABLE " + scratch + " (found)",
+        "DROP TABLE " + scratch,
+        "PRAGMA writable_schema = ON",
+        "UPDATE sqlite_schema SET sql = iif(length(sql) = %s, substr(sql, 1, %s) || %s || substr(sql, %s), %s) WHERE type = 'table' AND name = %s"
+            .formatted(
+                sql.codePointCount(0, sql.length()),
+                kept,
+                Words.string(addition),
+                kept + 1,
+                alteredMeanwhile(),
+                Words.string(name)),
+        "PRAGMA writable_schema = RESET");
   }
 
   TableEditor edit() {

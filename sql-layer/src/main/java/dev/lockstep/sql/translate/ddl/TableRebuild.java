@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
  * Rowids, indexes, triggers and the AUTOINCREMENT counter are kept.
  */
 final class TableRebuild {
+  /** How the statement that copies the rows begins. */
+  static final String COPY = "INSERT OR ABORT INTO ";
+
   private final TableDefinition present;
   private final String changedSql;
   private final TableModel changed;
@@ -48,7 +52,8 @@ final class TableRebuild {
       throws InvalidStatementException, SQLException {
     present.checkSyntax(changedSql, catalog);
     this.present = present;
-    this.changedSql = typing.typed(changedSql);
+    this.changedSql =
+        catalog.convertsValues() ? FullRows.marked(typing.typed(changedSql)) : changedSql;
     this.changed = TableModel.of(this.changedSql);
     this.catalog = catalog;
     for (CatalogTable.Column column : catalog.columnsOf(present.name())) {
@@ -131,7 +136,7 @@ final class TableRebuild {
     String oldTable = catalog.scratchName(table + "_old");
     List<Catalog.SchemaObject> attached = catalog.indexesAndTriggers(table);
     List<String> statements = new ArrayList<>();
-    statements.add(withoutForeignKeys(changedSql, newTable));
+    statements.add(withoutForeignKeys(NotValid.withoutChecks(changedSql), newTable));
     statements.addAll(copyTo(Words.name(newTable)));
     attached.forEach(object -> statements.add(object.drop()));
     statements.addAll(updateSqliteTables(newTable));
@@ -162,12 +167,16 @@ final class TableRebuild {
     // OR ABORT overrides a constraint's ON CONFLICT clause, which could drop rows. NOT INDEXED
     // preserves the row order.
     String copy =
-        "INSERT OR ABORT INTO %s (%s) SELECT %s FROM %s NOT INDEXED"
-            .formatted(
-                target,
-                rowid + values.keySet().stream().map(Words::name).collect(Collectors.joining(", ")),
-                rowid + String.join(", ", values.values()),
-                Words.name(present.name()));
+        COPY
+            + "%s (%s) SELECT %s FROM %s NOT INDEXED"
+                .formatted(
+                    target,
+                    rowid
+                        + values.keySet().stream()
+                            .map(Words::name)
+                            .collect(Collectors.joining(", ")),
+                    rowid + String.join(", ", values.values()),
+                    Words.name(present.name()));
     if (alias == null) {
       return List.of(copy);
     }

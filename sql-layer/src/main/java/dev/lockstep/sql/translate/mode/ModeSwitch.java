@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -115,8 +116,11 @@ public final class ModeSwitch {
 
   private void convertTable(StoredDefinition stored)
       throws StatementException, InvalidStatementException, SQLException {
+    // Another program may have copied short rows into the table.
     TypedTable table =
-        new TypedTable(Expander.expand(ParsedStatement.of(stored.sql(), Dialect.SQLITE)), rewriter);
+        new TypedTable(
+            Expander.expand(ParsedStatement.of(FullRows.unmarked(stored.sql()), Dialect.SQLITE)),
+            rewriter);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(
           "the generated column "

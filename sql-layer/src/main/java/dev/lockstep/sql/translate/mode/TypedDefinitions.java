@@ -1,11 +1,13 @@
 package dev.lockstep.sql.translate.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
@@ -68,12 +70,16 @@ public final class TypedDefinitions implements ColumnTyping {
     if (tree instanceof Definition.AlterTable alter) {
       return List.of(alteration(new SourceText(sql), alter.name().name(), alter.actions().get(0)));
     } else if (tree instanceof Definition.CreateTable table) {
-      return List.of(
-          catalog.isUsed(table.head().name().name()) ? sql : new TypedTable(sql, rewriter).sql());
+      return List.of(catalog.isUsed(table.head().name().name()) ? sql : created(sql));
     } else if (tree instanceof Definition.CreateTableAs table) {
       return catalog.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
     }
     return null;
+  }
+
+  private String created(String createTable) throws StatementException, SQLException {
+    String typed = new TypedTable(createTable, rewriter).sql();
+    return SequenceUpdate.isSequence(createTable) ? typed : FullRows.marked(typed);
   }
 
   private String alteration(SourceText text, String table, Alteration action)

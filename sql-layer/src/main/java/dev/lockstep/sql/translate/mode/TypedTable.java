@@ -18,6 +18,7 @@ import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.NotValid;
 import dev.lockstep.sql.translate.rewrite.RewrittenExpression;
 import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.sql.SQLException;
@@ -135,7 +136,7 @@ final class TypedTable {
     if (TypeCheck.isTypeCheck(text.of(clause.span()))) {
       edited.replace(text.withLeadingSpace(clause.span()), "");
     } else if (clause.rule() instanceof Constraint.Check check) {
-      rewriteCheck(check.condition().span());
+      rewriteCheck(check.condition().span(), !NotValid.isMarked(text.of(clause.span())));
     } else if (clause.rule() instanceof Constraint.Default given) {
       rewriteDefault(given.value(), clause.columns().get(0));
     } else if (clause.rule() instanceof Constraint.Generated generated) {
@@ -143,9 +144,10 @@ final class TypedTable {
     }
   }
 
-  private void rewriteCheck(Span condition) throws StatementException, SQLException {
+  private void rewriteCheck(Span condition, boolean isValid)
+      throws StatementException, SQLException {
     String rewritten = condition(edited.original(condition));
-    if (!isSameExpression(rewritten, edited.original(condition))) {
+    if (isValid && !isSameExpression(rewritten, edited.original(condition))) {
       changedChecks.add(rewritten);
     }
     edited.replace(condition, rewritten);

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
@@ -62,6 +63,9 @@ final class ChangeRewriter {
       expressions.rewriteAll(rows.limits(), scope);
     } else if (rows != null) {
       assign(names, RowOperand.ofQuery(rows, queries.query(rows, outer)));
+    }
+    if (rows != null && insert.columns().isEmpty() && FullRows.mayBeCopiedRaw(rows)) {
+      context.text.replace(rows.span(), context.text.current(rows.span()) + " LIMIT -1");
     }
     for (StatementTree.Upsert upsert : insert.upserts()) {
       upsert(upsert);

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.written;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -43,13 +42,7 @@ final class HiddenRowChecks extends TreeWalker<RuntimeException> {
         restoring.set(object, "replace(replace(sql, '%s', ''), '%s', '')".formatted(OPEN, CLOSE));
       }
     }
-    if (!hiding.isEmpty()) {
-      // With a new schema version, SQLite loads the checks again if the rename is rolled back.
-      String scratch = Words.name(new Catalog(workspace.schema()).scratchName("rename"));
-      workspace.addVerbatim("CREATE TABLE " + scratch + " (unused)");
-      workspace.addVerbatim("DROP TABLE " + scratch);
-    }
-    hiding.addTo(workspace);
+    hiding.addWithNewVersion(workspace);
     workspace.add(renaming);
     restoring.addTo(workspace);
   }

@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ObjectName;
@@ -17,13 +18,16 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.steps.SchemaObjects;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -35,7 +39,11 @@ final class Occurrences extends TreeWalker<SQLException> {
    * @param table null for a subquery or common table
    * @param alias null if it goes by its table's name
    */
-  private record Source(String table, String alias, boolean needsQualifier) {}
+  private record Source(String table, String alias, boolean needsQualifier) {
+    String name() {
+      return alias == null ? table : alias;
+    }
+  }
 
   private final Words words;
   private final Rename rename;
@@ -49,6 +57,14 @@ final class Occurrences extends TreeWalker<SQLException> {
   /** The indexes of the tokens that give a result column its name. */
   private final Set<Integer> labels = new HashSet<>();
 
+  /**
+   * The stars that include the column, each with the columns that it stands for if they are known.
+   */
+  private final Map<Span, String> stars = new HashMap<>();
+
+  /** Whether a join has the column after USING. */
+  private boolean joinsOnColumn;
+
   /** The table that the current statement defines or changes. */
   private String subject;
 
@@ -61,8 +77,36 @@ final class Occurrences extends TreeWalker<SQLException> {
   static Occurrences in(String sql, Rename rename, Connection schema)
       throws StatementException, SQLException {
     Occurrences occurrences = new Occurrences(sql, rename, schema);
-    occurrences.statement(new SqlParser(sql, Dialect.EXTENDED).parseStatement());
+    StatementTree tree = SqlTexts.tryParse(sql, Dialect.EXTENDED);
+    occurrences.statement(
+        tree != null ? tree : new SqlParser(sql, Dialect.SQLITE).parseStatement());
     return occurrences;
+  }
+
+  /** Finds a column, or the table if the column is null. */
+  static Occurrences of(String sql, String table, String column, Connection schema)
+      throws StatementException, SQLException {
+    return in(sql, new Rename(table, column, ""), schema);
+  }
+
+  SchemaObjects.Use use() {
+    if (!found.isEmpty() || joinsOnColumn) {
+      return SchemaObjects.Use.NAME;
+    }
+    return stars.isEmpty() ? SchemaObjects.Use.NONE : SchemaObjects.Use.STAR;
+  }
+
+  /** Returns the definition with an alias for each result that takes its name from the column. */
+  String withLabels() {
+    EditedText edited = new EditedText(words.sql());
+    stars.forEach(edited::replace);
+    for (int index : found) {
+      if (labels.contains(index)) {
+        Span name = new Span(words.tokens().get(index).start(), words.tokens().get(index).end());
+        edited.replace(name, edited.original(name) + " AS " + edited.original(name));
+      }
+    }
+    return edited.current();
   }
 
   /**
@@ -181,7 +225,55 @@ final class Occurrences extends TreeWalker<SQLException> {
       int first = firstToken(join.span());
       noteTable(first + (words.are(first, "TABLE") ? 1 : 0) + (named.schema() == null ? 0 : 2));
     }
+    joinsOnColumn |=
+        join.using().stream().anyMatch(name -> SqlNames.same(name, rename.column()))
+            && scopes.peek().stream().anyMatch(source -> isRenamed(source.table()));
     super.join(join);
+  }
+
+  @Override
+  protected void select(QueryTree.Select select) throws SQLException {
+    boolean mergesColumns =
+        select.from().stream()
+            .anyMatch(
+                join ->
+                    join.natural()
+                        || !join.using().isEmpty()
+                        || !join.columns().isEmpty()
+                        || !(join.source() instanceof QueryTree.Named));
+    for (QueryTree.Output output : select.outputs()) {
+      if (output.expression().form() == Form.STAR && rename.column() != null) {
+        String qualifier = output.expression().qualifier();
+        List<Source> sources =
+            scopes.peek().stream()
+                .filter(source -> qualifier == null || SqlNames.same(qualifier, source.name()))
+                .toList();
+        if (sources.stream().anyMatch(source -> isRenamed(source.table()))) {
+          boolean isKnown =
+              (qualifier != null || !mergesColumns)
+                  && sources.stream().allMatch(source -> source.table() != null);
+          stars.put(output.span(), isKnown ? columnsOf(sources) : output.span().in(words.sql()));
+        }
+      }
+    }
+    super.select(select);
+  }
+
+  private String columnsOf(List<Source> sources) throws SQLException {
+    List<String> columns = new ArrayList<>();
+    for (Source source : sources) {
+      for (CatalogTable.Column column : new Catalog(schema).columnsOf(source.table())) {
+        String name = SqlNames.quoted(column.name());
+        if (!column.hidden()) {
+          columns.add(
+              SqlNames.quoted(source.name())
+                  + "."
+                  + name
+                  + (SqlNames.same(column.name(), rename.column()) ? " AS " + name : ""));
+        }
+      }
+    }
+    return String.join(", ", columns);
   }
 
   @Override
@@ -218,8 +310,7 @@ final class Occurrences extends TreeWalker<SQLException> {
         boolean matches =
             column.qualifier() == null
                 ? !source.needsQualifier() && mayHaveColumn(source)
-                : SqlNames.same(
-                    column.qualifier(), source.alias() == null ? source.table() : source.alias());
+                : SqlNames.same(column.qualifier(), source.name());
         if (matches && (match == null || isRenamed(source.table()))) {
           match = source;
         }

@@ -1,11 +1,14 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces the stored forms of views and triggers in place, so that their order stays. */
+/** Replaces the stored forms of objects in place, so that their order stays. */
 final class Overwrite {
   private final List<String> updates = new ArrayList<>();
 
@@ -23,6 +26,19 @@ final class Overwrite {
       updates.forEach(workspace::addVerbatim);
       workspace.addVerbatim("PRAGMA writable_schema = RESET");
     }
+  }
+
+  /**
+   * Adds the statements after a new schema version, so that other connections and a rollback load
+   * the schema again.
+   */
+  void addWithNewVersion(Workspace workspace) throws StatementException, SQLException {
+    if (!isEmpty()) {
+      String scratch = Words.name(new Catalog(workspace.schema()).scratchName("rename"));
+      workspace.addVerbatim("CREATE TABLE " + scratch + " (unused)");
+      workspace.addVerbatim("DROP TABLE " + scratch);
+    }
+    addTo(workspace);
   }
 
   boolean isEmpty() {

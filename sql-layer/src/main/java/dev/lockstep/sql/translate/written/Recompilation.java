@@ -13,6 +13,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.mode.Dependents;
+import dev.lockstep.sql.translate.steps.SchemaObjects;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,17 +49,58 @@ final class Recompilation {
   /**
    * Drops the objects that rely on a column's type.
    *
+   * @param keepsIndexes whether all expressions keep their meaning
    * @throws StatementException with 2BP01 if one of them has no written text
    */
-  void dropUsersOf(String table, String column) throws StatementException, SQLException {
+  void dropUsersOf(String table, String column, boolean keepsIndexes)
+      throws StatementException, SQLException {
     List<StoredDefinition> all =
         StoredDefinition.ofTypes(workspace.schema(), "view", "trigger", "index");
     for (StoredDefinition object : all) {
+      if (object.type().equals("index") ? keepsIndexes : isUnaffectedView(object, table, column)) {
+        continue;
+      }
       if (Dependents.reliesOn(object, table, column)
           || (computesIndex(object, table, column) && sourceOf(object) != null)) {
         visit(object, all);
       }
     }
+    dropOutdated(all);
+  }
+
+  private boolean isUnaffectedView(StoredDefinition object, String table, String column)
+      throws StatementException, SQLException {
+    return object.type().equals("view")
+        && sourceOf(object) == null
+        && !SqlTexts.tokens(object.sql()).contains("natural")
+        && new WrittenObjects(workspace.schema(), texts).use(object, table, column)
+            == SchemaObjects.Use.NONE;
+  }
+
+  /** Drops the views that read a view, and the triggers of other objects that use it. */
+  void dropUsersOf(String view) throws StatementException, SQLException {
+    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    for (StoredDefinition user : all) {
+      if (!SqlNames.same(view, user.table()) && Dependents.uses(user, view)) {
+        visit(user, all);
+      }
+    }
+    dropOutdated(all);
+  }
+
+  /** Drops a view and all that use it, and gives it a new name in their texts. */
+  void dropForRename(StoredDefinition view, Rename rename) throws StatementException, SQLException {
+    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    visit(view, all);
+    for (Map.Entry<StoredDefinition, String> text : outdated.entrySet()) {
+      text.setValue(Occurrences.in(text.getValue(), rename, workspace.schema()).replaced(false));
+    }
+    outdated.put(
+        view, CreateText.of(outdated.get(view), Dialect.EXTENDED).withName(rename.newName()));
+    dropOutdated(all);
+  }
+
+  private void dropOutdated(List<StoredDefinition> all) {
     // A view may name an index.
     dropped.addAll(0, ofType(all, "index").filter(outdated::containsKey).toList());
     // The triggers of a table fire in an order that follows from their creation, so all must go.
@@ -132,7 +174,7 @@ final class Recompilation {
   }
 
   /** Guards against concurrent DDL. The schema digest of the log entry covers all but indexes. */
-  private static String requireUnchanged(StoredDefinition index) {
+  static String requireUnchanged(StoredDefinition index) {
     String error =
         new InvalidValueException(
                 SqlState.SERIALIZATION_FAILURE.code(),

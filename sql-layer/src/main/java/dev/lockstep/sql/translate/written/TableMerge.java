@@ -1,17 +1,21 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.TableEditor;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +71,10 @@ final class TableMerge {
   }
 
   String text() {
+    String renamed = withNewNames();
+    if (renamed != null) {
+      return renamed;
+    }
     after.computations().forEach(this::restoreExpressions);
     // A key is translated as a whole: it makes its columns NOT NULL, and takes over their
     // numbering.
@@ -77,6 +85,35 @@ final class TableMerge {
     }
     after.tree().columns().forEach(column -> restoreDeclaration(column, keepsKey));
     return merged.current();
+  }
+
+  /** Returns the old text with the new names of its constraints, or null if more has changed. */
+  private String withNewNames() {
+    String stored = namedLike(before.stored, after);
+    return !before.stored.sql().equals(after.sql()) && after.sql().equals(stored)
+        ? namedLike(before.written, after)
+        : null;
+  }
+
+  /** Gives a table's constraints the names of another's. Returns null unless they pair up. */
+  private static String namedLike(TableText table, TableText other) {
+    TableModel model = new TableModel(new SourceText(table.sql()), table.tree());
+    List<Clause> own = new ConstraintNames(model).constraints();
+    List<Clause> named = new ConstraintNames(TableModel.of(other.sql())).constraints();
+    if (!own.stream()
+        .map(Clause::kind)
+        .toList()
+        .equals(named.stream().map(Clause::kind).toList())) {
+      return null;
+    }
+    Map<Clause, String> names = new HashMap<>();
+    for (int i = 0; i < own.size(); i++) {
+      String name = named.get(i).name();
+      if (name != null && !name.equals(own.get(i).name())) {
+        names.put(own.get(i), name);
+      }
+    }
+    return new TableEditor(model).withNames(names);
   }
 
   private void restoreExpressions(TableText.Place place, List<Constraint> constraints) {
@@ -92,7 +129,9 @@ final class TableMerge {
       } else {
         written =
             old.stream()
-                .filter(each -> Objects.equals(name, each.constraint().name()))
+                .filter(
+                    each ->
+                        each.constraint().name() == null || each.constraint().name().equals(name))
                 .filter(each -> SqlTexts.areAlike(each.stored(), stored))
                 .map(WrittenTable.Computation::written)
                 .findFirst()

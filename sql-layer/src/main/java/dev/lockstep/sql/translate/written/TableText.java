@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
@@ -42,7 +43,8 @@ record TableText(String sql, Definition.CreateTable tree) {
   }
 
   /** Returns a table without the checks that enforce its types, and any other object as it is. */
-  static String withoutTypeChecks(String stored) {
+  static String withoutTypeChecks(String definition) {
+    String stored = FullRows.unmarked(definition);
     if (!(SqlParser.tryParse(stored) instanceof Definition.CreateTable table)) {
       return stored;
     }

@@ -17,6 +17,7 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.TableDefinition;
+import dev.lockstep.sql.translate.ddl.Widening;
 import dev.lockstep.sql.translate.mode.Dependents;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
 import java.sql.SQLException;
@@ -79,7 +80,10 @@ final class TypeChange {
    * @return the table's old text, as far as its expressions still hold; null if it had none
    */
   String run(String alter) throws StatementException, SQLException {
-    dependents.dropUsersOf(definition.name(), column.name());
+    dependents.dropUsersOf(
+        definition.name(),
+        column.name(),
+        Widening.isOfText(TableModel.of(definition.sql()), column, action));
     List<WrittenTable.Computation> outdated = outdatedComputations();
     if (!outdated.isEmpty()) {
       replace(outdated);

@@ -13,6 +13,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
+import dev.lockstep.sql.translate.steps.DefinitionSteps;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -53,7 +54,11 @@ public final class WrittenSchema {
     if (tree instanceof Definition) {
       texts.addOlderTables();
     }
-    if (created != null && created.head().orReplace()) {
+    List<String> steps =
+        DefinitionSteps.of(sql, tree, new WrittenObjects(workspace.schema(), texts));
+    if (!steps.isEmpty()) {
+      defineAll(steps);
+    } else if (created != null && created.head().orReplace()) {
       replaceView(sql, created);
     } else if (created != null) {
       create(sql, created, tree instanceof Definition.CreateTableAs);
@@ -104,9 +109,12 @@ public final class WrittenSchema {
   private void replaceView(String sql, CreateText written) throws StatementException, SQLException {
     String view = written.head().name().name();
     Recompilation triggers = new Recompilation("replace view " + view, texts, workspace);
+    Recompilation users = new Recompilation("replace view " + view, texts, workspace);
     triggers.dropTriggersOf(view);
+    users.dropUsersOf(view);
     create(sql, written, false);
     triggers.create();
+    users.create();
     texts.prune();
   }
 
@@ -129,19 +137,20 @@ public final class WrittenSchema {
       throws StatementException, SQLException {
     Alteration action = alter.actions().get(0);
     if (alter.actions().size() > 1) {
-      alterInSteps(sql, alter);
+      defineAll(
+          CompoundDefinition.split(
+              new ParsedStatement(sql, alter), new Catalog(workspace.schema())));
     } else if (action instanceof Alteration.SetType type) {
       changeType(sql, alter, type);
-    } else {
+    } else if (!(action instanceof Alteration.RenameTable)
+        || !new RenamedObject(Rename.of(alter, sql), texts, workspace).run()) {
       change(sql, alter);
     }
   }
 
-  private void alterInSteps(String sql, Definition.AlterTable alter)
-      throws StatementException, SQLException {
-    Catalog catalog = new Catalog(workspace.schema());
+  private void defineAll(List<String> steps) throws StatementException, SQLException {
     try {
-      for (String step : CompoundDefinition.split(new ParsedStatement(sql, alter), catalog)) {
+      for (String step : steps) {
         define(step);
         // Reports a step that fails even on empty tables.
         workspace.schema();
@@ -172,6 +181,9 @@ public final class WrittenSchema {
       throws StatementException, SQLException {
     Alteration action = alter == null ? null : alter.actions().get(0);
     Rename rename = alter == null ? null : Rename.of(alter, sql);
+    if (rename != null) {
+      new KeptNames(rename, texts, workspace).pin();
+    }
     Map<String, StoredDefinition> before = objects();
     if (rename == null) {
       workspace.add(workspace.compile(sql));

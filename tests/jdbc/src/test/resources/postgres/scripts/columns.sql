@@ -1,0 +1,56 @@
+-- Columns are added to a table with rows.
+CREATE TABLE p (id bigint PRIMARY KEY)
+INSERT INTO p VALUES (1)
+CREATE TABLE t (n int, mail varchar(5), price numeric(5,2) DEFAULT 1.5 CHECK (price * 2 > 0))
+CREATE UNIQUE INDEX ON t (lower(mail))
+INSERT INTO t VALUES (1, 'a', 1.25), (2, 'b', 2)
+ALTER TABLE t ADD code varchar(9) UNIQUE, ADD p bigint NOT NULL DEFAULT 1 REFERENCES p (id)
+ALTER TABLE t ADD twice bigint GENERATED ALWAYS AS (n * 2) STORED
+ALTER TABLE t ADD id uuid PRIMARY KEY DEFAULT gen_random_uuid()
+ALTER TABLE t ADD ok boolean NOT NULL DEFAULT true, ADD day date DEFAULT '2026-01-31'::date,
+  ADD fee numeric(4,1) DEFAULT -1.25, ADD f float8 DEFAULT 2, ADD s varchar(3) DEFAULT '007'
+SELECT n, code, p, twice, ok, day, fee, f / 4, s FROM t ORDER BY n
+fails 23505: UPDATE t SET code = 'x'
+fails 22001: UPDATE t SET s = 'long'
+fails 23502: ALTER TABLE t ADD x int NOT NULL
+fails 23503: ALTER TABLE t ADD x bigint DEFAULT 2 REFERENCES p
+fails 23505: ALTER TABLE t ADD x int DEFAULT 2 UNIQUE
+fails 23514: ALTER TABLE t ADD x int DEFAULT 0 CHECK (x > 0)
+fails 23514: ALTER TABLE t ADD x int DEFAULT 2 CHECK (x > n)
+fails 22001: ALTER TABLE t ADD x varchar(1) DEFAULT 'ab'
+fails 42703: SELECT x FROM t
+CREATE TABLE c (t uuid REFERENCES t)
+ALTER TABLE c ADD x int NOT NULL
+-- Types are widened.
+ALTER TABLE t ALTER mail TYPE varchar(9), ALTER price TYPE numeric(9,2) USING price::numeric(9,2),
+  ALTER s TYPE text, ALTER fee TYPE numeric(9,1)
+INSERT INTO t (n, mail, price, s) VALUES (3, '123456789', 1234567.89, 'long')
+fails 22001: ALTER TABLE t ALTER mail TYPE varchar(8)
+SELECT mail, price, s, fee FROM t ORDER BY n
+-- Old rows keep their values when a default changes, also in a copy.
+CREATE TABLE old (a text)
+INSERT INTO old VALUES ('a')
+ALTER TABLE old ADD b text DEFAULT 'first'
+CREATE TABLE copy (a text, b text DEFAULT 'first')
+INSERT INTO copy SELECT * FROM old
+ALTER TABLE old ALTER b SET DEFAULT 'second'
+ALTER TABLE copy ALTER b DROP DEFAULT
+SELECT * FROM old, copy
+-- LIKE.
+CREATE TABLE bare (first int, LIKE t, last int)
+INSERT INTO bare (p, id, ok, price) VALUES (5, '00000000-0000-4000-8000-000000000001', false, -1.005)
+SELECT * FROM bare
+fails 23502: INSERT INTO bare DEFAULT VALUES
+CREATE TABLE whole (LIKE t INCLUDING ALL EXCLUDING COMMENTS, last int)
+INSERT INTO whole (n, mail, p) VALUES (4, 'A', 9) RETURNING twice, price
+fails 23505: INSERT INTO whole (mail) VALUES ('a')
+ALTER TABLE whole DROP CONSTRAINT t_price_check, DROP CONSTRAINT whole_pkey
+fails 42P01: CREATE TABLE other (LIKE missing)
+-- A dropped column takes its indexes and constraints with it.
+ALTER TABLE t ADD CHECK (fee < price), ADD UNIQUE (day, n)
+ALTER TABLE t DROP mail, DROP code, DROP p, DROP fee RESTRICT, DROP day, DROP IF EXISTS x CASCADE
+fails 2BP01: ALTER TABLE t DROP id
+fails 2BP01: ALTER TABLE t DROP n
+ALTER TABLE t DROP id CASCADE, DROP n CASCADE
+SELECT * FROM t ORDER BY price
+INSERT INTO c VALUES (gen_random_uuid(), 1)
