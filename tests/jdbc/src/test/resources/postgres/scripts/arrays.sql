@@ -13,7 +13,7 @@ fails 42804: UPDATE post SET path = tags
 fails 23514: UPDATE post SET tags = tags || tags
 refused 0AL01: UPDATE post SET path = '{{1},{2}}'
 refused 0AL01: UPDATE post SET path = '[0:1]={1,2}'
-refused 0AL01: UPDATE post SET path[1] = 2
+refused 0AL01: UPDATE post SET path[0] = 2
 refused 0AL01: SELECT ARRAY[ARRAY[1]]
 refused 0AL01: SELECT array_agg(path) FROM post
 refused 0AL01: SELECT max(path) FROM post
@@ -62,6 +62,7 @@ SELECT sum(p) FROM post CROSS JOIN LATERAL unnest(prices) AS u(p)
 SELECT * FROM unnest('{t,f}'::bool[]) WITH ORDINALITY u(b, n)
 SELECT * FROM unnest(ARRAY[1, 2], ARRAY['a'], NULL::date[]) u(n, s, d)
 
+UPDATE post SET path[4] = 7, tags[1] = 'x y' WHERE id = 4 RETURNING path, tags
 CREATE VIEW summary AS SELECT id, tags || name::text AS words, name = ANY(tags) AS own,
   name LIKE ANY(tags) AS alike, (SELECT array_agg(DISTINCT q.id) FROM post q) AS ids FROM post
 SELECT words[1], own, alike, ids[2] + 1 FROM summary ORDER BY id

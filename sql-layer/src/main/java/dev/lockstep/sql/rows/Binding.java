@@ -190,8 +190,7 @@ final class Binding {
   private Set<Object> values(List<Term> terms, int axis, boolean withoutNull) {
     Set<Object> values = new LinkedHashSet<>(4);
     for (Term term : terms) {
-      for (Object cell :
-          term.origin() instanceof Term.Cell of ? cells.getOrDefault(of, NO_CELL) : NO_CELL) {
+      for (Object cell : candidates(term.origin())) {
         Object value = value(term, cell, axis);
         if (value != null || !withoutNull) {
           values.add(value);
@@ -199,6 +198,13 @@ final class Binding {
       }
     }
     return values;
+  }
+
+  private List<Object> candidates(Term origin) {
+    if (origin instanceof Term.Member member) {
+      return member.elements(parameters);
+    }
+    return origin instanceof Term.Cell cell ? cells.getOrDefault(cell, NO_CELL) : NO_CELL;
   }
 
   private Object value(Term term, Object cell, int axis) {

@@ -3,6 +3,8 @@ package dev.lockstep.sql.rows;
 import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.Schema.Tree;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -27,6 +29,7 @@ import java.util.stream.Collectors;
 final class DataFlow {
   private static final int CONVERSIONS_MAX = 4;
   private static final int NESTING_MAX = 3;
+  private static final int VALUE_OF_JSON_EACH = 1;
 
   /** A sum in the postfix notation of {@code lockstep_number()}, where x is the next argument. */
   private static final Pattern SUM = Pattern.compile("x (x|\\d{1,18}) ([+-])");
@@ -239,6 +242,7 @@ final class DataFlow {
         case "Cast" -> follow(register, op, prepend(Character.toLowerCase((char) op.p2()), later));
         case "Affinity", "MakeRecord", "TypeCheck" -> convert(op, register, later);
         case "Column" -> column(op, op.p2(), later);
+        case "VColumn" -> virtualColumn(op, later);
         case "Rowid", "IdxRowid" -> column(op, Table.ROWID, later);
         case "RowSetRead" ->
             control.all("RowSetAdd", op.p1(), op).forEach(add -> follow(add.p2(), add, later));
@@ -253,6 +257,17 @@ final class DataFlow {
         case "Concat" -> call(TextFunction.CONCATENATION, op, later, op.p2(), op.p1());
         case "Function" -> function(op, later);
         default -> add(Term.Computed.UNKNOWN, "");
+      }
+    }
+
+    private void virtualColumn(Instruction op, String later) throws SQLException {
+      Term member = op.p2() == VALUE_OF_JSON_EACH ? member(op) : null;
+      if (member == null) {
+        add(Term.Computed.UNKNOWN, "");
+      } else {
+        add(member, later);
+        // A NULL array has NULL as its only member.
+        add(Term.Literal.NULL, later);
       }
     }
 
@@ -371,6 +386,31 @@ final class DataFlow {
         }
       }
     }
+  }
+
+  /** Recognizes a column of {@code json_each(lockstep_array_members(?, type))}, or returns null. */
+  private Term member(Instruction column) throws SQLException {
+    List<Instruction> starts = control.all("VFilter", column.p1(), column);
+    if (starts.size() != 1) {
+      return null;
+    }
+    // The registers of VFilter hold the plan, the number of arguments, and the arguments.
+    List<Instruction> sources = definitions(starts.get(0).p3() + 2, starts.get(0));
+    if (sources.size() == 1 && (sources.get(0).is("Copy") || sources.get(0).is("SCopy"))) {
+      sources = definitions(sources.get(0).p1(), sources.get(0));
+    }
+    if (sources.size() != 1 || !sources.get(0).calls("lockstep_array_members")) {
+      return null;
+    }
+    Instruction call = sources.get(0);
+    List<Term> array = values(call.p2(), call, SqliteValues.BLOB);
+    List<Term> type = values(call.p2() + 1, call, SqliteValues.BLOB);
+    return isConstant(array)
+            && isConstant(type)
+            && array.get(0) instanceof Term.Parameter parameter
+            && type.get(0) instanceof Term.Literal name
+        ? new Term.Member(parameter, ArrayType.of(ColumnType.of(String.valueOf(name.constant()))))
+        : null;
   }
 
   private Term sum(Instruction op) throws SQLException {

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.util.List;
 
 /**
@@ -76,6 +78,26 @@ sealed interface Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
       return cell;
+    }
+  }
+
+  /** An element of the array in {@code = ANY (?)}. Like a {@link Cell}, it has several values. */
+  record Member(Parameter array, ArrayType type) implements Term {
+    @Override
+    public Object value(Object[] parameters, Object element) {
+      // SQLite reads other values from JSON, and may round them differently.
+      return element == null || element instanceof Long || element instanceof String
+          ? element
+          : SqliteValues.UNKNOWN;
+    }
+
+    List<Object> elements(Object[] parameters) {
+      Object text = array.value(parameters, null);
+      try {
+        return text == null ? List.of() : type.elements(text);
+      } catch (InvalidValueException e) {
+        return List.of(SqliteValues.UNKNOWN);
+      }
     }
   }
 

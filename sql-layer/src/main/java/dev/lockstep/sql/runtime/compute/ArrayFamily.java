@@ -32,6 +32,7 @@ public final class ArrayFamily {
           .strict("lockstep_array_size", 1, a -> parse(a[0]).size())
           .strict("lockstep_array_get", 3, a -> type(a).value(get(parse(a[0]), integer(a[1]))))
           .strict("lockstep_array_slice", 3, a -> slice(parse(a[0]), integer(a[1]), integer(a[2])))
+          .scalar("lockstep_array_set", 3, a -> set(a[0], a[1], item(a[2])))
           .scalar("lockstep_array_cat", 2, a -> concatenate(a[0], a[1]))
           .strict("lockstep_array_round", 2, a -> round(a[0], type(a)))
           .strict("lockstep_array_key", 2, a -> order(a).sortKey(a[0]))
@@ -79,6 +80,25 @@ public final class ArrayFamily {
 
   private static String get(List<String> items, int index) {
     return index < 1 || index > items.size() ? null : items.get(index - 1);
+  }
+
+  /** Replaces an item. An array that is too short is filled up with NULL. */
+  private static String set(Object array, Object subscript, String item)
+      throws InvalidValueException {
+    if (subscript == null) {
+      throw StandardFunctions.invalidArgument("the index of an assignment must not be NULL");
+    }
+    int index = integer(subscript);
+    List<String> items = array == null ? new ArrayList<>() : parse(array);
+    if (index < 1 || (items.isEmpty() && index > 1)) {
+      throw ArrayText.otherLowerBound();
+    }
+    ArrayText.checkSize(index, 0);
+    while (items.size() < index) {
+      items.add(null);
+    }
+    items.set(index - 1, item);
+    return ArrayText.format(items);
   }
 
   private static String slice(List<String> items, int first, int last)

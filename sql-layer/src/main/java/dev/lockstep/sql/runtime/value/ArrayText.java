@@ -64,7 +64,7 @@ public final class ArrayText {
         SqlState.NOT_SUPPORTED.code(), "arrays of several dimensions are not supported; use JSONB");
   }
 
-  private static InvalidValueException otherLowerBound() {
+  public static InvalidValueException otherLowerBound() {
     return new InvalidValueException(
         SqlState.NOT_SUPPORTED.code(),
         "arrays with bounds of their own are not supported; the first element has the index 1");

@@ -24,7 +24,13 @@ final class SetFunctions {
       """;
 
   private static final Map<String, SetFunction> BY_NAME =
-      Stream.of(new SetFunction("generate_series", List.of("generate_series"), SERIES))
+      Stream.of(
+              new SetFunction("generate_series", List.of("generate_series"), SERIES),
+              SetFunction.each(
+                  "unnest",
+                  "lockstep_operator('unnest', $1)",
+                  SetFunction.column(
+                      "unnest", "lockstep_operator('ELEMENT', lockstep_set, value)")))
           .collect(Collectors.toMap(SetFunction::name, function -> function));
 
   private SetFunctions() {}

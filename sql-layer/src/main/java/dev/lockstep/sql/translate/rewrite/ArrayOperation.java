@@ -30,6 +30,7 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
       case "ARRAY" -> constructor();
       case "::[]" -> cast();
       case "[]" -> hasArray() ? subscript() : null;
+      case "[]=" -> hasArray() ? assignment() : null;
       case "[:]" -> hasArray() ? slice() : null;
       case "@>" -> hasArray() ? test("contains", get(0), get(1)) : null;
       case "<@" -> hasArray() ? test("contains", get(1), get(0)) : null;
@@ -97,6 +98,15 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
       throw TypeErrors.invalid(ArrayText.severalDimensions());
     }
     return result(own().call("get", first(), index(1)), OperandType.of(own().type().element()));
+  }
+
+  private Operand assignment() throws StatementException {
+    ArrayOperands common =
+        ArrayOperands.of(rules, name, List.of(get(0)), List.of(get(2)), Use.ASSIGN);
+    return array(
+        "lockstep_array_set(%s, %s, %s)"
+            .formatted(common.array(get(0)), index(1), common.item(get(2))),
+        common.type());
   }
 
   private Operand slice() throws StatementException {

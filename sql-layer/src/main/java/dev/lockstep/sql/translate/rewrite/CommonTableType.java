@@ -62,7 +62,7 @@ final class CommonTableType {
   private static OperandType grown(OperandType type) {
     return switch (type.kind()) {
       case NULL -> OperandType.ANY;
-      case BOOLEAN, DATE -> type;
+      case BOOLEAN, DATE, CUSTOM -> type;
       case INTEGER -> type.withMagnitude(OperandType.LONG_MAGNITUDE);
       case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), OperandType.TIME.scale()));
       default -> OperandType.of(type.kind()).withParameters(type.parameters());
