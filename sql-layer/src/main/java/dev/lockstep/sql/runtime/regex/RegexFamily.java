@@ -1,5 +1,9 @@
 package dev.lockstep.sql.runtime.regex;
 
+import dev.lockstep.sql.runtime.value.ArrayText;
+import dev.lockstep.sql.runtime.value.Json;
+import java.util.List;
+import java.util.ArrayList;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import java.util.Objects;
 import dev.lockstep.sql.runtime.compute.ParseCache;
@@ -145,36 +149,37 @@ public final class RegexFamily {
     RegexMatcher matcher = matcher(a, 1, flags.replace("g", ""));
     StringBuilder rows = new StringBuilder();
     while ((rows.isEmpty() || flags.contains("g")) && matcher.find()) {
-      addElement(rows, groups(matcher));
+      rows.append(rows.isEmpty() ? "" : ",").append(Json.quoted(groups(matcher)));
+checkLength(rows.length());
     }
     return "[" + rows + "]";
   }
 
   private static String groups(RegexMatcher matcher) throws InvalidValueException {
-    StringBuilder elements = new StringBuilder();
+    List<String> items = new ArrayList<>();
+    long characters = 0;
     for (int i = Math.min(1, matcher.groupCount()); i <= matcher.groupCount(); i++) {
-      addElement(elements, matcher.group(i));
+      String group = matcher.group(i);
+      items.add(group);
+      characters += group == null ? 0 : group.length();
+      ArrayText.checkSize(items.size(), characters);
     }
-    return "[" + elements + "]";
+    return ArrayText.format(items);
   }
 
   private static String split(Object[] a) throws InvalidValueException {
     RegexMatcher matcher = matcher(a, 1, flags(a, 2));
-    StringBuilder elements = new StringBuilder();
+    List<String> items = new ArrayList<>();
     int start = 0;
     while (matcher.find()) {
       // An empty match does not split at the ends of the text, or right after another match.
       if (matcher.start() < matcher.text.length() && matcher.end() > start) {
-        addElement(elements, matcher.text.substring(start, matcher.start()));
+        items.add(matcher.text.substring(start, matcher.start()));
         start = matcher.end();
+        ArrayText.checkSize(items.size(), start);
       }
     }
-    addElement(elements, matcher.text.substring(start));
-    return "[" + elements + "]";
-  }
-
-  private static void addElement(StringBuilder elements, String value) throws InvalidValueException {
-    elements.append(elements.isEmpty() ? "" : ",").append(value == null ? "null" : Json.quoted(value));
-    checkLength(elements.length());
+    items.add(matcher.text.substring(start));
+    return ArrayText.format(items);
   }
 }
