@@ -47,7 +47,8 @@ final class FunctionReference {
     return switch (function.result()) {
       case ANY -> "untyped";
       case ARGUMENT -> "as given";
-      case COUNT -> "bigint";
+      case TEXT_ARRAY -> "text[]";
+case COUNT -> "bigint";
       default -> SqlNames.lower(function.result().name());
     };
   }

@@ -61,7 +61,7 @@ final class ArchitectureTest {
       "runtime.value",
       "runtime.stored",
       "runtime.failure",
-      "runtime.compute",
+      "runtime.compute", "runtime.regex", "runtime.format",
       "runtime.function",
       "program",
       "system",

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.compute;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
@@ -43,7 +44,15 @@ public final class FunctionFamily {
     return scalar(name, argumentCount, StandardFunctions.nullOnNull(body));
   }
 
-  /** Adds an aggregate, which is also a window function. */
+  /** Adds a strict function with optional arguments. */
+public FunctionFamily strict(String name, int argumentsMin, int argumentsMax, Body body) {
+for (int count = argumentsMin; count <= argumentsMax; count++) {
+strict(name, count, body);
+}
+return this;
+}
+
+/** Adds an aggregate, which is also a window function. */
   public FunctionFamily aggregate(String name, int argumentCount, GroupBody body) {
     checkName(name, true);
     aggregates.add(new Aggregate(name, argumentCount, body));
@@ -80,10 +89,15 @@ public final class FunctionFamily {
     }
   }
 
-  /** Refuses an oversized result before it is built, because a full heap stops a replica. */
+  /** Returns the error for an argument that the function does not take. */
+public static InvalidValueException invalid(String message) {
+return StandardFunctions.invalidArgument(message);
+}
+
+/** Refuses an oversized result before it is built, because a full heap stops a replica. */
   public static void checkLength(long length) throws InvalidValueException {
     if (length > LENGTH_MAX) {
-      throw new InvalidValueException("54000", "the result would be larger than 64 MiB");
+      throw new InvalidValueException(SqlState.PROGRAM_LIMIT_EXCEEDED.code(), "the result would be larger than 64 MiB");
     }
   }
 }

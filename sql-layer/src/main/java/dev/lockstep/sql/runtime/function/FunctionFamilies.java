@@ -1,11 +1,13 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.compute.DateFamily;
+import dev.lockstep.sql.runtime.regex.RegexFamily;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
-import dev.lockstep.sql.runtime.compute.TextFamily;
+import dev.lockstep.sql.runtime.format.TextFamily;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,9 +24,9 @@ public final class FunctionFamilies {
       List.of(
           ArrayFamily.FUNCTIONS,
           BytesFamily.FUNCTIONS,
-          ConversionFamily.FUNCTIONS,
+          ConversionFamily.FUNCTIONS, DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
-          TextFamily.FUNCTIONS);
+          RegexFamily.FUNCTIONS, TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =
       ALL.stream()

@@ -26,7 +26,10 @@ public final class FunctionCalls {
   public static String expand(Expression call, EditedText text, boolean portable)
       throws StatementException {
     SqlFunction function = FunctionTable.find(call.name());
-    Call written = new Call(function, call, text, portable);
+    if (function == null) {
+MissingFunctions.refuse(call.name());
+}
+Call written = new Call(function, call, text, portable);
     if (written.options().ignoresNulls()) {
       throw written.unsupported("IGNORE NULLS");
     } else if (written.options().withinGroup()

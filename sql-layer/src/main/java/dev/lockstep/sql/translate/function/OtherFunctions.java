@@ -1,5 +1,8 @@
 package dev.lockstep.sql.translate.function;
 
+import dev.lockstep.sql.error.StatementException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static dev.lockstep.sql.translate.function.ResultType.ANY;
 import static dev.lockstep.sql.translate.function.ResultType.ARGUMENT;
 import static dev.lockstep.sql.translate.function.ResultType.BIGINT;
@@ -71,15 +74,17 @@ final class OtherFunctions {
                   "nullif(name, '')",
                   "nullif(price, 0)")
               .with(Rule.NULLIF),
-          scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
+          scalar("num_nonnulls(value, ...)", ResultType.INTEGER, "How many values are not NULL", "num_nonnulls(name, qty)").expandedBy(call -> countWhere(call, "IS NOT NULL")),
+scalar("num_nulls(value, ...)", ResultType.INTEGER, "How many values are NULL", "num_nulls(name, qty)").expandedBy(call -> countWhere(call, "IS NULL")),
+scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
 
   static final List<SqlFunction> BYTES =
       List.of(
           scalar(
-                  "gen_random_uuid()",
+                  "gen_random_uuid uuid_generate_v4 uuidv4()",
                   UUID,
                   "A random UUID of version 4",
-                  "length(gen_random_uuid()::text)")
+                  "length(gen_random_uuid()::text)").expandedBy(call -> call.node().isCallOf("gen_random_uuid") ? null : "gen_random_uuid()")
               .with(Volatility.RANDOM)
               .nodesOnly(),
           scalar("hex(value)", TEXT, "The bytes as hexadecimal digits", "hex(name)").with(Rule.HEX),
@@ -92,7 +97,8 @@ final class OtherFunctions {
       List.of(
           scalar("changes()", COUNT, "The rows that the last write changed", "changes()")
               .with(Volatility.STABLE),
-          scalar(
+          scalar("current_schema()", TEXT, "Always `public`", "current_schema()::text").definedAs("CAST('public' AS TEXT)").with(Volatility.STABLE),
+scalar(
                   "last_insert_rowid()",
                   BIGINT,
                   "The rowid of the last inserted row",
@@ -182,4 +188,8 @@ final class OtherFunctions {
           internal("fts3_tokenizer load_extension(a[, b])", ANY));
 
   private OtherFunctions() {}
+
+private static String countWhere(Call call, String test) throws StatementException {
+return call.fill(IntStream.rangeClosed(1, call.size()).mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END").collect(Collectors.joining(" + ", "(", ")")));
+}
 }

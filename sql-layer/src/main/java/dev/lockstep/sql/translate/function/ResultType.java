@@ -17,11 +17,12 @@ public enum ResultType {
   COUNT,
   NUMERIC,
   REAL,
-  TEXT,
+  TEXT, TEXT_ARRAY,
   BLOB,
   JSON,
   UUID,
-  DATE,
+  /** An interval in its normal form, whose hours are less than a day. */
+INTERVAL, DATE,
   TIME,
   TIMESTAMP
 }

@@ -55,7 +55,8 @@ public final class SqlFunction {
   private Volatility volatility = Volatility.IMMUTABLE;
   private Portability portability = Portability.PORTABLE;
   private Rule rule = Rule.NATIVE;
-  private Expansion expansion;
+  private List<ResultType> parameterTypes = List.of();
+private Expansion expansion;
   private String placeholder;
   private List<String> templates = List.of();
   private Function<List<Argument>, String> singleUse = arguments -> null;
@@ -152,7 +153,22 @@ public final class SqlFunction {
     return prefixed().nodesOnly();
   }
 
-  SqlFunction with(Rule binderRule) {
+  /** Like {@link #inJava}, with the types of the parameters. */
+SqlFunction inJavaOf(ResultType... types) {
+return inJava().taking(types);
+}
+
+SqlFunction taking(ResultType... types) {
+parameterTypes = List.of(types);
+return with(Rule.SIGNATURE);
+}
+
+/** Like {@link #template}, but only for the standard mode. */
+SqlFunction definedAs(String... byArgumentCount) {
+return expandedBy(call -> call.fill(byArgumentCount[call.size() - argumentsMin]));
+}
+
+SqlFunction with(Rule binderRule) {
     rule = binderRule;
     return this;
   }
@@ -203,7 +219,12 @@ public final class SqlFunction {
     return parameters;
   }
 
-  public boolean takes(int argumentCount) {
+  /** Returns the types for {@link Rule#SIGNATURE}. */
+public List<ResultType> parameterTypes() {
+return parameterTypes;
+}
+
+public boolean takes(int argumentCount) {
     return argumentCount >= argumentsMin && argumentCount <= argumentsMax;
   }
 

@@ -42,7 +42,10 @@ final class DateTimeRules {
   /** The type of the difference of two timestamps or times: whole days plus less than 24 hours. */
   private static final OperandType DIFFERENCE = OperandType.DURATION.withScale(0);
 
-  private static final OperandType FIELD = OperandType.decimal(0, OperandType.largest(8, 0));
+  /** The type of {@code age()}: months, whole days, and less than 24 hours. */
+static final OperandType AGE = OperandType.PERIOD.withScale(0);
+
+private static final OperandType FIELD = OperandType.decimal(0, OperandType.largest(8, 0));
 
   private final RewriteContext context;
   private final CastRules casts;
@@ -232,7 +235,9 @@ final class DateTimeRules {
         && DURATION_FIELDS.containsKey(field)
         && (field.equals("epoch") || type.equals(DIFFERENCE))) {
       return "(" + source.sql() + ")" + DURATION_FIELDS.get(field);
-    }
+    } else if (type.equals(AGE)) {
+return "lockstep_period_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
+}
     TypeErrors.refuseInterval(type);
     if (!type.isMoment() && !type.isUntyped()) {
       throw TypeErrors.noFunction("EXTRACT", source);

@@ -53,7 +53,7 @@ final class DomainRules {
           "substr() with a negative start counts from the end in SQLite, but not in PostgreSQL;"
               + " write right(s, n)");
     } else if (call.isCallOf("substring") && start.is(Kind.TEXT)) {
-      throw Refusal.unsupported("substring() cannot take a pattern; give the start as an integer");
+      throw Refusal.unsupported("write substring(s FROM pattern FOR escape), or give integers");
     } else if (start.node().ungrouped().isCallOf("likely")) {
       // The translations of right() mark their negative start with likely(), which PostgreSQL
       // lacks. A start computed from length(s) would evaluate s twice, and s may call nextval().
@@ -104,18 +104,19 @@ final class DomainRules {
             + " value whose cume_dist() reaches the fraction");
   }
 
-  /** Refuses a call of {@code format} unless each placeholder is {@code %s} and has a value. */
-  static void checkFormat(List<Operand> arguments) throws StatementException {
-    if (arguments.get(0).literal() instanceof String format && !format.isEmpty()) {
-      String[] texts = format.replace("%%", "").split("%s", -1);
-      if (texts.length <= arguments.size() && !String.join("", texts).contains("%")) {
-        return;
-      }
-    }
-    throw Refusal.unsupported(
-        "format() needs a literal with only %s and %%, and a value for each %s; for SQLite's"
-            + " formats, write printf()");
-  }
+  /**
+ * Whether SQLite's {@code format} will do, because each placeholder is {@code %s} and has a value.
+ * Refuses the placeholders that only SQLite knows.
+ */
+static boolean isSqliteFormat(List<Operand> arguments) throws StatementException {
+if (!(arguments.get(0).literal() instanceof String format) || format.isEmpty()) {
+return false;
+} else if (format.replaceAll("%%|%[-$\\d]*+[sIL]", "").contains("%")) {
+throw Refusal.unsupported("format() knows %s, %I, %L and %%; for SQLite's formats, write printf()");
+}
+String[] texts = format.replace("%%", "").split("%s", -1);
+return texts.length <= arguments.size() && !String.join("", texts).contains("%");
+}
 
   private static String notNegative(Operand bound) {
     return bound.isRepeatable() && bound.type().isNumber()

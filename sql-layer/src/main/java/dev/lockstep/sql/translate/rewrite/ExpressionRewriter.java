@@ -78,7 +78,8 @@ final class ExpressionRewriter {
       return context.put(clock);
     } else if (marked != null) {
       checkRewritten(node, scope);
-      return context.keep(node, marked);
+      boolean isInstant = marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope);
+return context.keep(node, isInstant ? marked.with(OperandType.Trait.ZONED, true) : marked);
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
     }

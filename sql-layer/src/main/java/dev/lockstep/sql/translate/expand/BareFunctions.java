@@ -1,0 +1,92 @@
+package dev.lockstep.sql.translate.expand;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.SqlTokens;
+import java.util.Map;
+import java.util.List;
+import java.util.TreeMap;
+import dev.lockstep.sql.translate.function.MissingFunctions;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.QueryTree;
+import java.util.ArrayList;
+import java.util.Set;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+/**
+ * Expands or refuses the functions that are written without parentheses, such as LOCALTIME. SQLite
+ * does not reserve these words, so each may also be the name of a column.
+ */
+public final class BareFunctions extends TreeWalker<RuntimeException> {
+  private static final Map<String, String> EXPANSIONS =
+      Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
+  private static final Set<String> MISSING = Set.of("current_user", "session_user", "current_role", "current_catalog");
+
+  private final Map<String, List<Span>> uses = new TreeMap<>();
+
+  /** The result columns that their text labels, inner ones first. */
+  private final List<QueryTree.Output> unnamed = new ArrayList<>();
+
+  private BareFunctions() {}
+
+  /** Replaces each word, unless the statement or one of its tables has a column of that name. */
+  public static String expand(ParsedStatement statement, Catalog catalog) throws StatementException, SQLException {
+    BareFunctions found = new BareFunctions();
+    found.statement(statement.tree());
+    if (found.uses.isEmpty()) {
+      return statement.sql();
+    }
+    EditedText text = new EditedText(statement.sql());
+    for (String word : found.uses.keySet()) {
+      if (!found.mayBeColumn(word, statement.sql(), catalog)) {
+        MissingFunctions.refuse(word);
+        found.uses.get(word).forEach(span -> text.replace(span, EXPANSIONS.get(word)));
+      }
+    }
+    for (QueryTree.Output output : found.unnamed) {
+      String label = text.original(output.span());
+      if (!text.current(output.span()).equals(label)) {
+        text.replace(output.span(), text.current(output.span()) + " AS " + SqlNames.quoted(label));
+      }
+    }
+    return text.current();
+  }
+
+  @Override
+  public void expression(Expression node) {
+    String word = node.form() == Expression.Form.COLUMN ? SqlNames.lower(node.name()) : "";
+    if ((EXPANSIONS.containsKey(word) || MISSING.contains(word)) && StandardSyntax.isWord(node, word)) {
+      uses.computeIfAbsent(word, key -> new ArrayList<>()).add(node.span());
+    }
+    super.expression(node);
+  }
+
+  @Override
+  public void query(QueryTree query) {
+    super.query(query);
+    QueryTree.Select first = query.selects().get(0);
+    if (!uses.isEmpty() && !first.isValues()) {
+      first.outputs().stream().filter(output -> output.alias() == null).forEach(unnamed::add);
+    }
+  }
+
+  private boolean mayBeColumn(String word, String sql, Catalog catalog) throws SQLException {
+    int occurrences = 0;
+    for (SqlToken token : SqlTokens.withCasts(sql)) {
+      if (token.isName() && !sql.startsWith("(", token.end()) && SqlNames.same(token.unquoted(sql), word)) {
+        occurrences++;
+      }
+      CatalogTable table = token.isName() ? catalog.table(token.unquoted(sql)) : null;
+      if (table != null && table.column(word) != null) {
+        return true;
+      }
+    }
+    return occurrences > uses.get(word).size();
+  }
+}
