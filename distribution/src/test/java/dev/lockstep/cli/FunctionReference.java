@@ -48,7 +48,7 @@ final class FunctionReference {
       case ANY -> "untyped";
       case ARGUMENT -> "as given";
       case TEXT_ARRAY -> "text[]";
-case COUNT -> "bigint";
+      case COUNT -> "bigint";
       default -> SqlNames.lower(function.result().name());
     };
   }

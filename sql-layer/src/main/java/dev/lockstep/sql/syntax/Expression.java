@@ -174,7 +174,14 @@ public record Expression(
   public boolean isVolatileCall() {
     return form == Form.CALL
         && switch (name) {
-          case "random", "randomblob", "nextval", "gen_random_uuid", "uuid_generate_v4", "uuidv4", "raise" -> true;
+          case "random",
+              "randomblob",
+              "nextval",
+              "gen_random_uuid",
+              "uuid_generate_v4",
+              "uuidv4",
+              "raise" ->
+              true;
           default -> name.endsWith("lock");
         };
   }

@@ -201,7 +201,7 @@ final class StandardOperandParser {
       case "SUBSTRING" -> keywordCall(expressions::expression, "FROM", "FOR");
       case "OVERLAY" -> keywordCall(expressions::expression, "PLACING", "FROM", "FOR");
       case "MAKE_INTERVAL" -> tokens.isStandardMode() ? callWithNames() : null;
-case "TRIM" -> keywordCall(expressions::expression, "FROM");
+      case "TRIM" -> keywordCall(expressions::expression, "FROM");
       case "FLOOR", "CEIL", "CEILING" -> keywordCall(expressions::expression, "TO");
       default -> null;
     };
@@ -226,26 +226,27 @@ case "TRIM" -> keywordCall(expressions::expression, "FROM");
   }
 
   /** Parses a call whose arguments may have names, as in {@code days => 7}. */
-private Expression callWithNames() throws StatementException {
-int start = tokens.start();
-String name = SqlNames.lower(tokens.next());
-tokens.expect("(");
-List<String> words = new ArrayList<>();
-List<Expression> operands = new ArrayList<>();
-while (operands.isEmpty() ? !tokens.at(")") : tokens.accept(",")) {
-String word = operands.isEmpty() ? "" : ",";
-if (Set.of("=>", ":=").contains(tokens.peek(1) + tokens.peek(2))) {
-word += tokens.anyName() + " =>";
-tokens.skip(2);
-}
-words.add(word);
-operands.add(expressions.expression());
-}
-tokens.expect(")");
-return Expression.of(Form.CALL, tokens.since(start), name, operands).with(new Detail.Keywords(words));
-}
+  private Expression callWithNames() throws StatementException {
+    int start = tokens.start();
+    String name = SqlNames.lower(tokens.next());
+    tokens.expect("(");
+    List<String> words = new ArrayList<>();
+    List<Expression> operands = new ArrayList<>();
+    while (operands.isEmpty() ? !tokens.at(")") : tokens.accept(",")) {
+      String word = operands.isEmpty() ? "" : ",";
+      if (Set.of("=>", ":=").contains(tokens.peek(1) + tokens.peek(2))) {
+        word += tokens.anyName() + " =>";
+        tokens.skip(2);
+      }
+      words.add(word);
+      operands.add(expressions.expression());
+    }
+    tokens.expect(")");
+    return Expression.of(Form.CALL, tokens.since(start), name, operands)
+        .with(new Detail.Keywords(words));
+  }
 
-private String trimmedSide() throws StatementException {
+  private String trimmedSide() throws StatementException {
     boolean hasSide =
         tokens.atAny("LEADING", "TRAILING", "BOTH")
             && (tokens.peek(1).equals("FROM") || expressions.beginsOperand(1));

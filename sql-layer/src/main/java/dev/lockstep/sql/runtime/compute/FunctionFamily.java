@@ -45,14 +45,14 @@ public final class FunctionFamily {
   }
 
   /** Adds a strict function with optional arguments. */
-public FunctionFamily strict(String name, int argumentsMin, int argumentsMax, Body body) {
-for (int count = argumentsMin; count <= argumentsMax; count++) {
-strict(name, count, body);
-}
-return this;
-}
+  public FunctionFamily strict(String name, int argumentsMin, int argumentsMax, Body body) {
+    for (int count = argumentsMin; count <= argumentsMax; count++) {
+      strict(name, count, body);
+    }
+    return this;
+  }
 
-/** Adds an aggregate, which is also a window function. */
+  /** Adds an aggregate, which is also a window function. */
   public FunctionFamily aggregate(String name, int argumentCount, GroupBody body) {
     checkName(name, true);
     aggregates.add(new Aggregate(name, argumentCount, body));
@@ -90,14 +90,15 @@ return this;
   }
 
   /** Returns the error for an argument that the function does not take. */
-public static InvalidValueException invalid(String message) {
-return StandardFunctions.invalidArgument(message);
-}
+  public static InvalidValueException invalid(String message) {
+    return StandardFunctions.invalidArgument(message);
+  }
 
-/** Refuses an oversized result before it is built, because a full heap stops a replica. */
+  /** Refuses an oversized result before it is built, because a full heap stops a replica. */
   public static void checkLength(long length) throws InvalidValueException {
     if (length > LENGTH_MAX) {
-      throw new InvalidValueException(SqlState.PROGRAM_LIMIT_EXCEEDED.code(), "the result would be larger than 64 MiB");
+      throw new InvalidValueException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code(), "the result would be larger than 64 MiB");
     }
   }
 }

@@ -20,11 +20,11 @@ public enum LetterCase {
   private static final int[] TO_LOWER = read("lower");
 
   public int apply(int letter) {
-int[] distances = this == UPPER ? TO_UPPER : TO_LOWER;
-return letter < distances.length ? letter + distances[letter] : letter;
-}
+    int[] distances = this == UPPER ? TO_UPPER : TO_LOWER;
+    return letter < distances.length ? letter + distances[letter] : letter;
+  }
 
-public String apply(String text) {
+  public String apply(String text) {
     StringBuilder mapped = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); ) {
       int letter = text.codePointAt(i);

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.compute;
 
-import java.util.Map;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Remembers a few parsed arguments, such as patterns, which most rows repeat. Thread-safe. */

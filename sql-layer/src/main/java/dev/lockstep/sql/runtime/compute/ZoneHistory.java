@@ -1,22 +1,23 @@
 package dev.lockstep.sql.runtime.compute;
 
-import java.time.ZoneOffset;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
-import java.time.DayOfWeek;
+import java.util.stream.Stream;
+
 /**
  * The UTC offsets of a time zone, read from the text that the leader has put into a statement. No
  * replica consults its own zone data.
  *
- * <p>The text has words of numbers, in seconds unless named otherwise. The first word is the initial
- * offset. {@code instant,offset} is a transition. {@code month,day,weekday,time,offset} is a
- * transition in each later year: on the first such weekday from that day on, at that time in UTC.
+ * <p>The text has words of numbers, in seconds unless named otherwise. The first word is the
+ * initial offset. {@code instant,offset} is a transition. {@code month,day,weekday,time,offset} is
+ * a transition in each later year: on the first such weekday from that day on, at that time in UTC.
  */
 final class ZoneHistory {
   private static final int CHARACTERS_MAX = 20_000;
@@ -26,7 +27,10 @@ final class ZoneHistory {
 
   private record Yearly(Month month, long day, DayOfWeek weekday, long time, long offset) {
     Transition in(int year) {
-      LocalDate date = LocalDate.of(year, month, 1).plusDays(day - 1).with(TemporalAdjusters.nextOrSame(weekday));
+      LocalDate date =
+          LocalDate.of(year, month, 1)
+              .plusDays(day - 1)
+              .with(TemporalAdjusters.nextOrSame(weekday));
       return new Transition(date.atStartOfDay().toEpochSecond(ZoneOffset.UTC) + time, offset);
     }
   }

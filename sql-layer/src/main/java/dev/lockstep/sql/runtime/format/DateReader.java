@@ -1,24 +1,37 @@
 package dev.lockstep.sql.runtime.format;
 
-import java.util.regex.Pattern;
-import java.time.LocalDateTime;
-import java.time.DateTimeException;
-import java.time.Month;
-import java.util.Map;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.time.LocalDate;
-import java.util.stream.Stream;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.runtime.value.Timestamps;
-import java.util.List;
-import java.time.DayOfWeek;
-import dev.lockstep.sql.runtime.regex.CharacterClass;
 import dev.lockstep.sql.runtime.format.DateTemplate.Field;
+import dev.lockstep.sql.runtime.regex.CharacterClass;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Timestamps;
+import dev.lockstep.sql.text.SqlNames;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.Month;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a text by a {@link DateTemplate}, as leniently as PostgreSQL's {@code to_timestamp}. */
 final class DateReader {
-  private enum Part { YEAR, MONTH, DAY, DAY_OF_YEAR, WEEKDAY, HALF_DAY, HOUR, MINUTE, SECOND, NANO, ZONE_HOUR, ZONE_MINUTE }
+  private enum Part {
+    YEAR,
+    MONTH,
+    DAY,
+    DAY_OF_YEAR,
+    WEEKDAY,
+    HALF_DAY,
+    HOUR,
+    MINUTE,
+    SECOND,
+    NANO,
+    ZONE_HOUR,
+    ZONE_MINUTE
+  }
 
   private static final int DIGITS_MAX = 9;
   private static final Pattern NUMERIC = Pattern.compile("Y+|MM|D+|HH.*|MI|SS|MS|US|FF.|TZM|\\d");
@@ -29,7 +42,9 @@ final class DateReader {
   private boolean hasTwelveHours;
   private int zoneSign = 1;
 
-  /** How many more blanks and separators the text has had than the template, since the last field. */
+  /**
+   * How many more blanks and separators the text has had than the template, since the last field.
+   */
   private int surplus;
 
   /** Whether the current number ends after its usual digits, because another number follows. */
@@ -45,8 +60,11 @@ final class DateReader {
         skipLiteral(field.element());
         continue;
       }
-      hasFixedWidth = field.padded() && field.ordinal().isEmpty() && i + 1 < fields.size()
-          && NUMERIC.matcher(SqlNames.upper(fields.get(i + 1).spelling())).matches();
+      hasFixedWidth =
+          field.padded()
+              && field.ordinal().isEmpty()
+              && i + 1 < fields.size()
+              && NUMERIC.matcher(SqlNames.upper(fields.get(i + 1).spelling())).matches();
       skipBlanks();
       read(field);
       position += field.ordinal().length();
@@ -63,7 +81,8 @@ final class DateReader {
     if (get(Part.ZONE_HOUR) > 15 || get(Part.ZONE_MINUTE) > 59) {
       throw outOfRange();
     }
-    return Timestamps.text(local().minusMinutes(zoneSign * (get(Part.ZONE_HOUR) * 60L + get(Part.ZONE_MINUTE))));
+    return Timestamps.text(
+        local().minusMinutes(zoneSign * (get(Part.ZONE_HOUR) * 60L + get(Part.ZONE_MINUTE))));
   }
 
   private LocalDateTime local() throws InvalidValueException {
@@ -76,7 +95,8 @@ final class DateReader {
     }
     try {
       LocalDate base = LocalDate.ofYearDay(get(Part.YEAR), Math.max(1, get(Part.DAY_OF_YEAR)));
-      return LocalDate.of(base.getYear(),
+      return LocalDate.of(
+              base.getYear(),
               get(Part.MONTH) > 1 ? get(Part.MONTH) : base.getMonthValue(),
               get(Part.DAY) > 1 ? get(Part.DAY) : base.getDayOfMonth())
           .atTime(hour, get(Part.MINUTE), get(Part.SECOND), get(Part.NANO));
@@ -105,7 +125,8 @@ final class DateReader {
       }
       case "MI" -> set(Part.MINUTE, number(2));
       case "SS" -> set(Part.SECOND, number(2));
-      case "MS", "US", "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> set(Part.NANO, nanos(DateTemplate.fractionDigits(name)));
+      case "MS", "US", "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" ->
+          set(Part.NANO, nanos(DateTemplate.fractionDigits(name)));
       case "TZH" -> {
         boolean hasSign = peek() == '+' || peek() == '-';
         position += hasSign ? 1 : 0;
@@ -152,7 +173,9 @@ final class DateReader {
   }
 
   private static List<String> names(Enum<?>[] values, boolean abbreviated) {
-    return Stream.of(values).map(value -> abbreviated ? value.name().substring(0, 3) : value.name()).toList();
+    return Stream.of(values)
+        .map(value -> abbreviated ? value.name().substring(0, 3) : value.name())
+        .toList();
   }
 
   private int oneOf(List<String> words) throws InvalidValueException {
@@ -168,7 +191,10 @@ final class DateReader {
 
   /** A separator skips any one separator, and another literal skips any one character. */
   private void skipLiteral(TemplateElement literal) {
-    boolean skips = !literal.quoted() && isSeparator(literal.text().charAt(0)) ? isSeparator(peek()) : surplus <= 0;
+    boolean skips =
+        !literal.quoted() && isSeparator(literal.text().charAt(0))
+            ? isSeparator(peek())
+            : surplus <= 0;
     if (skips) {
       position = text.offsetByCodePoints(position, 1);
     } else {
@@ -202,10 +228,12 @@ final class DateReader {
   }
 
   private static InvalidValueException malformed(String problem) {
-    return new InvalidValueException(InvalidValueException.DATETIME_FORMAT, "the text does not fit the template: " + problem);
+    return new InvalidValueException(
+        InvalidValueException.DATETIME_FORMAT, "the text does not fit the template: " + problem);
   }
 
   private static InvalidValueException outOfRange() {
-    return new InvalidValueException(InvalidValueException.DATETIME_OVERFLOW, "a field of the date or time is out of range");
+    return new InvalidValueException(
+        InvalidValueException.DATETIME_OVERFLOW, "a field of the date or time is out of range");
   }
 }

@@ -1,17 +1,18 @@
 package dev.lockstep.sql.runtime.format;
 
-import java.util.regex.Pattern;
-import dev.lockstep.sql.runtime.compute.ParseCache;
-import java.time.LocalDateTime;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.util.regex.Matcher;
-import java.util.ArrayList;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.runtime.value.Timestamps;
-import java.util.List;
-import java.time.temporal.IsoFields;
 import static dev.lockstep.sql.runtime.format.TemplateElement.inBothCases;
+
+import dev.lockstep.sql.runtime.compute.ParseCache;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Timestamps;
+import dev.lockstep.sql.text.SqlNames;
+import java.time.LocalDateTime;
+import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A template of {@code to_char} for dates and times, such as {@code YYYY-MM-DD HH24:MI}. */
 record DateTemplate(List<Field> fields) {
@@ -23,17 +24,22 @@ record DateTemplate(List<Field> fields) {
    * @param padded false after FM or TM
    * @param ordinal TH, th, or empty
    */
-  record Field(TemplateElement element, String name, String spelling, boolean padded, String ordinal) {}
+  record Field(
+      TemplateElement element, String name, String spelling, boolean padded, String ordinal) {}
 
   private static final Pattern KEYWORD =
-      Pattern.compile("(FM|fm|TM|tm)?(Month|Mon|Day|Dy|"
-          + inBothCases("A\\.D\\.|B\\.C\\.|[AP]\\.M\\.|AD|BC|[AP]M|CC|DAY|DY|D{1,3}|FF[1-6]|FX|HH24|HH12|HH|"
-              + "IDDD|ID|IW|IY{0,3}|J|MI|MM|MONTH|MON|MS|OF|Q|RM|S{4,5}|SS|TZ[HM]?|US|WW?|Y,YYY|Y{1,4}")
-          + ")(TH|th|)");
+      Pattern.compile(
+          "(FM|fm|TM|tm)?(Month|Mon|Day|Dy|"
+              + inBothCases(
+                  "A\\.D\\.|B\\.C\\.|[AP]\\.M\\.|AD|BC|[AP]M|CC|DAY|DY|D{1,3}|FF[1-6]|FX|HH24|HH12|HH|"
+                      + "IDDD|ID|IW|IY{0,3}|J|MI|MM|MONTH|MON|MS|OF|Q|RM|S{4,5}|SS|TZ[HM]?|US|WW?|Y,YYY|Y{1,4}")
+              + ")(TH|th|)");
 
   private static final Pattern OF_TIME = Pattern.compile("|[AP]\\.?M\\.?|F.*|HH.*|MI|MS|S+|US");
-  private static final List<String> ROMAN = List.of("I II III IV V VI VII VIII IX X XI XII".split(" "));
-  private static final ParseCache<String, DateTemplate> CACHE = new ParseCache<>(DateTemplate::parse);
+  private static final List<String> ROMAN =
+      List.of("I II III IV V VI VII VIII IX X XI XII".split(" "));
+  private static final ParseCache<String, DateTemplate> CACHE =
+      new ParseCache<>(DateTemplate::parse);
 
   static DateTemplate of(String template) throws InvalidValueException {
     return CACHE.get(template);
@@ -43,9 +49,15 @@ record DateTemplate(List<Field> fields) {
     List<Field> fields = new ArrayList<>();
     for (TemplateElement element : TemplateElement.split(template, KEYWORD)) {
       Matcher parts = KEYWORD.matcher(element.text());
-      fields.add(!element.quoted() && parts.matches()
-          ? new Field(element, SqlNames.upper(parts.group(2)), parts.group(2), parts.group(1) == null, parts.group(3))
-          : new Field(element, "", element.text(), true, ""));
+      fields.add(
+          !element.quoted() && parts.matches()
+              ? new Field(
+                  element,
+                  SqlNames.upper(parts.group(2)),
+                  parts.group(2),
+                  parts.group(1) == null,
+                  parts.group(3))
+              : new Field(element, "", element.text(), true, ""));
     }
     return new DateTemplate(fields);
   }

@@ -1,20 +1,23 @@
 package dev.lockstep.sql.runtime.format;
 
-import java.util.regex.Pattern;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.ParseCache;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.math.RoundingMode;
-import java.math.BigDecimal;
-import java.util.List;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.regex.Pattern;
+
 /** A template of {@code to_char} and {@code to_number} for numbers, such as {@code FM9,990.00}. */
 final class NumberTemplate {
-  private static final Pattern KEYWORD = Pattern.compile(TemplateElement.inBothCases("EEEE|FM|MI|PL|PR|RN|SG|SP|TH|[90.,BCDGLSV]"));
+  private static final Pattern KEYWORD =
+      Pattern.compile(TemplateElement.inBothCases("EEEE|FM|MI|PL|PR|RN|SG|SP|TH|[90.,BCDGLSV]"));
   private static final Pattern SUPPORTED = Pattern.compile("|FM|MI|PR|SG|[90.,DGS]");
-  private static final ParseCache<String, NumberTemplate> CACHE = new ParseCache<>(NumberTemplate::new);
+  private static final ParseCache<String, NumberTemplate> CACHE =
+      new ParseCache<>(NumberTemplate::new);
 
   private final List<TemplateElement> elements;
 
@@ -41,7 +44,9 @@ final class NumberTemplate {
     for (TemplateElement element : elements) {
       String keyword = element.keyword().equals("D") ? "." : element.keyword();
       boolean isSign = List.of("S", "MI", "SG", "PR").contains(keyword);
-      if (!SUPPORTED.matcher(keyword).matches() || (isSign && !signKeyword.isEmpty()) || (keyword.equals(".") && found.indexOf(".") >= 0)) {
+      if (!SUPPORTED.matcher(keyword).matches()
+          || (isSign && !signKeyword.isEmpty())
+          || (keyword.equals(".") && found.indexOf(".") >= 0)) {
         throw element.unsupported("to_number() or to_char");
       } else if (isSign) {
         signKeyword = keyword;
@@ -68,10 +73,14 @@ final class NumberTemplate {
 
   /** Formats a floating-point number, which is rounded by its binary value and keeps its sign. */
   String formatFloat(Object value) throws InvalidValueException {
-    BigDecimal number = value instanceof Double real && Double.isFinite(real) ? new BigDecimal(real) : Decimals.of(value);
+    BigDecimal number =
+        value instanceof Double real && Double.isFinite(real)
+            ? new BigDecimal(real)
+            : Decimals.of(value);
     BigDecimal rounded = number.abs().setScale(scale, RoundingMode.HALF_EVEN);
     if (scale > 0 && Math.max(rounded.precision(), scale + 1) > Decimals.DIGITS_MAX) {
-      throw new InvalidValueException(Refusal.UNSUPPORTED, "to_char() shows at most 15 digits of a float; cast it to NUMERIC");
+      throw new InvalidValueException(
+          Refusal.UNSUPPORTED, "to_char() shows at most 15 digits of a float; cast it to NUMERIC");
     }
     return format(rounded, number.signum() < 0);
   }
@@ -85,7 +94,8 @@ final class NumberTemplate {
     for (TemplateElement element : elements) {
       switch (element.keyword()) {
         case "9", "0", ".", "D" -> {
-          result.append(place == first ? leadingSign(negative) : "")
+          result
+              .append(place == first ? leadingSign(negative) : "")
               .append(digits.substring(place, place + 1).replace(" ", blank))
               .append(place == last ? trailingSign(negative) : "");
           place++;
@@ -106,7 +116,9 @@ final class NumberTemplate {
       return places.replaceAll("\\d", "#");
     }
     char[] digits = ("0".repeat(places.length() - number.length()) + number).toCharArray();
-    for (int i = digits.length - 1; blank.isEmpty() && i > wholeDigits && isOptional(digits, i); i--) {
+    for (int i = digits.length - 1;
+        blank.isEmpty() && i > wholeDigits && isOptional(digits, i);
+        i--) {
       digits[i] = ' ';
     }
     // The zero before the point stays only if no digit follows it.
@@ -138,7 +150,9 @@ final class NumberTemplate {
     };
   }
 
-  /** Reads a number. Each place takes one character, and ignores it unless it belongs to a number. */
+  /**
+   * Reads a number. Each place takes one character, and ignores it unless it belongs to a number.
+   */
   Object parse(String text) throws InvalidValueException {
     StringBuilder number = new StringBuilder();
     boolean negative = false;
@@ -150,11 +164,14 @@ final class NumberTemplate {
           if (number.isEmpty() && at(text, position, "+-")) {
             negative |= at(text, position++, "-");
           }
-          if (at(text, position, "0123456789") || (at(text, position, ".") && scale > 0 && number.indexOf(".") < 0)) {
+          if (at(text, position, "0123456789")
+              || (at(text, position, ".") && scale > 0 && number.indexOf(".") < 0)) {
             number.append(text.charAt(position));
             negative |= signKeyword.equals("S") && at(text, position + 1, "-");
-          } else if (position < text.length() && !CharacterClass.ASCII.test(text.charAt(position))) {
-            throw new InvalidValueException(InvalidValueException.INVALID_TEXT, "the text does not fit the template");
+          } else if (position < text.length()
+              && !CharacterClass.ASCII.test(text.charAt(position))) {
+            throw new InvalidValueException(
+                InvalidValueException.INVALID_TEXT, "the text does not fit the template");
           }
           position++;
         }
@@ -169,7 +186,8 @@ final class NumberTemplate {
     }
     BigDecimal value = Decimals.of(number.toString()).setScale(scale, RoundingMode.DOWN);
     if (value.signum() != 0 && value.precision() - scale > wholeDigits) {
-      throw new InvalidValueException(InvalidValueException.OUT_OF_RANGE, "the number has more digits than the template");
+      throw new InvalidValueException(
+          InvalidValueException.OUT_OF_RANGE, "the number has more digits than the template");
     }
     return Decimals.stored(negative ? value.negate() : value);
   }

@@ -1,13 +1,14 @@
 package dev.lockstep.sql.runtime.format;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.error.Refusal;
-import java.util.ArrayList;
-import dev.lockstep.sql.text.SqlNames;
-import java.util.List;
+import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * A keyword or a literal character in a template such as {@code DD "of" Month}.
  *
@@ -18,7 +19,8 @@ record TemplateElement(String keyword, String text, boolean quoted) {
   private static final int CHARACTERS_MAX = 1000;
 
   /** Splits a template. Everything that is no keyword is a literal. */
-  static List<TemplateElement> split(String template, Pattern keywords) throws InvalidValueException {
+  static List<TemplateElement> split(String template, Pattern keywords)
+      throws InvalidValueException {
     if (template.length() > CHARACTERS_MAX) {
       throw FunctionFamily.invalid("a template may have at most " + CHARACTERS_MAX + " characters");
     }
@@ -33,7 +35,8 @@ record TemplateElement(String keyword, String text, boolean quoted) {
         elements.add(new TemplateElement(SqlNames.upper(keyword.group()), keyword.group(), false));
         i = keyword.end();
       } else {
-        boolean escapes = template.startsWith(quoted ? "\\" : "\\\"", i) && i + 1 < template.length();
+        boolean escapes =
+            template.startsWith(quoted ? "\\" : "\\\"", i) && i + 1 < template.length();
         int start = escapes ? i + 1 : i;
         i = template.offsetByCodePoints(start, 1);
         elements.add(new TemplateElement("", template.substring(start, i), quoted));
@@ -48,7 +51,12 @@ record TemplateElement(String keyword, String text, boolean quoted) {
   }
 
   InvalidValueException unsupported(String function) {
-    return new InvalidValueException(Refusal.UNSUPPORTED,
-        function + "() does not support " + text + " in this template; put literal text in double quotes, or convert in the application");
+    return new InvalidValueException(
+        Refusal.UNSUPPORTED,
+        function
+            + "() does not support "
+            + text
+            + " in this template; put literal text in double quotes, or convert in the"
+            + " application");
   }
 }

@@ -1,20 +1,20 @@
 package dev.lockstep.sql.runtime.format;
 
-import dev.lockstep.sql.runtime.compute.FunctionFamily;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.util.HexFormat;
-import dev.lockstep.sql.runtime.compute.LetterCase;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.runtime.regex.CharacterClass;
-import java.nio.charset.StandardCharsets;
-import dev.lockstep.sql.runtime.value.Decimals;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.VARIADIC;
-import static dev.lockstep.sql.runtime.compute.FunctionFamily.checkLength;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.integer;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
+
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.compute.LetterCase;
+import dev.lockstep.sql.runtime.regex.CharacterClass;
+import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** The Java functions that build texts or read values from them. */
 public final class TextFamily {
@@ -32,11 +32,15 @@ public final class TextFamily {
           .strict("lockstep_quote_literal", 1, a -> TextTemplate.literal(a[0]))
           .scalar("lockstep_format", VARIADIC, TextTemplate::format)
           .strict("lockstep_to_char", 2, TextFamily::toChar)
-          .strict("lockstep_instant_to_char", 2, a -> DateTemplate.of(text(a[1])).format(text(a[0]), "UTC"))
+          .strict(
+              "lockstep_instant_to_char",
+              2,
+              a -> DateTemplate.of(text(a[1])).format(text(a[0]), "UTC"))
           .strict("lockstep_float_to_char", 2, a -> NumberTemplate.of(text(a[1])).formatFloat(a[0]))
           .strict("lockstep_to_number", 2, a -> NumberTemplate.of(text(a[1])).parse(text(a[0])))
           .strict("lockstep_to_date", 2, a -> new DateReader(text(a[0]), text(a[1])).date())
-          .strict("lockstep_to_timestamp", 2, a -> new DateReader(text(a[0]), text(a[1])).instant());
+          .strict(
+              "lockstep_to_timestamp", 2, a -> new DateReader(text(a[0]), text(a[1])).instant());
 
   /** Bounds the product of a text's length and the length of what is searched in it. */
   private static final long COMPARISONS_MAX = 1L << 32;
@@ -53,13 +57,15 @@ public final class TextFamily {
     StringBuilder result = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
       boolean inWord = i > 0 && IN_WORD.test(text.codePointBefore(i));
-      result.appendCodePoint((inWord ? LetterCase.LOWER : LetterCase.UPPER).apply(text.codePointAt(i)));
+      result.appendCodePoint(
+          (inWord ? LetterCase.LOWER : LetterCase.UPPER).apply(text.codePointAt(i)));
     }
     return result.toString();
   }
 
   private static String md5(Object value) throws InvalidValueException {
-    byte[] bytes = value instanceof byte[] blob ? blob : text(value).getBytes(StandardCharsets.UTF_8);
+    byte[] bytes =
+        value instanceof byte[] blob ? blob : text(value).getBytes(StandardCharsets.UTF_8);
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
@@ -67,7 +73,8 @@ public final class TextFamily {
     }
   }
 
-  private static String field(String text, String delimiter, int number) throws InvalidValueException {
+  private static String field(String text, String delimiter, int number)
+      throws InvalidValueException {
     checkSearch(text, delimiter);
     if (number == 0) {
       throw invalid("field position must not be zero");
@@ -88,7 +95,8 @@ public final class TextFamily {
     return skipped == 0 ? text.substring(start, end < 0 ? text.length() : end) : "";
   }
 
-  private static String translate(String text, String from, String to) throws InvalidValueException {
+  private static String translate(String text, String from, String to)
+      throws InvalidValueException {
     checkSearch(text, from);
     int replacements = to.codePointCount(0, to.length());
     StringBuilder result = new StringBuilder(text.length());
@@ -96,7 +104,8 @@ public final class TextFamily {
       int found = from.indexOf(text.codePointAt(i));
       int index = found < 0 ? -1 : from.codePointCount(0, found);
       if (index < replacements) {
-        result.appendCodePoint(index < 0 ? text.codePointAt(i) : to.codePointAt(to.offsetByCodePoints(0, index)));
+        result.appendCodePoint(
+            index < 0 ? text.codePointAt(i) : to.codePointAt(to.offsetByCodePoints(0, index)));
       }
     }
     return result.toString();
@@ -104,7 +113,9 @@ public final class TextFamily {
 
   private static void checkSearch(String text, String searched) throws InvalidValueException {
     if ((long) text.length() * searched.length() > COMPARISONS_MAX) {
-      throw new InvalidValueException(SqlState.PROGRAM_LIMIT_EXCEEDED.code(), "the texts are too long to search one in the other");
+      throw new InvalidValueException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
+          "the texts are too long to search one in the other");
     }
   }
 }

@@ -1,21 +1,21 @@
 package dev.lockstep.sql.runtime.format;
 
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import static dev.lockstep.sql.runtime.compute.FunctionFamily.VARIADIC;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.checkLength;
-import static dev.lockstep.sql.runtime.compute.FunctionFamily.integer;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
+
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Implements {@code format()}, and the quoting of names and literals. */
 final class TextTemplate {
   private static final Pattern SPECIFIER =
-      Pattern.compile("%(?:%|(?:(?<position>[1-9]\\d{0,5})\\$)?(?<left>-*+)(?<width>\\d{1,9})?(?<type>[sIL]))?");
+      Pattern.compile(
+          "%(?:%|(?:(?<position>[1-9]\\d{0,5})\\$)?(?<left>-*+)(?<width>\\d{1,9})?(?<type>[sIL]))?");
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[a-z_][a-z0-9_]*+");
 
@@ -37,7 +37,8 @@ final class TextTemplate {
           true union unique user using values varchar variadic verbose when where window with
           xmlattributes xmlconcat xmlelement xmlexists xmlforest xmlnamespaces xmlparse xmlpi
           xmlroot xmlserialize xmltable
-          """.split("\\s+"));
+          """
+              .split("\\s+"));
 
   private TextTemplate() {}
 
@@ -56,7 +57,10 @@ final class TextTemplate {
       } else if (specifier.group("type") == null) {
         throw invalid("format() knows %s, %I, %L and %%; for SQLite's formats, write printf()");
       }
-      index = specifier.group("position") == null ? index + 1 : Integer.parseInt(specifier.group("position"));
+      index =
+          specifier.group("position") == null
+              ? index + 1
+              : Integer.parseInt(specifier.group("position"));
       if (index >= arguments.length) {
         throw invalid("too few arguments for format()");
       }
@@ -81,7 +85,9 @@ final class TextTemplate {
   }
 
   static String identifier(String name) {
-    return PLAIN_NAME.matcher(name).matches() && !KEYWORDS.contains(name) ? name : SqlNames.quoted(name);
+    return PLAIN_NAME.matcher(name).matches() && !KEYWORDS.contains(name)
+        ? name
+        : SqlNames.quoted(name);
   }
 
   static String literal(Object value) throws InvalidValueException {

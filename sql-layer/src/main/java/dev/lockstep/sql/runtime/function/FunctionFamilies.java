@@ -1,13 +1,13 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.runtime.compute.DateFamily;
-import dev.lockstep.sql.runtime.regex.RegexFamily;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
+import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
 import dev.lockstep.sql.runtime.format.TextFamily;
+import dev.lockstep.sql.runtime.regex.RegexFamily;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,9 +24,11 @@ public final class FunctionFamilies {
       List.of(
           ArrayFamily.FUNCTIONS,
           BytesFamily.FUNCTIONS,
-          ConversionFamily.FUNCTIONS, DateFamily.FUNCTIONS,
+          ConversionFamily.FUNCTIONS,
+          DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
-          RegexFamily.FUNCTIONS, TextFamily.FUNCTIONS);
+          RegexFamily.FUNCTIONS,
+          TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =
       ALL.stream()

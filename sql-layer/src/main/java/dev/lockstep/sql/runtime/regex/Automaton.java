@@ -1,17 +1,15 @@
 package dev.lockstep.sql.runtime.regex;
 
-import java.util.Collections;
-import java.util.ArrayList;
-import java.util.List;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
 import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
 import dev.lockstep.sql.runtime.regex.RegexNode.Choice;
 import dev.lockstep.sql.runtime.regex.RegexNode.Lookaround;
-import dev.lockstep.sql.runtime.regex.RegexNode.OneOf;
 import dev.lockstep.sql.runtime.regex.RegexNode.Preference;
 import dev.lockstep.sql.runtime.regex.RegexNode.Repetition;
 import dev.lockstep.sql.runtime.regex.RegexNode.Sequence;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * A regular expression as a nondeterministic finite automaton, by Thompson's construction. It does
@@ -43,7 +41,13 @@ final class Automaton {
    *
    * @param needsSplit whether it has a capture or contradicting preferences
    */
-  record Fragment(RegexNode node, State entry, State exit, List<Fragment> parts, Preference preference, boolean needsSplit) {}
+  record Fragment(
+      RegexNode node,
+      State entry,
+      State exit,
+      List<Fragment> parts,
+      Preference preference,
+      boolean needsSplit) {}
 
   final Fragment root;
   final int captures;
@@ -74,7 +78,8 @@ final class Automaton {
       }
       return whole;
     }
-    List<Fragment> parts = node instanceof Lookaround look ? List.of(build(look.body())) : List.of();
+    List<Fragment> parts =
+        node instanceof Lookaround look ? List.of(build(look.body())) : List.of();
     Fragment leaf = new Fragment(node, newState(), newState(), parts, Preference.NONE, false);
     link(leaf.entry(), leaf.exit(), leaf);
     return leaf;
@@ -95,7 +100,8 @@ final class Automaton {
   private Fragment copy(Repetition node) throws InvalidValueException {
     boolean loops = node.max() == Repetition.UNBOUNDED;
     int copies = loops ? node.min() + 1 : node.max();
-    Fragment whole = chain(fragment(node, Collections.nCopies(copies, node.body()), node.preference()));
+    Fragment whole =
+        chain(fragment(node, Collections.nCopies(copies, node.body()), node.preference()));
     for (int done = node.min(); done < copies; done++) {
       link(done == 0 ? whole.entry() : whole.parts().get(done - 1).exit(), whole.exit(), null);
     }
@@ -107,15 +113,17 @@ final class Automaton {
   }
 
   /** Returns a fragment whose parts are not linked yet. */
-  private Fragment fragment(RegexNode node, List<RegexNode> children, Preference own) throws InvalidValueException {
+  private Fragment fragment(RegexNode node, List<RegexNode> children, Preference own)
+      throws InvalidValueException {
     List<Fragment> parts = new ArrayList<>();
-for (RegexNode child : children) {
-parts.add(build(child));
-}
-return around(node, parts, own);
-}
+    for (RegexNode child : children) {
+      parts.add(build(child));
+    }
+    return around(node, parts, own);
+  }
 
-private Fragment around(RegexNode node, List<Fragment> parts, Preference own) throws InvalidValueException {
+  private Fragment around(RegexNode node, List<Fragment> parts, Preference own)
+      throws InvalidValueException {
     Preference preference = own;
     boolean needsSplit = node instanceof Capture;
     for (Fragment part : parts) {

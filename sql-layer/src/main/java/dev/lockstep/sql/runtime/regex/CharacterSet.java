@@ -1,11 +1,11 @@
 package dev.lockstep.sql.runtime.regex;
 
 import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.Map;
-import java.util.NavigableMap;
 
 /** The members of a bracket expression. A test takes logarithmic time. */
 final class CharacterSet implements IntPredicate {

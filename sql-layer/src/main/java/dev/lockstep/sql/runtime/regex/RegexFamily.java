@@ -1,18 +1,18 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.runtime.value.ArrayText;
-import dev.lockstep.sql.runtime.value.Json;
-import java.util.List;
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.compute.FunctionFamily;
-import java.util.Objects;
-import dev.lockstep.sql.runtime.compute.ParseCache;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import static dev.lockstep.sql.runtime.compute.FunctionFamily.VARIADIC;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.checkLength;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.integer;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
+
+import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.compute.ParseCache;
+import dev.lockstep.sql.runtime.value.ArrayText;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** The Java functions on regular expressions. */
 public final class RegexFamily {
@@ -27,13 +27,15 @@ public final class RegexFamily {
           .strict("lockstep_regexp_all_matches", 2, 3, RegexFamily::matches)
           .strict("lockstep_regexp_split_to_array", 2, 3, RegexFamily::split)
           .strict("lockstep_regexp_extract", 2, RegexFamily::extract)
-          .strict("lockstep_similar_pattern", 2, a -> SimilarPattern.toRegex(text(a[0]), text(a[1])));
+          .strict(
+              "lockstep_similar_pattern", 2, a -> SimilarPattern.toRegex(text(a[0]), text(a[1])));
 
   private static final int FLAGS_MAX = 100;
 
   private record Source(String pattern, String flags) {}
 
-  private static final ParseCache<Source, Automaton> AUTOMATA = new ParseCache<>(source -> new Automaton(source.pattern(), source.flags()));
+  private static final ParseCache<Source, Automaton> AUTOMATA =
+      new ParseCache<>(source -> new Automaton(source.pattern(), source.flags()));
 
   private RegexFamily() {}
 
@@ -42,11 +44,17 @@ public final class RegexFamily {
     AUTOMATA.get(new Source(pattern, ""));
   }
 
-  /** Returns a matcher for the text and pattern in the first two arguments. The start counts from 1. */
-  private static RegexMatcher matcher(Object[] a, int start, String flags) throws InvalidValueException {
+  /**
+   * Returns a matcher for the text and pattern in the first two arguments. The start counts from 1.
+   */
+  private static RegexMatcher matcher(Object[] a, int start, String flags)
+      throws InvalidValueException {
     String text = text(a[0]);
     boolean isBeyond = start > 1 && start - 1 > text.codePointCount(0, text.length());
-    return new RegexMatcher(AUTOMATA.get(new Source(text(a[1]), flags)), text, isBeyond ? text.length() + 1 : text.offsetByCodePoints(0, start - 1));
+    return new RegexMatcher(
+        AUTOMATA.get(new Source(text(a[1]), flags)),
+        text,
+        isBeyond ? text.length() + 1 : text.offsetByCodePoints(0, start - 1));
   }
 
   private static String flags(Object[] a, int index) throws InvalidValueException {
@@ -89,7 +97,9 @@ public final class RegexFamily {
     return span == null ? null : text(a[0]).substring(span[0], span[1]);
   }
 
-  /** Finds the nth match, or the group of it that follows the flags. Returns null if there is none. */
+  /**
+   * Finds the nth match, or the group of it that follows the flags. Returns null if there is none.
+   */
   private static int[] occurrence(Object[] a, int flagsIndex) throws InvalidValueException {
     RegexMatcher matcher = matcher(a, atLeast(1, a, 2), flags(a, flagsIndex));
     int group = atLeast(0, a, flagsIndex + 1);
@@ -123,7 +133,8 @@ public final class RegexFamily {
     return result.append(matcher.text, copied, matcher.text.length()).toString();
   }
 
-  private static void substitute(String replacement, RegexMatcher matcher, StringBuilder result) throws InvalidValueException {
+  private static void substitute(String replacement, RegexMatcher matcher, StringBuilder result)
+      throws InvalidValueException {
     for (int i = 0; i < replacement.length(); ) {
       char c = replacement.charAt(i);
       char escaped = c == '\\' && i + 1 < replacement.length() ? replacement.charAt(i + 1) : ' ';
@@ -150,7 +161,7 @@ public final class RegexFamily {
     StringBuilder rows = new StringBuilder();
     while ((rows.isEmpty() || flags.contains("g")) && matcher.find()) {
       rows.append(rows.isEmpty() ? "" : ",").append(Json.quoted(groups(matcher)));
-checkLength(rows.length());
+      checkLength(rows.length());
     }
     return "[" + rows + "]";
   }

@@ -1,25 +1,19 @@
 package dev.lockstep.sql.runtime.regex;
 
-import java.util.BitSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
+import dev.lockstep.sql.runtime.regex.Automaton.Fragment;
 import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
 import dev.lockstep.sql.runtime.regex.RegexNode.Choice;
-import dev.lockstep.sql.runtime.regex.RegexNode.Lookaround;
-import dev.lockstep.sql.runtime.regex.RegexNode.OneOf;
 import dev.lockstep.sql.runtime.regex.RegexNode.Preference;
 import dev.lockstep.sql.runtime.regex.RegexNode.Repetition;
-import dev.lockstep.sql.runtime.regex.RegexNode.Sequence;
-import dev.lockstep.sql.runtime.regex.Automaton.Fragment;
-import dev.lockstep.sql.runtime.regex.Automaton.State;
-import dev.lockstep.sql.runtime.regex.Automaton.Edge;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * Finds the matches in one text by PostgreSQL's rules (its manual, section 9.7.3.5). The whole match
- * is the leftmost, and then the longest or shortest. It is split among the parts afterwards, and
- * earlier parts choose first.
+ * Finds the matches in one text by PostgreSQL's rules (its manual, section 9.7.3.5). The whole
+ * match is the leftmost, and then the longest or shortest. It is split among the parts afterwards,
+ * and earlier parts choose first.
  */
 final class RegexMatcher {
   final String text;
@@ -45,7 +39,10 @@ final class RegexMatcher {
   /** Moves to the next match, or returns false. */
   boolean find() throws InvalidValueException {
     captured = null;
-    match = next > text.length() ? null : simulation.search(automaton.root, next, automaton.root.preference());
+    match =
+        next > text.length()
+            ? null
+            : simulation.search(automaton.root, next, automaton.root.preference());
     if (match == null) {
       return false;
     }
@@ -128,7 +125,8 @@ final class RegexMatcher {
           preference = preference.or(parts.get(i++).preference());
         }
       }
-      int end = i == parts.size() ? to : cut(whole, first, parts.get(i - 1), preference, position, to);
+      int end =
+          i == parts.size() ? to : cut(whole, first, parts.get(i - 1), preference, position, to);
       split(first, position, end);
       position = end;
     }
@@ -152,9 +150,12 @@ final class RegexMatcher {
   }
 
   /** Returns where the parts from first to last end, so that the later parts match the rest. */
-  private int cut(Fragment whole, Fragment first, Fragment last, Preference preference, int from, int to) throws InvalidValueException {
+  private int cut(
+      Fragment whole, Fragment first, Fragment last, Preference preference, int from, int to)
+      throws InvalidValueException {
     BitSet lengths = simulation.prefixes(first.entry(), last.exit(), from, to);
-    return from + choose(lengths, simulation.suffixes(last.exit(), whole, from, to), to - from, preference);
+    return from
+        + choose(lengths, simulation.suffixes(last.exit(), whole, from, to), to - from, preference);
   }
 
   private static int choose(BitSet lengths, BitSet rests, int total, Preference preference) {

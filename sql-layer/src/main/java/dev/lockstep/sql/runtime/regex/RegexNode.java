@@ -2,11 +2,14 @@ package dev.lockstep.sql.runtime.regex;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+
 /** A node in the syntax tree of a regular expression. */
 sealed interface RegexNode {
   /** Which match a node takes if several begin at the same place. */
   enum Preference {
-    NONE, LONGEST, SHORTEST;
+    NONE,
+    LONGEST,
+    SHORTEST;
 
     Preference or(Preference other) {
       return this == NONE ? other : this;
@@ -33,7 +36,14 @@ sealed interface RegexNode {
 
   /** A condition on the characters around a position. */
   enum Anchor implements RegexNode {
-    TEXT_START, TEXT_END, LINE_START, LINE_END, WORD_START, WORD_END, WORD_EDGE, NO_WORD_EDGE;
+    TEXT_START,
+    TEXT_END,
+    LINE_START,
+    LINE_END,
+    WORD_START,
+    WORD_END,
+    WORD_EDGE,
+    NO_WORD_EDGE;
 
     boolean holds(String text, int position) {
       int before = position == 0 ? -1 : text.codePointBefore(position);

@@ -1,14 +1,8 @@
 package dev.lockstep.sql.runtime.regex;
 
-import java.util.Map;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.util.HexFormat;
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.compute.LetterCase;
-import java.util.List;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.Refusal;
-import java.util.function.IntPredicate;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.compute.LetterCase;
 import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
 import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
 import dev.lockstep.sql.runtime.regex.RegexNode.Choice;
@@ -17,6 +11,12 @@ import dev.lockstep.sql.runtime.regex.RegexNode.OneOf;
 import dev.lockstep.sql.runtime.regex.RegexNode.Preference;
 import dev.lockstep.sql.runtime.regex.RegexNode.Repetition;
 import dev.lockstep.sql.runtime.regex.RegexNode.Sequence;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
 
 /** Parses the advanced regular expressions of PostgreSQL (its manual, section 9.7.3). */
 final class RegexParser {
@@ -25,10 +25,32 @@ final class RegexParser {
   private static final int COUNT_MAX = 255;
 
   private static final Map<String, Anchor> ANCHORS =
-      Map.of("\\A", Anchor.TEXT_START, "\\Z", Anchor.TEXT_END, "\\m", Anchor.WORD_START, "[[:<:]]", Anchor.WORD_START,
-          "\\M", Anchor.WORD_END, "[[:>:]]", Anchor.WORD_END, "\\y", Anchor.WORD_EDGE, "\\Y", Anchor.NO_WORD_EDGE);
+      Map.of(
+          "\\A",
+          Anchor.TEXT_START,
+          "\\Z",
+          Anchor.TEXT_END,
+          "\\m",
+          Anchor.WORD_START,
+          "[[:<:]]",
+          Anchor.WORD_START,
+          "\\M",
+          Anchor.WORD_END,
+          "[[:>:]]",
+          Anchor.WORD_END,
+          "\\y",
+          Anchor.WORD_EDGE,
+          "\\Y",
+          Anchor.NO_WORD_EDGE);
 
-private static final List<IntPredicate> SHORTHANDS = List.of(CharacterClass.DIGIT, CharacterClass.SPACE, CharacterClass.WORD, CharacterClass.DIGIT.negate(), CharacterClass.SPACE.negate(), CharacterClass.WORD.negate());
+  private static final List<IntPredicate> SHORTHANDS =
+      List.of(
+          CharacterClass.DIGIT,
+          CharacterClass.SPACE,
+          CharacterClass.WORD,
+          CharacterClass.DIGIT.negate(),
+          CharacterClass.SPACE.negate(),
+          CharacterClass.WORD.negate());
 
   private final String pattern;
   private int position;
@@ -66,7 +88,8 @@ private static final List<IntPredicate> SHORTHANDS = List.of(CharacterClass.DIGI
       }
     }
     if (isLiteral) {
-      return new Sequence(pattern.substring(position).codePoints().mapToObj(this::literal).toList());
+      return new Sequence(
+          pattern.substring(position).codePoints().mapToObj(this::literal).toList());
     }
     RegexNode tree = choice();
     require(position == pattern.length(), "parentheses () not balanced");
@@ -83,7 +106,9 @@ private static final List<IntPredicate> SHORTHANDS = List.of(CharacterClass.DIGI
         anchorsAtNewline = flag != 's' && flag != 'p';
       }
       case 'b', 'e' -> throw unsupported("the flags b and e", "use the advanced syntax");
-      default -> throw new InvalidValueException(ifUnknown.code(), "invalid regular expression option: " + Character.toString(flag));
+      default ->
+          throw new InvalidValueException(
+              ifUnknown.code(), "invalid regular expression option: " + Character.toString(flag));
     }
   }
 
@@ -257,7 +282,9 @@ private static final List<IntPredicate> SHORTHANDS = List.of(CharacterClass.DIGI
   private int number(int radix, int digitsMin, int digitsMax) throws InvalidValueException {
     int start = position;
     int value = 0;
-    while (position - start < digitsMax && HexFormat.isHexDigit(peek(0)) && HexFormat.fromHexDigit(peek(0)) < radix) {
+    while (position - start < digitsMax
+        && HexFormat.isHexDigit(peek(0))
+        && HexFormat.fromHexDigit(peek(0)) < radix) {
       value = value * radix + HexFormat.fromHexDigit(next());
       require(value <= Character.MAX_CODE_POINT, "a number is too large");
     }
@@ -322,15 +349,19 @@ private static final List<IntPredicate> SHORTHANDS = List.of(CharacterClass.DIGI
 
   private static void require(boolean condition, String problem) throws InvalidValueException {
     if (!condition) {
-      throw new InvalidValueException(SqlState.INVALID_REGULAR_EXPRESSION.code(), "invalid regular expression: " + problem);
+      throw new InvalidValueException(
+          SqlState.INVALID_REGULAR_EXPRESSION.code(), "invalid regular expression: " + problem);
     }
   }
 
   static InvalidValueException tooComplex() {
-    return new InvalidValueException(SqlState.INVALID_REGULAR_EXPRESSION.code(), "the regular expression is too complex; split it, or repeat less");
+    return new InvalidValueException(
+        SqlState.INVALID_REGULAR_EXPRESSION.code(),
+        "the regular expression is too complex; split it, or repeat less");
   }
 
   private static InvalidValueException unsupported(String feature, String remedy) {
-    return new InvalidValueException(Refusal.UNSUPPORTED, feature + " are not supported in regular expressions; " + remedy);
+    return new InvalidValueException(
+        Refusal.UNSUPPORTED, feature + " are not supported in regular expressions; " + remedy);
   }
 }

@@ -1,9 +1,10 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.runtime.compute.FunctionFamily;
-import java.util.List;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.List;
+
 /** Translates the patterns of SIMILAR TO into regular expressions. */
 final class SimilarPattern {
   /** What the two escaped double quotes become. They enclose the part that SUBSTRING returns. */
@@ -13,7 +14,8 @@ final class SimilarPattern {
 
   static String toRegex(String pattern, String escape) throws InvalidValueException {
     if (escape.codePointCount(0, escape.length()) > 1) {
-      throw new InvalidValueException(SqlState.INVALID_ESCAPE_SEQUENCE.code(), "the escape must be empty or one character");
+      throw new InvalidValueException(
+          SqlState.INVALID_ESCAPE_SEQUENCE.code(), "the escape must be empty or one character");
     } else if (pattern.length() > RegexParser.CHARACTERS_MAX) {
       throw RegexParser.tooComplex();
     }
@@ -37,7 +39,8 @@ final class SimilarPattern {
         brackets = c.equals("[") ? 1 : 0;
         firstMember = regex.length();
       } else {
-        boolean hasMember = regex.length() > firstMember + (regex.indexOf("^", firstMember) == firstMember ? 1 : 0);
+        boolean hasMember =
+            regex.length() > firstMember + (regex.indexOf("^", firstMember) == firstMember ? 1 : 0);
         brackets += c.equals("[") ? 1 : c.equals("]") && hasMember ? -1 : 0;
         regex.append(c.replace("\\", "\\\\"));
       }

@@ -1,23 +1,19 @@
 package dev.lockstep.sql.runtime.regex;
 
-import java.util.ArrayDeque;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.util.BitSet;
-import java.util.Deque;
-import java.util.ArrayList;
-import java.util.List;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.regex.Automaton.Edge;
+import dev.lockstep.sql.runtime.regex.Automaton.Fragment;
+import dev.lockstep.sql.runtime.regex.Automaton.State;
 import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
-import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
-import dev.lockstep.sql.runtime.regex.RegexNode.Choice;
 import dev.lockstep.sql.runtime.regex.RegexNode.Lookaround;
 import dev.lockstep.sql.runtime.regex.RegexNode.OneOf;
 import dev.lockstep.sql.runtime.regex.RegexNode.Preference;
-import dev.lockstep.sql.runtime.regex.RegexNode.Repetition;
-import dev.lockstep.sql.runtime.regex.RegexNode.Sequence;
-import dev.lockstep.sql.runtime.regex.Automaton.Fragment;
-import dev.lockstep.sql.runtime.regex.Automaton.State;
-import dev.lockstep.sql.runtime.regex.Automaton.Edge;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
 
 /**
  * Runs an automaton over one text by following all paths at once, so it never backtracks. It counts
@@ -64,12 +60,15 @@ final class Simulation {
     return lengths(new Run(exit, true, from), entry, exit, to);
   }
 
-  /** Returns the lengths of the texts before {@code to} that lead from a state to a fragment's exit. */
+  /**
+   * Returns the lengths of the texts before {@code to} that lead from a state to a fragment's exit.
+   */
   BitSet suffixes(State state, Fragment whole, int from, int to) throws InvalidValueException {
     return lengths(new Run(whole.entry(), false, to), whole.exit(), state, from);
   }
 
-  private BitSet lengths(Run run, State first, State wanted, int limit) throws InvalidValueException {
+  private BitSet lengths(Run run, State first, State wanted, int limit)
+      throws InvalidValueException {
     int origin = run.position;
     BitSet lengths = new BitSet();
     run.enter(first, origin);
@@ -100,7 +99,8 @@ final class Simulation {
   void countSteps(int count) throws InvalidValueException {
     steps += count;
     if (steps > STEPS_MAX) {
-      throw new InvalidValueException(SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
+      throw new InvalidValueException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
           "the regular expression takes too many steps; simplify it, or shorten the text");
     }
   }

@@ -1,24 +1,25 @@
 package dev.lockstep.sql.translate.expand;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlTokens;
-import java.util.Map;
-import java.util.List;
-import java.util.TreeMap;
-import dev.lockstep.sql.translate.function.MissingFunctions;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.text.SqlNames;
-import java.sql.SQLException;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.syntax.QueryTree;
-import java.util.ArrayList;
-import java.util.Set;
-import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.translate.function.MissingFunctions;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
 /**
  * Expands or refuses the functions that are written without parentheses, such as LOCALTIME. SQLite
  * does not reserve these words, so each may also be the name of a column.
@@ -26,7 +27,8 @@ import dev.lockstep.sql.catalog.CatalogTable;
 public final class BareFunctions extends TreeWalker<RuntimeException> {
   private static final Map<String, String> EXPANSIONS =
       Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
-  private static final Set<String> MISSING = Set.of("current_user", "session_user", "current_role", "current_catalog");
+  private static final Set<String> MISSING =
+      Set.of("current_user", "session_user", "current_role", "current_catalog");
 
   private final Map<String, List<Span>> uses = new TreeMap<>();
 
@@ -36,7 +38,8 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
   private BareFunctions() {}
 
   /** Replaces each word, unless the statement or one of its tables has a column of that name. */
-  public static String expand(ParsedStatement statement, Catalog catalog) throws StatementException, SQLException {
+  public static String expand(ParsedStatement statement, Catalog catalog)
+      throws StatementException, SQLException {
     BareFunctions found = new BareFunctions();
     found.statement(statement.tree());
     if (found.uses.isEmpty()) {
@@ -61,7 +64,8 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
   @Override
   public void expression(Expression node) {
     String word = node.form() == Expression.Form.COLUMN ? SqlNames.lower(node.name()) : "";
-    if ((EXPANSIONS.containsKey(word) || MISSING.contains(word)) && StandardSyntax.isWord(node, word)) {
+    if ((EXPANSIONS.containsKey(word) || MISSING.contains(word))
+        && StandardSyntax.isWord(node, word)) {
       uses.computeIfAbsent(word, key -> new ArrayList<>()).add(node.span());
     }
     super.expression(node);
@@ -79,7 +83,9 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
   private boolean mayBeColumn(String word, String sql, Catalog catalog) throws SQLException {
     int occurrences = 0;
     for (SqlToken token : SqlTokens.withCasts(sql)) {
-      if (token.isName() && !sql.startsWith("(", token.end()) && SqlNames.same(token.unquoted(sql), word)) {
+      if (token.isName()
+          && !sql.startsWith("(", token.end())
+          && SqlNames.same(token.unquoted(sql), word)) {
         occurrences++;
       }
       CatalogTable table = token.isName() ? catalog.table(token.unquoted(sql)) : null;

@@ -25,8 +25,14 @@ final class DateFunctions {
 
   static final List<SqlFunction> ALL =
       List.of(
-          scalar("age(a[, b])", ResultType.INTERVAL, "a minus b, or today minus a, in years, months and days", "extract(YEAR FROM age(seen, due))").inJavaOf(TIMESTAMP, TIMESTAMP).definedAs("lockstep_age(CURRENT_DATE, ?1)", "lockstep_age(?1, ?2)"),
-scalar("current_date()", DATE, "Today in UTC", "due < CURRENT_DATE")
+          scalar(
+                  "age(a[, b])",
+                  ResultType.INTERVAL,
+                  "a minus b, or today minus a, in years, months and days",
+                  "extract(YEAR FROM age(seen, due))")
+              .inJavaOf(TIMESTAMP, TIMESTAMP)
+              .definedAs("lockstep_age(CURRENT_DATE, ?1)", "lockstep_age(?1, ?2)"),
+          scalar("current_date()", DATE, "Today in UTC", "due < CURRENT_DATE")
               .template("CURRENT_DATE")
               .with(Volatility.STABLE),
           scalar(
@@ -89,11 +95,32 @@ scalar("current_date()", DATE, "Today in UTC", "due < CURRENT_DATE")
               .expandedBy(call -> clock(call, "TIMESTAMP"))
               .with(Volatility.STABLE)
               .partlyPortable(),
-          scalar("make_date(year, month, day)", DATE, "The date with these fields", "make_date(2026, 1, id)").inJavaOf(INTEGER, INTEGER, INTEGER),
-scalar("make_interval([years, months, weeks, days, hours, mins, secs])", ResultType.INTERVAL, "The sum of these units", "seen + make_interval(days => qty)").expandedBy(IntervalConstructor::expand).nodesOnly(),
-scalar("make_time(hour, minute, second)", TIME, "The time with these fields", "due + make_time(id, 30, 0)").inJavaOf(INTEGER, INTEGER, REAL),
-scalar("make_timestamp(year, month, day, hour, minute, second)", TIMESTAMP, "The timestamp with these fields", "make_timestamp(2026, 1, id, 12, 0, 0.5)").inJavaOf(INTEGER, INTEGER, INTEGER, INTEGER, INTEGER, REAL),
-field("minute", "The minute, from 0 to 59", "strftime('%M', ?1)"),
+          scalar(
+                  "make_date(year, month, day)",
+                  DATE,
+                  "The date with these fields",
+                  "make_date(2026, 1, id)")
+              .inJavaOf(INTEGER, INTEGER, INTEGER),
+          scalar(
+                  "make_interval([years, months, weeks, days, hours, mins, secs])",
+                  ResultType.INTERVAL,
+                  "The sum of these units",
+                  "seen + make_interval(days => qty)")
+              .expandedBy(IntervalConstructor::expand)
+              .nodesOnly(),
+          scalar(
+                  "make_time(hour, minute, second)",
+                  TIME,
+                  "The time with these fields",
+                  "due + make_time(id, 30, 0)")
+              .inJavaOf(INTEGER, INTEGER, REAL),
+          scalar(
+                  "make_timestamp(year, month, day, hour, minute, second)",
+                  TIMESTAMP,
+                  "The timestamp with these fields",
+                  "make_timestamp(2026, 1, id, 12, 0, 0.5)")
+              .inJavaOf(INTEGER, INTEGER, INTEGER, INTEGER, INTEGER, REAL),
+          field("minute", "The minute, from 0 to 59", "strftime('%M', ?1)"),
           field("month", "The month, from 1 to 12", "strftime('%m', ?1)"),
           scalar(
                   "now current_timestamp([digits])",
@@ -130,9 +157,21 @@ field("minute", "The minute, from 0 to 59", "strftime('%M', ?1)"),
                   "timestampdiff(DAY, due, seen)",
                   "timestampdiff(YEAR, due, seen)")
               .expandedBy(DateUnits::difference),
-          scalar("timezone(zone, value)", TIMESTAMP, "`value AT TIME ZONE zone`", "timezone('Asia/Tokyo', seen AT TIME ZONE 'UTC')").definedAs("lockstep_operator('AT TIME ZONE', ?2, ?1)").partlyPortable(),
-scalar("transaction_timestamp statement_timestamp clock_timestamp()", TIMESTAMP, "All three are `now()`", "seen < transaction_timestamp()").definedAs("CURRENT_TIMESTAMP").with(Volatility.STABLE),
-scalar("unixepoch([value, ...])", COUNT, "The seconds since 1970", "unixepoch(seen)")
+          scalar(
+                  "timezone(zone, value)",
+                  TIMESTAMP,
+                  "`value AT TIME ZONE zone`",
+                  "timezone('Asia/Tokyo', seen AT TIME ZONE 'UTC')")
+              .definedAs("lockstep_operator('AT TIME ZONE', ?2, ?1)")
+              .partlyPortable(),
+          scalar(
+                  "transaction_timestamp statement_timestamp clock_timestamp()",
+                  TIMESTAMP,
+                  "All three are `now()`",
+                  "seen < transaction_timestamp()")
+              .definedAs("CURRENT_TIMESTAMP")
+              .with(Volatility.STABLE),
+          scalar("unixepoch([value, ...])", COUNT, "The seconds since 1970", "unixepoch(seen)")
               .with(Rule.WHOLE_SECONDS),
           scalar("utc_timestamp(digits)", TEXT, "`now()` as a text", "utc_timestamp(3) IS NULL")
               .template(TIMESTAMP_TEXT)

@@ -27,9 +27,9 @@ public final class FunctionCalls {
       throws StatementException {
     SqlFunction function = FunctionTable.find(call.name());
     if (function == null) {
-MissingFunctions.refuse(call.name());
-}
-Call written = new Call(function, call, text, portable);
+      MissingFunctions.refuse(call.name());
+    }
+    Call written = new Call(function, call, text, portable);
     if (written.options().ignoresNulls()) {
       throw written.unsupported("IGNORE NULLS");
     } else if (written.options().withinGroup()

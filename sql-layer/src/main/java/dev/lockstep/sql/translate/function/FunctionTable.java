@@ -24,7 +24,9 @@ public final class FunctionTable {
   public static final List<Section> SECTIONS =
       List.of(
           new Section("Texts", TextFunctions.ALL),
-          new Section("Regular expressions", RegexFunctions.ALL), new Section("Formatting", FormatFunctions.ALL), new Section("Numbers", NumberFunctions.ALL),
+          new Section("Regular expressions", RegexFunctions.ALL),
+          new Section("Formatting", FormatFunctions.ALL),
+          new Section("Numbers", NumberFunctions.ALL),
           new Section("Dates and times", DateFunctions.ALL),
           new Section("Conditions", OtherFunctions.CONDITIONS),
           new Section("JSON", JsonFunctions.ALL),
@@ -40,7 +42,8 @@ public final class FunctionTable {
 
   static {
     SECTIONS.forEach(section -> section.functions().forEach(FunctionTable::add));
-    OtherFunctions.UNLISTED.forEach(FunctionTable::add); RegexFunctions.UNLISTED.forEach(FunctionTable::add);
+    OtherFunctions.UNLISTED.forEach(FunctionTable::add);
+    RegexFunctions.UNLISTED.forEach(FunctionTable::add);
     FunctionFamilies.NAMES.forEach(name -> BY_NAME.computeIfAbsent(name, FunctionTable::helper));
   }
 

@@ -1,15 +1,17 @@
 package dev.lockstep.sql.translate.function;
 
-import java.util.List;
 import dev.lockstep.sql.error.StatementException;
-import java.util.Set;
-import java.util.HashSet;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /** Expands {@code make_interval(days => n)} to a sum of intervals. */
 final class IntervalConstructor {
-  private static final List<String> UNITS = List.of("years", "months", "weeks", "days", "hours", "mins", "secs");
+  private static final List<String> UNITS =
+      List.of("years", "months", "weeks", "days", "hours", "mins", "secs");
 
   private IntervalConstructor() {}
 
@@ -17,7 +19,10 @@ final class IntervalConstructor {
     List<String> terms = new ArrayList<>();
     Set<String> used = new HashSet<>();
     for (int i = 0; i < call.size(); i++) {
-      String name = call.node().detail() instanceof Detail.Keywords words ? words.beforeOperands().get(i).replaceAll("\\W", "") : "";
+      String name =
+          call.node().detail() instanceof Detail.Keywords words
+              ? words.beforeOperands().get(i).replaceAll("\\W", "")
+              : "";
       String unit = name.isEmpty() ? UNITS.get(i) : SqlNames.lower(name);
       if (!UNITS.contains(unit) || !used.add(unit)) {
         throw call.malformed();
@@ -26,6 +31,8 @@ final class IntervalConstructor {
         terms.add("?" + (i + 1) + " * lockstep_interval('1 " + unit + "')");
       }
     }
-    return terms.isEmpty() ? "lockstep_interval('0 days')" : call.fill("(" + String.join(" + ", terms) + ")");
+    return terms.isEmpty()
+        ? "lockstep_interval('0 days')"
+        : call.fill("(" + String.join(" + ", terms) + ")");
   }
 }

@@ -1,9 +1,10 @@
 package dev.lockstep.sql.translate.function;
 
-import java.util.List;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import java.util.List;
 import java.util.regex.Pattern;
+
 /** The well-known functions of PostgreSQL and its extensions that Lockstep lacks, with remedies. */
 public final class MissingFunctions {
   private record Missing(Pattern names, String remedy) {
@@ -12,22 +13,38 @@ public final class MissingFunctions {
     }
   }
 
-  private static final List<Missing> ALL = List.of(
-    new Missing("crypt|gen_salt", "hash the password in the application, and store the hash"),
-    new Missing("digest|hmac|(en|de)crypt(_iv)?|pgp_\\w+|(de)?armor", "hash or encrypt in the application"),
-    new Missing("gen_random_bytes", "use randomblob()"),
-    new Missing("uuid_generate_v(1|1mc|3|5|7)|uuidv7", "use gen_random_uuid(), or make the UUID in the application"),
-    new Missing("((strict_)?word_)?similarity|show_trgm|set_limit|levenshtein\\w*|soundex|d?metaphone", "use ILIKE, or an FTS5 table with the trigram tokenizer"),
-    new Missing("unaccent", "use translate(), or store the text without accents in another column"),
-    new Missing("\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight", "for text search, use an FTS5 table and MATCH"),
-    new Missing("pg_(try_)?advisory_\\w+", "use lockstep_lock() and lockstep_unlock(), or lock a row with FOR UPDATE"),
-    new Missing("pg_notify", "read the changes from a feed"),
-    new Missing("hstore", "use JSONB"),
-    new Missing("crosstab", "use PIVOT, or aggregates with FILTER"),
-    new Missing("st_\\w+|ll_to_earth|earth_(distance|box)", "store coordinates as numbers, and index them with an R*Tree"),
-    new Missing("(current|session)_user|current_role", "bind the name; DatabaseMetaData.getUserName() gives it"),
-    new Missing("current_(database|catalog)", "bind the name that the connection's URL has"),
-    new Missing("current_setting|set_config", "bind the value as a parameter"));
+  private static final List<Missing> ALL =
+      List.of(
+          new Missing("crypt|gen_salt", "hash the password in the application, and store the hash"),
+          new Missing(
+              "digest|hmac|(en|de)crypt(_iv)?|pgp_\\w+|(de)?armor",
+              "hash or encrypt in the application"),
+          new Missing("gen_random_bytes", "use randomblob()"),
+          new Missing(
+              "uuid_generate_v(1|1mc|3|5|7)|uuidv7",
+              "use gen_random_uuid(), or make the UUID in the application"),
+          new Missing(
+              "((strict_)?word_)?similarity|show_trgm|set_limit|levenshtein\\w*|soundex|d?metaphone",
+              "use ILIKE, or an FTS5 table with the trigram tokenizer"),
+          new Missing(
+              "unaccent", "use translate(), or store the text without accents in another column"),
+          new Missing(
+              "\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
+              "for text search, use an FTS5 table and MATCH"),
+          new Missing(
+              "pg_(try_)?advisory_\\w+",
+              "use lockstep_lock() and lockstep_unlock(), or lock a row with FOR UPDATE"),
+          new Missing("pg_notify", "read the changes from a feed"),
+          new Missing("hstore", "use JSONB"),
+          new Missing("crosstab", "use PIVOT, or aggregates with FILTER"),
+          new Missing(
+              "st_\\w+|ll_to_earth|earth_(distance|box)",
+              "store coordinates as numbers, and index them with an R*Tree"),
+          new Missing(
+              "(current|session)_user|current_role",
+              "bind the name; DatabaseMetaData.getUserName() gives it"),
+          new Missing("current_(database|catalog)", "bind the name that the connection's URL has"),
+          new Missing("current_setting|set_config", "bind the value as a parameter"));
 
   private MissingFunctions() {}
 
@@ -35,7 +52,8 @@ public final class MissingFunctions {
   public static void refuse(String name) throws StatementException {
     for (Missing missing : ALL) {
       if (missing.names().matcher(name).matches()) {
-        throw Refusal.unsupported("the function " + name + " is not supported; " + missing.remedy());
+        throw Refusal.unsupported(
+            "the function " + name + " is not supported; " + missing.remedy());
       }
     }
   }

@@ -1,8 +1,5 @@
 package dev.lockstep.sql.translate.function;
 
-import dev.lockstep.sql.error.StatementException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import static dev.lockstep.sql.translate.function.ResultType.ANY;
 import static dev.lockstep.sql.translate.function.ResultType.ARGUMENT;
 import static dev.lockstep.sql.translate.function.ResultType.BIGINT;
@@ -18,8 +15,11 @@ import static dev.lockstep.sql.translate.function.SqlFunction.aggregate;
 import static dev.lockstep.sql.translate.function.SqlFunction.internal;
 import static dev.lockstep.sql.translate.function.SqlFunction.scalar;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.translate.function.SqlFunction.Volatility;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The small sections of the function table. */
 final class OtherFunctions {
@@ -74,9 +74,19 @@ final class OtherFunctions {
                   "nullif(name, '')",
                   "nullif(price, 0)")
               .with(Rule.NULLIF),
-          scalar("num_nonnulls(value, ...)", ResultType.INTEGER, "How many values are not NULL", "num_nonnulls(name, qty)").expandedBy(call -> countWhere(call, "IS NOT NULL")),
-scalar("num_nulls(value, ...)", ResultType.INTEGER, "How many values are NULL", "num_nulls(name, qty)").expandedBy(call -> countWhere(call, "IS NULL")),
-scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
+          scalar(
+                  "num_nonnulls(value, ...)",
+                  ResultType.INTEGER,
+                  "How many values are not NULL",
+                  "num_nonnulls(name, qty)")
+              .expandedBy(call -> countWhere(call, "IS NOT NULL")),
+          scalar(
+                  "num_nulls(value, ...)",
+                  ResultType.INTEGER,
+                  "How many values are NULL",
+                  "num_nulls(name, qty)")
+              .expandedBy(call -> countWhere(call, "IS NULL")),
+          scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
 
   static final List<SqlFunction> BYTES =
       List.of(
@@ -84,7 +94,9 @@ scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
                   "gen_random_uuid uuid_generate_v4 uuidv4()",
                   UUID,
                   "A random UUID of version 4",
-                  "length(gen_random_uuid()::text)").expandedBy(call -> call.node().isCallOf("gen_random_uuid") ? null : "gen_random_uuid()")
+                  "length(gen_random_uuid()::text)")
+              .expandedBy(
+                  call -> call.node().isCallOf("gen_random_uuid") ? null : "gen_random_uuid()")
               .with(Volatility.RANDOM)
               .nodesOnly(),
           scalar("hex(value)", TEXT, "The bytes as hexadecimal digits", "hex(name)").with(Rule.HEX),
@@ -97,8 +109,10 @@ scalar("typeof(value)", TEXT, "SQLite's storage class", "typeof(qty)"));
       List.of(
           scalar("changes()", COUNT, "The rows that the last write changed", "changes()")
               .with(Volatility.STABLE),
-          scalar("current_schema()", TEXT, "Always `public`", "current_schema()::text").definedAs("CAST('public' AS TEXT)").with(Volatility.STABLE),
-scalar(
+          scalar("current_schema()", TEXT, "Always `public`", "current_schema()::text")
+              .definedAs("CAST('public' AS TEXT)")
+              .with(Volatility.STABLE),
+          scalar(
                   "last_insert_rowid()",
                   BIGINT,
                   "The rowid of the last inserted row",
@@ -189,7 +203,10 @@ scalar(
 
   private OtherFunctions() {}
 
-private static String countWhere(Call call, String test) throws StatementException {
-return call.fill(IntStream.rangeClosed(1, call.size()).mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END").collect(Collectors.joining(" + ", "(", ")")));
-}
+  private static String countWhere(Call call, String test) throws StatementException {
+    return call.fill(
+        IntStream.rangeClosed(1, call.size())
+            .mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END")
+            .collect(Collectors.joining(" + ", "(", ")")));
+  }
 }

@@ -17,12 +17,14 @@ public enum ResultType {
   COUNT,
   NUMERIC,
   REAL,
-  TEXT, TEXT_ARRAY,
+  TEXT,
+  TEXT_ARRAY,
   BLOB,
   JSON,
   UUID,
   /** An interval in its normal form, whose hours are less than a day. */
-INTERVAL, DATE,
+  INTERVAL,
+  DATE,
   TIME,
   TIMESTAMP
 }

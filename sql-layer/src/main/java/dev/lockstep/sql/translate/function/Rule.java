@@ -40,12 +40,15 @@ public enum Rule {
   RANDOM,
   ROUND,
   SIGN,
-/** The arguments are converted to the parameter types of the entry. */
-SIGNATURE,
+  /** The arguments are converted to the parameter types of the entry. */
+  SIGNATURE,
   SUBSTRING,
   SUM,
   /** The call ignores the padding of a CHAR, and refuses a number with decimal places. */
-  TEXT_ARGUMENTS, TO_CHAR, TO_HEX, TO_TIMESTAMP,
+  TEXT_ARGUMENTS,
+  TO_CHAR,
+  TO_HEX,
+  TO_TIMESTAMP,
   /** Like {@link #FINITE}, but decimal arguments give a decimal. */
   TRANSCENDENTAL,
   TRUNC,

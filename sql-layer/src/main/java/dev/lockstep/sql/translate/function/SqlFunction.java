@@ -56,7 +56,7 @@ public final class SqlFunction {
   private Portability portability = Portability.PORTABLE;
   private Rule rule = Rule.NATIVE;
   private List<ResultType> parameterTypes = List.of();
-private Expansion expansion;
+  private Expansion expansion;
   private String placeholder;
   private List<String> templates = List.of();
   private Function<List<Argument>, String> singleUse = arguments -> null;
@@ -154,21 +154,21 @@ private Expansion expansion;
   }
 
   /** Like {@link #inJava}, with the types of the parameters. */
-SqlFunction inJavaOf(ResultType... types) {
-return inJava().taking(types);
-}
+  SqlFunction inJavaOf(ResultType... types) {
+    return inJava().taking(types);
+  }
 
-SqlFunction taking(ResultType... types) {
-parameterTypes = List.of(types);
-return with(Rule.SIGNATURE);
-}
+  SqlFunction taking(ResultType... types) {
+    parameterTypes = List.of(types);
+    return with(Rule.SIGNATURE);
+  }
 
-/** Like {@link #template}, but only for the standard mode. */
-SqlFunction definedAs(String... byArgumentCount) {
-return expandedBy(call -> call.fill(byArgumentCount[call.size() - argumentsMin]));
-}
+  /** Like {@link #template}, but only for the standard mode. */
+  SqlFunction definedAs(String... byArgumentCount) {
+    return expandedBy(call -> call.fill(byArgumentCount[call.size() - argumentsMin]));
+  }
 
-SqlFunction with(Rule binderRule) {
+  SqlFunction with(Rule binderRule) {
     rule = binderRule;
     return this;
   }
@@ -220,11 +220,11 @@ SqlFunction with(Rule binderRule) {
   }
 
   /** Returns the types for {@link Rule#SIGNATURE}. */
-public List<ResultType> parameterTypes() {
-return parameterTypes;
-}
+  public List<ResultType> parameterTypes() {
+    return parameterTypes;
+  }
 
-public boolean takes(int argumentCount) {
+  public boolean takes(int argumentCount) {
     return argumentCount >= argumentsMin && argumentCount <= argumentsMax;
   }
 

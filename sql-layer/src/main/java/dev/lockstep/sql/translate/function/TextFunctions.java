@@ -32,9 +32,11 @@ final class TextFunctions {
               .ifVolatile(
                   arguments ->
                       "CAST(unicode(CAST(?1 AS text) || \"char\"(1114111)) % 1114111 AS INTEGER)"),
-          scalar("bit_length(s)", INTEGER, "The number of bits in UTF-8", "bit_length(name)").definedAs("(octet_length(?1) * 8)"),
-scalar("btrim(s[, characters])", TEXT, "Like `trim`", "btrim(name)", "btrim(name, 'pr')").definedAs("trim(?1)", "trim(?1, ?2)"),
-scalar("char([code, ...])", TEXT, "The text with these code points", "char(72, 105)"),
+          scalar("bit_length(s)", INTEGER, "The number of bits in UTF-8", "bit_length(name)")
+              .definedAs("(octet_length(?1) * 8)"),
+          scalar("btrim(s[, characters])", TEXT, "Like `trim`", "btrim(name)", "btrim(name, 'pr')")
+              .definedAs("trim(?1)", "trim(?1, ?2)"),
+          scalar("char([code, ...])", TEXT, "The text with these code points", "char(72, 105)"),
           scalar(
                   "char_length character_length(s)",
                   INTEGER,
@@ -71,12 +73,14 @@ scalar("char([code, ...])", TEXT, "The text with these code points", "char(72, 1
                   "format([pattern, ...])",
                   TEXT,
                   "Puts a value in place of each `%s`, `%I` or `%L`",
-                  "format('%s: %s', name, qty)", "format('%L', name)")
+                  "format('%s: %s', name, qty)",
+                  "format('%L', name)")
               .with(Rule.FORMAT)
               .partlyPortable(),
           scalar("glob(pattern, s)", BOOLEAN, "`s GLOB pattern`", "glob('p*', name)"),
-          scalar("initcap(s)", TEXT, "Each word with a capital first", "initcap(name)").inJavaOf(TEXT),
-scalar("instr(s, part)", INTEGER, "Where the part begins, or 0", "instr(name, 'a')")
+          scalar("initcap(s)", TEXT, "Each word with a capital first", "initcap(name)")
+              .inJavaOf(TEXT),
+          scalar("instr(s, part)", INTEGER, "Where the part begins, or 0", "instr(name, 'a')")
               .with(Rule.TEXT_ARGUMENTS),
           scalar(
                   "left(s, n)",
@@ -113,8 +117,9 @@ scalar("instr(s, part)", INTEGER, "Where the part begins, or 0", "instr(name, 'a
                   "ltrim(name)",
                   "ltrim(name, 'pÄ')")
               .with(Rule.TEXT_ARGUMENTS),
-          scalar("md5(s)", TEXT, "The MD5 hash of a text or of bytes", "md5(name)").inJavaOf(ResultType.BLOB),
-scalar("octet_length(s)", INTEGER, "The number of bytes in UTF-8", "octet_length(name)")
+          scalar("md5(s)", TEXT, "The MD5 hash of a text or of bytes", "md5(name)")
+              .inJavaOf(ResultType.BLOB),
+          scalar("octet_length(s)", INTEGER, "The number of bytes in UTF-8", "octet_length(name)")
               .with(Rule.OCTET_LENGTH),
           scalar(
                   "overlay(s, part, start[, n])",
@@ -186,9 +191,19 @@ scalar("octet_length(s)", INTEGER, "The number of bytes in UTF-8", "octet_length
                   "rtrim(name)",
                   "rtrim(name, 'ra')")
               .with(Rule.TEXT_ARGUMENTS),
-          scalar("split_part(s, delimiter, n)", TEXT, "The nth field; from the end if n is negative", "split_part(name, 'a', 2)").inJavaOf(TEXT, TEXT, INTEGER),
-scalar("starts_with(s, prefix)", BOOLEAN, "Whether the text begins so", "starts_with(name, 'p')").definedAs("(instr(?1, ?2) = 1)"),
-scalar(
+          scalar(
+                  "split_part(s, delimiter, n)",
+                  TEXT,
+                  "The nth field; from the end if n is negative",
+                  "split_part(name, 'a', 2)")
+              .inJavaOf(TEXT, TEXT, INTEGER),
+          scalar(
+                  "starts_with(s, prefix)",
+                  BOOLEAN,
+                  "Whether the text begins so",
+                  "starts_with(name, 'p')")
+              .definedAs("(instr(?1, ?2) = 1)"),
+          scalar(
                   "strfilter(s, characters)",
                   ANY,
                   "Keeps only these characters",
@@ -216,8 +231,13 @@ scalar(
               .template("substr(?1, max(?2, 1))", substring("?2", "?3"))
               .expandedBy(TextFunctions::expandSubstring)
               .with(Rule.SUBSTRING),
-          scalar("translate(s, from, to)", TEXT, "Replaces or removes single characters", "translate(name, 'aep', 'ä3')").inJavaOf(TEXT, TEXT, TEXT),
-scalar(
+          scalar(
+                  "translate(s, from, to)",
+                  TEXT,
+                  "Replaces or removes single characters",
+                  "translate(name, 'aep', 'ä3')")
+              .inJavaOf(TEXT, TEXT, TEXT),
+          scalar(
                   "trim(s[, characters])",
                   TEXT,
                   "Removes blanks or characters at the ends",
@@ -295,11 +315,13 @@ scalar(
   }
 
   private static String expandSubstring(Call call) throws StatementException {
-if (call.argument(1).isPattern() && call.separators().equals("FROM")) {
-return call.callOf("lockstep_regexp_extract");
-} else if (call.argument(1).isPattern() && call.separators().equals("FROM FOR") && call.argument(2).isPattern()) {
-return call.fill("lockstep_regexp_extract(?1, lockstep_similar_pattern(?2, ?3))");
-}
+    if (call.argument(1).isPattern() && call.separators().equals("FROM")) {
+      return call.callOf("lockstep_regexp_extract");
+    } else if (call.argument(1).isPattern()
+        && call.separators().equals("FROM FOR")
+        && call.argument(2).isPattern()) {
+      return call.fill("lockstep_regexp_extract(?1, lockstep_similar_pattern(?2, ?3))");
+    }
     String template =
         switch (call.separators()) {
           case ",", ", ," -> null;
@@ -311,8 +333,7 @@ return call.fill("lockstep_regexp_extract(?1, lockstep_similar_pattern(?2, ?3))"
         };
     if (template != null
         && (call.argument(1).isPattern() || call.argument(call.size() - 1).isPattern())) {
-      throw Refusal.unsupported(
-          "SUBSTRING takes integers, or FROM and a pattern");
+      throw Refusal.unsupported("SUBSTRING takes integers, or FROM and a pattern");
     }
     return template == null ? null : call.fill(template);
   }

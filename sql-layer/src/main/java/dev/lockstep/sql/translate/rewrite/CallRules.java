@@ -1,9 +1,9 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.ValueRange;
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
@@ -38,7 +38,8 @@ final class CallRules {
   private final CastRules casts;
   private final ComparisonRules comparisons;
   private final NumberRules numbers;
-  private final DateTimeRules dates; private final SignatureRules signatures;
+  private final DateTimeRules dates;
+  private final SignatureRules signatures;
 
   CallRules(
       RewriteContext context,
@@ -50,7 +51,8 @@ final class CallRules {
     this.casts = casts;
     this.comparisons = comparisons;
     this.numbers = numbers;
-    this.dates = dates; this.signatures = new SignatureRules(context, casts);
+    this.dates = dates;
+    this.signatures = new SignatureRules(context, casts);
   }
 
   /** Rewrites a function call and infers its type, by the rule that the function table names. */
@@ -88,7 +90,10 @@ final class CallRules {
       case DATE -> count == 1 ? date(node, first) : unchanged(node, arguments);
       case DATE_PART -> asReal(dates.extract(node, first, last));
       case DATE_TRUNC ->
-          typed(node, arguments, OperandType.TIMESTAMP.with(Trait.ZONED, last.type().hasZone() || last.is(Kind.DATE)));
+          typed(
+              node,
+              arguments,
+              OperandType.TIMESTAMP.with(Trait.ZONED, last.type().hasZone() || last.is(Kind.DATE)));
       case EXTRACT -> dates.extract(node, first, last);
       case FINITE -> DomainRules.finite(unchanged(node, arguments), arguments);
       case FLOOR -> numbers.toWhole(node, "floor", first);
@@ -112,13 +117,13 @@ final class CallRules {
       case ROUND -> numbers.toScale(node, "round", arguments);
       case SIGN -> context.keep(node, OperandType.decimal(0, BigDecimal.ONE));
       case SIGNATURE -> signatures.call(node, arguments, unchanged(node, arguments).type());
-case SUBSTRING -> substring(node, arguments);
+      case SUBSTRING -> substring(node, arguments);
       case SUM -> numbers.sum(node, first);
       case TEXT_ARGUMENTS -> textFunction(node, arguments);
       case TO_CHAR -> signatures.toChar(node, first, last);
-case TO_HEX -> signatures.toHex(node, first);
-case TO_TIMESTAMP -> signatures.toTimestamp(node, arguments);
-case TRANSCENDENTAL -> numbers.transcendental(node, arguments);
+      case TO_HEX -> signatures.toHex(node, first);
+      case TO_TIMESTAMP -> signatures.toTimestamp(node, arguments);
+      case TRANSCENDENTAL -> numbers.transcendental(node, arguments);
       case TRUNC -> numbers.toScale(node, "trunc", arguments);
       case VARIANCE -> new Operand(node, context.renamed(node, "var_samp"), OperandType.REAL);
       case WHOLE_SECONDS -> wholeSeconds(node, arguments);
@@ -136,7 +141,9 @@ case TRANSCENDENTAL -> numbers.transcendental(node, arguments);
 
   private Operand format(Expression node, List<Operand> arguments) throws StatementException {
     Operand call = concatenate(node, arguments);
-return arguments.isEmpty() || DomainRules.isSqliteFormat(arguments) ? call : call.marked(context.renamed(node, "lockstep_format"), OperandType.TEXT);
+    return arguments.isEmpty() || DomainRules.isSqliteFormat(arguments)
+        ? call
+        : call.marked(context.renamed(node, "lockstep_format"), OperandType.TEXT);
   }
 
   private Operand like(Expression node, List<Operand> arguments) throws StatementException {
@@ -149,9 +156,9 @@ return arguments.isEmpty() || DomainRules.isSqliteFormat(arguments) ? call : cal
 
   private Operand substring(Expression node, List<Operand> arguments) throws StatementException {
     if (node.isCallOf("substring") && arguments.size() == 2 && arguments.get(1).is(Kind.TEXT)) {
-return signatures.matchedPart(node, arguments.get(0), arguments.get(1));
-}
-DomainRules.substring(context, node, arguments);
+      return signatures.matchedPart(node, arguments.get(0), arguments.get(1));
+    }
+    DomainRules.substring(context, node, arguments);
     return textFunction(node, arguments);
   }
 
@@ -232,8 +239,8 @@ DomainRules.substring(context, node, arguments);
           case REAL -> OperandType.REAL;
           case TEXT -> OperandType.TEXT;
           case TEXT_ARRAY -> OperandType.of(new ArrayType(ColumnType.TEXT));
-case INTERVAL -> DateTimeRules.AGE;
-case UUID -> OperandType.of(Kind.UUID);
+          case INTERVAL -> DateTimeRules.AGE;
+          case UUID -> OperandType.of(Kind.UUID);
           case DATE -> OperandType.DATE;
           case TIME -> OperandType.TIME;
           case TIMESTAMP -> OperandType.TIMESTAMP;

@@ -43,9 +43,9 @@ final class DateTimeRules {
   private static final OperandType DIFFERENCE = OperandType.DURATION.withScale(0);
 
   /** The type of {@code age()}: months, whole days, and less than 24 hours. */
-static final OperandType AGE = OperandType.PERIOD.withScale(0);
+  static final OperandType AGE = OperandType.PERIOD.withScale(0);
 
-private static final OperandType FIELD = OperandType.decimal(0, OperandType.largest(8, 0));
+  private static final OperandType FIELD = OperandType.decimal(0, OperandType.largest(8, 0));
 
   private final RewriteContext context;
   private final CastRules casts;
@@ -236,8 +236,8 @@ private static final OperandType FIELD = OperandType.decimal(0, OperandType.larg
         && (field.equals("epoch") || type.equals(DIFFERENCE))) {
       return "(" + source.sql() + ")" + DURATION_FIELDS.get(field);
     } else if (type.equals(AGE)) {
-return "lockstep_period_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
-}
+      return "lockstep_period_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
+    }
     TypeErrors.refuseInterval(type);
     if (!type.isMoment() && !type.isUntyped()) {
       throw TypeErrors.noFunction("EXTRACT", source);

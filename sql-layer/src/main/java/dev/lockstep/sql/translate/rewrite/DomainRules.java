@@ -105,18 +105,19 @@ final class DomainRules {
   }
 
   /**
- * Whether SQLite's {@code format} will do, because each placeholder is {@code %s} and has a value.
- * Refuses the placeholders that only SQLite knows.
- */
-static boolean isSqliteFormat(List<Operand> arguments) throws StatementException {
-if (!(arguments.get(0).literal() instanceof String format) || format.isEmpty()) {
-return false;
-} else if (format.replaceAll("%%|%[-$\\d]*+[sIL]", "").contains("%")) {
-throw Refusal.unsupported("format() knows %s, %I, %L and %%; for SQLite's formats, write printf()");
-}
-String[] texts = format.replace("%%", "").split("%s", -1);
-return texts.length <= arguments.size() && !String.join("", texts).contains("%");
-}
+   * Whether SQLite's {@code format} will do, because each placeholder is {@code %s} and has a
+   * value. Refuses the placeholders that only SQLite knows.
+   */
+  static boolean isSqliteFormat(List<Operand> arguments) throws StatementException {
+    if (!(arguments.get(0).literal() instanceof String format) || format.isEmpty()) {
+      return false;
+    } else if (format.replaceAll("%%|%[-$\\d]*+[sIL]", "").contains("%")) {
+      throw Refusal.unsupported(
+          "format() knows %s, %I, %L and %%; for SQLite's formats, write printf()");
+    }
+    String[] texts = format.replace("%%", "").split("%s", -1);
+    return texts.length <= arguments.size() && !String.join("", texts).contains("%");
+  }
 
   private static String notNegative(Operand bound) {
     return bound.isRepeatable() && bound.type().isNumber()

@@ -78,8 +78,9 @@ final class ExpressionRewriter {
       return context.put(clock);
     } else if (marked != null) {
       checkRewritten(node, scope);
-      boolean isInstant = marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope);
-return context.keep(node, isInstant ? marked.with(OperandType.Trait.ZONED, true) : marked);
+      boolean isInstant =
+          marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope);
+      return context.keep(node, isInstant ? marked.with(OperandType.Trait.ZONED, true) : marked);
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
     }

@@ -33,9 +33,11 @@ final class OperatorRules {
     return switch (name) {
       case "SERIES START", "SERIES STOP", "SERIES STEP", "SERIES RISES" ->
           new SeriesRules(context, casts).apply(node, name, operands);
-      case "~", "~*", "!~", "!~*", "SIMILAR TO" -> new SignatureRules(context, casts).matches(node, name, operands);
-case "AT TIME ZONE" -> new TimeZoneRules(context, casts).atTimeZone(node, operands.get(0), operands.get(1));
-case "@@" -> refuseTextSearch();
+      case "~", "~*", "!~", "!~*", "SIMILAR TO" ->
+          new SignatureRules(context, casts).matches(node, name, operands);
+      case "AT TIME ZONE" ->
+          new TimeZoneRules(context, casts).atTimeZone(node, operands.get(0), operands.get(1));
+      case "@@" -> refuseTextSearch();
       default -> throw context.located(undefined(name, operands), node);
     };
   }

@@ -1,31 +1,35 @@
 package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.translate.function.ResultType;
-import java.util.regex.Pattern;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.runtime.regex.RegexFamily;
-import java.util.List;
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.value.ParameterCheck;
-import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
+import dev.lockstep.sql.runtime.regex.RegexFamily;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.function.ResultType;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
-import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Checks and converts the arguments of Java functions, and chooses among their overloads. */
 record SignatureRules(RewriteContext context, CastRules casts) {
   /** The functions that PostgreSQL replaces for CITEXT with ones that ignore case. */
-  private static final Pattern OF_CITEXT = Pattern.compile("lockstep_(regexp_(match|all_matches|replace|split_to_array)|split_part|translate)");
+  private static final Pattern OF_CITEXT =
+      Pattern.compile(
+          "lockstep_(regexp_(match|all_matches|replace|split_to_array)|split_part|translate)");
 
   /** Converts the arguments to the types that the function table gives. */
-  Operand call(Expression node, List<Operand> arguments, OperandType result) throws StatementException {
-    if (isCitext(arguments.get(0)) && OF_CITEXT.matcher(node.name()).matches() && mayHaveLetters(arguments.get(1))) {
-      throw TypeErrors.mismatch(arguments.get(0), "this function's argument; cast it to TEXT, which respects case");
+  Operand call(Expression node, List<Operand> arguments, OperandType result)
+      throws StatementException {
+    if (isCitext(arguments.get(0))
+        && OF_CITEXT.matcher(node.name()).matches()
+        && mayHaveLetters(arguments.get(1))) {
+      throw TypeErrors.mismatch(
+          arguments.get(0), "this function's argument; cast it to TEXT, which respects case");
     }
     List<ResultType> types = FunctionTable.find(node.name()).parameterTypes();
     List<String> values = new ArrayList<>();
@@ -36,7 +40,8 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   }
 
   private static boolean mayHaveLetters(Operand pattern) {
-    return !(pattern.literal() instanceof String text) || text.replaceAll("\\\\[dswDSW\\\\]", "").codePoints().anyMatch(CharacterClass.ALPHA);
+    return !(pattern.literal() instanceof String text)
+        || text.replaceAll("\\\\[dswDSW\\\\]", "").codePoints().anyMatch(CharacterClass.ALPHA);
   }
 
   private static boolean isCitext(Operand operand) {
@@ -44,7 +49,8 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   }
 
   /** Returns the SQL for an argument. A BLOB parameter takes bytes or a text. */
-  private String argument(String function, Operand value, ResultType wanted) throws StatementException {
+  private String argument(String function, Operand value, ResultType wanted)
+      throws StatementException {
     OperandType type = value.type();
     boolean isText = type.isUntyped() || isCitext(value);
     boolean fits =
@@ -73,11 +79,13 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   }
 
   static Operand callOf(Expression node, String function, OperandType type, String... arguments) {
-    return new Operand(node, TypeMarker.around(function + "(" + String.join(", ", arguments) + ")", type), type);
+    return new Operand(
+        node, TypeMarker.around(function + "(" + String.join(", ", arguments) + ")", type), type);
   }
 
   /** Lowers SIMILAR TO, or an operator such as {@code !~*}. */
-  Operand matches(Expression node, String operator, List<Operand> operands) throws StatementException {
+  Operand matches(Expression node, String operator, List<Operand> operands)
+      throws StatementException {
     String pattern = text(operator, operands.get(1));
     if (operator.equals("SIMILAR TO")) {
       String escape = operands.size() > 2 ? text(operator, operands.get(2)) : "'\\'";
@@ -90,13 +98,23 @@ record SignatureRules(RewriteContext context, CastRules casts) {
         throw TypeErrors.invalid(e);
       }
     }
-    return callOf(node, (operator.startsWith("!") ? "NOT " : "") + "lockstep_regexp_like", OperandType.BOOLEAN,
-        text(operator, operands.get(0)), pattern, operator.endsWith("*") || isCitext(operands.get(0)) ? "'i'" : "''");
+    return callOf(
+        node,
+        (operator.startsWith("!") ? "NOT " : "") + "lockstep_regexp_like",
+        OperandType.BOOLEAN,
+        text(operator, operands.get(0)),
+        pattern,
+        operator.endsWith("*") || isCitext(operands.get(0)) ? "'i'" : "''");
   }
 
   /** Lowers {@code substring(text, pattern)}. */
   Operand matchedPart(Expression node, Operand text, Operand pattern) throws StatementException {
-    return callOf(node, "lockstep_regexp_extract", OperandType.TEXT, text("substring", text), text("substring", pattern));
+    return callOf(
+        node,
+        "lockstep_regexp_extract",
+        OperandType.TEXT,
+        text("substring", text),
+        text("substring", pattern));
   }
 
   Operand toChar(Expression node, Operand value, Operand template) throws StatementException {
@@ -117,13 +135,20 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   Operand toHex(Expression node, Operand number) throws StatementException {
     String sql = argument(node.name(), number, ResultType.BIGINT);
     boolean has32Bits = number.is(Kind.INTEGER) && number.type().size() < Long.SIZE;
-    return callOf(node, node.name(), OperandType.TEXT, has32Bits ? "(" + sql + ") & 4294967295" : sql);
+    return callOf(
+        node, node.name(), OperandType.TEXT, has32Bits ? "(" + sql + ") & 4294967295" : sql);
   }
 
   Operand toTimestamp(Expression node, List<Operand> arguments) throws StatementException {
     String name = node.name();
     return arguments.size() == 1
-        ? callOf(node, name, TimeZoneRules.INSTANT, argument(name, arguments.get(0), ResultType.REAL))
-        : callOf(node, name, TimeZoneRules.INSTANT, text(name, arguments.get(0)), text(name, arguments.get(1)));
+        ? callOf(
+            node, name, TimeZoneRules.INSTANT, argument(name, arguments.get(0), ResultType.REAL))
+        : callOf(
+            node,
+            name,
+            TimeZoneRules.INSTANT,
+            text(name, arguments.get(0)),
+            text(name, arguments.get(1)));
   }
 }

@@ -1,31 +1,39 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.runtime.value.Coercion;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.CalendarInterval;
+import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
-import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
 
-/** Lowers AT TIME ZONE, which turns an instant into a local timestamp, and a local timestamp into an instant. */
+/**
+ * Lowers AT TIME ZONE, which turns an instant into a local timestamp, and a local timestamp into an
+ * instant.
+ */
 record TimeZoneRules(RewriteContext context, CastRules casts) {
   static final OperandType INSTANT = OperandType.of(ColumnType.of("TIMESTAMPTZ"));
 
   Operand atTimeZone(Expression node, Operand written, Operand zone) throws StatementException {
     Operand moment = timestamp(written);
     boolean isInstant = moment.type().hasZone();
-    OperandType type = (isInstant ? OperandType.TIMESTAMP : INSTANT).withScale(moment.type().scale());
+    OperandType type =
+        (isInstant ? OperandType.TIMESTAMP : INSTANT).withScale(moment.type().scale());
     String history = history(zone);
     if (history.equals("'0'")) {
       // Instants are stored in UTC, so only the type changes.
       return new Operand(node, TypeMarker.around(moment.sql(), type), type);
     }
-    return SignatureRules.callOf(node, isInstant ? "lockstep_to_time_zone" : "lockstep_from_time_zone", type, moment.sql(), history);
+    return SignatureRules.callOf(
+        node,
+        isInstant ? "lockstep_to_time_zone" : "lockstep_from_time_zone",
+        type,
+        moment.sql(),
+        history);
   }
 
   private Operand timestamp(Operand value) throws StatementException {
@@ -34,7 +42,8 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
     } else if (value.is(Kind.DATE) || value.is(Kind.NULL) || value.is(Form.STRING)) {
       return value.with(casts.convert(value, INSTANT.toColumnType(), Use.CAST, null), INSTANT);
     }
-    throw TypeErrors.mismatch(value, "the operand of AT TIME ZONE; cast it to TIMESTAMP or TIMESTAMPTZ");
+    throw TypeErrors.mismatch(
+        value, "the operand of AT TIME ZONE; cast it to TIMESTAMP or TIMESTAMPTZ");
   }
 
   /** Returns SQL for the zone's offsets. */
@@ -53,17 +62,21 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
       } catch (InvalidValueException e) {
         throw TypeErrors.invalid(e);
       }
-    } else if (name.form() == Form.PARAMETER && context.convertParameter(name, ColumnType.of(ZoneName.TYPE), Use.CAST, null)) {
+    } else if (name.form() == Form.PARAMETER
+        && context.convertParameter(name, ColumnType.of(ZoneName.TYPE), Use.CAST, null)) {
       return zone.sql();
     }
-    throw Refusal.unsupported("a time zone must be a literal, or a parameter without a cast or another use; for zones in a column, write a CASE with one AT TIME ZONE for each");
+    throw Refusal.unsupported(
+        "a time zone must be a literal, or a parameter without a cast or another use; for zones in"
+            + " a column, write a CASE with one AT TIME ZONE for each");
   }
 
   /**
    * Whether lowered SQL gives an instant. The marker around date arithmetic does not tell, so its
    * operands must.
    */
-  static boolean isInstant(Expression node, RewriteContext context, NameScope scope) throws StatementException {
+  static boolean isInstant(Expression node, RewriteContext context, NameScope scope)
+      throws StatementException {
     Operand clock = ClockRules.read(node, context);
     if (clock != null) {
       return clock.type().hasZone();
@@ -72,7 +85,10 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
       return column != null && column.type().hasZone();
     } else if (TypeMarker.isMarker(node)) {
       OperandType type = TypeMarker.read(node.name());
-      return type.hasZone() || (type.is(Kind.TIMESTAMP) && node.operand(0).isCallOf("lockstep_datetime") && isInstant(node.operand(0), context, scope));
+      return type.hasZone()
+          || (type.is(Kind.TIMESTAMP)
+              && node.operand(0).isCallOf("lockstep_datetime")
+              && isInstant(node.operand(0), context, scope));
     }
     for (Expression operand : node.operands()) {
       if (operand.form() != Form.CONDITION && isInstant(operand, context, scope)) {
