@@ -128,8 +128,8 @@ final class Conversions {
   /** Parses a double, including the "Inf" that SQLite stores for infinity in a text column. */
   private static double real(Cell cell, String text) throws SQLException {
     return switch (text) {
-      case "Inf", "+Inf" -> Double.POSITIVE_INFINITY;
-      case "-Inf" -> Double.NEGATIVE_INFINITY;
+      case "Inf", "+Inf", "Infinity" -> Double.POSITIVE_INFINITY;
+      case "-Inf", "-Infinity" -> Double.NEGATIVE_INFINITY;
       default -> number(cell, text).doubleValue();
     };
   }

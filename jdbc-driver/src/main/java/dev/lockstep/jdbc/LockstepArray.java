@@ -98,7 +98,11 @@ final class LockstepArray implements Array {
 
   @Override
   public ResultSet getResultSet(long index, int count) throws SQLException {
-    return new ConnectionMetaDataSource(connection).resultOf(columns, rows(index, count));
+    List<Object[]> rows = rows(index, count);
+    for (Object[] row : rows) {
+      row[1] = row[1] == null ? null : stored((String) row[1]);
+    }
+    return new ConnectionMetaDataSource(connection).resultOf(columns, rows);
   }
 
   @Override
@@ -124,7 +128,10 @@ final class LockstepArray implements Array {
   }
 
   private Object toArray(Class<?> component, List<Object[]> rows) throws SQLException {
-    Class<?> boxed = MethodType.methodType(component).wrap().returnType();
+    Class<?> boxed =
+        component == Object.class
+            ? elementClass()
+            : MethodType.methodType(component).wrap().returnType();
     Object array = java.lang.reflect.Array.newInstance(component, rows.size());
     RowReader row = new RowReader(RowBatch.of(rows), columns.size());
     Cell cell = new Cell(columns, new ColumnFacts(null, null, 0, columns));
@@ -158,7 +165,7 @@ final class LockstepArray implements Array {
     };
   }
 
-  /** Returns at most {@code count} pairs of an index and a value. */
+  /** Returns at most {@code count} pairs of an index and a text. */
   private List<Object[]> rows(long index, int count) throws SQLException {
     List<String> elements = ArrayLiteral.parse(literal());
     if (index < 1 || index > elements.size() + 1 || count < 0) {
@@ -167,8 +174,7 @@ final class LockstepArray implements Array {
     }
     List<Object[]> rows = new ArrayList<>();
     for (int i = (int) index; i <= elements.size() && rows.size() < count; i++) {
-      String text = elements.get(i - 1);
-      rows.add(new Object[] {(long) i, text == null ? null : stored(text)});
+      rows.add(new Object[] {(long) i, elements.get(i - 1)});
     }
     return rows;
   }

@@ -1,15 +1,20 @@
 package dev.lockstep.hibernate;
 
 import java.sql.CallableStatement;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.tool.schema.extract.spi.ColumnTypeInformation;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.ValueBinder;
 import org.hibernate.type.descriptor.ValueExtractor;
 import org.hibernate.type.descriptor.WrapperOptions;
+import org.hibernate.type.descriptor.java.BasicPluralJavaType;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.descriptor.jdbc.ArrayJdbcType;
+import org.hibernate.type.descriptor.jdbc.BasicBinder;
 import org.hibernate.type.descriptor.jdbc.BasicExtractor;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.JdbcTypeConstructor;
@@ -44,6 +49,26 @@ final class SqlArrays extends ArrayJdbcType {
   }
 
   @Override
+  public <X> ValueBinder<X> getBinder(JavaType<X> type) {
+    return new BasicBinder<>(type, this) {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      protected void doBind(PreparedStatement statement, X value, int index, WrapperOptions options)
+          throws SQLException {
+        statement.setObject(index, type.unwrap(value, arrayClass(type, options), options));
+      }
+
+      @Override
+      protected void doBind(
+          CallableStatement statement, X value, String name, WrapperOptions options)
+          throws SQLException {
+        statement.setObject(name, type.unwrap(value, arrayClass(type, options), options));
+      }
+    };
+  }
+
+  @Override
   public <X> ValueExtractor<X> getExtractor(JavaType<X> type) {
     return new BasicExtractor<>(type, this) {
       private static final long serialVersionUID = 1;
@@ -54,9 +79,7 @@ final class SqlArrays extends ArrayJdbcType {
           return type.wrap(bytes, options);
         }
         // A BLOB column does not tell the driver the type of the elements, so the mapping does.
-        Class<?> element = getElementJdbcType().getPreferredJavaTypeClass(options);
-        Class<?> wanted = element == null ? String[].class : element.arrayType();
-        return type.wrap(rows.getObject(index, wanted), options);
+        return type.wrap(rows.getObject(index, arrayClass(type, options)), options);
       }
 
       @Override
@@ -71,6 +94,17 @@ final class SqlArrays extends ArrayJdbcType {
         return type.wrap(statement.getArray(name), options);
       }
     };
+  }
+
+  /** Returns the class of the Java array that the driver takes and gives. */
+  private Class<?> arrayClass(JavaType<?> type, WrapperOptions options) {
+    if (type instanceof BasicPluralJavaType<?> plural
+        && plural.getElementJavaType().getJavaTypeClass().equals(LocalDateTime.class)) {
+      // As a Timestamp, an element would be shifted by the JVM's zone.
+      return LocalDateTime[].class;
+    }
+    Class<?> element = getElementJdbcType().getPreferredJavaTypeClass(options);
+    return element == null ? String[].class : element.arrayType();
   }
 
   /** Whether a BYTEA column has turned the text of an array into these bytes. */

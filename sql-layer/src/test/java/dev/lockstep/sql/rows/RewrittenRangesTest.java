@@ -46,6 +46,25 @@ final class RewrittenRangesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"SELECT balance FROM account WHERE %s", "UPDATE account SET balance = 1 WHERE %s"})
+  void boundArrayReadsTheRangesOfItsElements(String sql, @TempDir Path directory) throws Exception {
+    Path file = directory.resolve("db");
+    try (Database database = new Database(file, SCHEMA);
+        Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      database.writer.offerAllFunctions();
+      for (String key : List.of("id", "owner")) {
+        String any = sql.formatted("lockstep_operator('ANY', " + key + ", '=', ?)");
+        String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(any).sql();
+
+        assertThat(database.effects(Call.of(rewritten, "{1,NULL,7}"), true).reads())
+            .map(KeyRange::toString)
+            .hasSameElementsAs(reads(database, sql.formatted(key + " IN (1, 7)")));
+      }
+    }
+  }
+
   private static List<String> reads(Database database, String sql) throws Exception {
     Object[] ones = Collections.nCopies(SqlTokens.parameterCount(sql), 1).toArray();
     return database.effects(Call.of(sql, ones), true).reads().stream()
