@@ -6,7 +6,10 @@ fails 22023: SELECT split_part('a', ',', 0)
 SELECT quote_ident('a'), quote_ident('user'), quote_ident('A"'), quote_literal('it''s \'),
   quote_literal(1.50), quote_nullable(NULL), to_hex(255), to_hex(-1), to_hex(-1::bigint)
 SELECT format('%I = %L, %L %1$5s|%-4s|%%', 'A', true, NULL), num_nonnulls(1, NULL), num_nulls(1)
-SELECT length(uuid_generate_v4()::text), length(md5(random()::text || now()::text)::uuid::text)
+CREATE EXTENSION IF NOT EXISTS "uuid-ossp"
+CREATE TABLE token (id UUID DEFAULT uuid_generate_v4())
+INSERT INTO token DEFAULT VALUES RETURNING length(id::text)
+warns: SELECT length(md5(random()::text || clock_timestamp()::text)::uuid::text)
 SELECT current_schema, current_schema()
 refused 0AL01: SELECT current_user
 refused 0AL01: CREATE TABLE audit (who TEXT DEFAULT session_user)

@@ -73,7 +73,7 @@ public final class Failures {
         FailureKind.STATEMENT,
         error.sqlState(),
         error.vendorCode(),
-        cut(error.message()),
+        cut(withAdvice(error.message())),
         statement,
         row,
         Topology.UNKNOWN);
@@ -88,6 +88,16 @@ public final class Failures {
     return refused.error().sqlState().equals(SqlState.INSUFFICIENT_RESOURCES.code())
         ? busy(refused.error().message())
         : statement(refused.error(), statement);
+  }
+
+  /**
+   * Completes a message for the client. Replicas compare their messages, so those cannot change.
+   */
+  private static String withAdvice(String message) {
+    return message != null && message.endsWith(" digits; use round()")
+        ? message
+            + " with fewer decimal places, as in round(sum(x)): a whole number may have 18 digits"
+        : message;
   }
 
   public static Failure busy(String message) {
@@ -239,7 +249,7 @@ public final class Failures {
         failed.cause().failureKind(),
         failed.sqlState(),
         StatementRefused.isResultTooLarge(failed) ? Limits.RESULT_TOO_LARGE : failed.vendorCode(),
-        failed.message(),
+        withAdvice(failed.message()),
         failed.statement(),
         failed.row(),
         Topology.UNKNOWN);

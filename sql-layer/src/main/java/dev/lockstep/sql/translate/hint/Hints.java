@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The first stage of the standard mode. It works on tokens, because a hint may hold syntax that the
@@ -25,7 +26,7 @@ public record Hints(String remainder, List<String> warnings) {
       Pattern.compile(
           "(?i)CREATE|ALTER|DROP|COMMENT|SET|RESET|LOCK|CLUSTER|ANALY[SZ]E|VACUUM|REINDEX"
               + "|SELECT\\s+(pg_catalog\\.)?set_config");
-  private static final Pattern COLLATE = Pattern.compile("(?i)COLLATE");
+  private static final Pattern WORDS = Pattern.compile("(?i)COLLATE|_timestamp\\s*\\(\\)");
 
   /** The collations that sort by code point. */
   private static final Set<String> BINARY = Set.of("c", "posix", "ucs_basic", "c.utf8", "c.utf-8");
@@ -36,7 +37,7 @@ public record Hints(String remainder, List<String> warnings) {
 
   /** A quick test that spares ordinary statements this stage. */
   public static boolean mayBeIn(String sql) {
-    return VERBS.matcher(sql).lookingAt() || COLLATE.matcher(sql).find();
+    return VERBS.matcher(sql).lookingAt() || WORDS.matcher(sql).find();
   }
 
   /**
@@ -48,12 +49,25 @@ public record Hints(String remainder, List<String> warnings) {
     Words words = Words.of(sql);
     HintedStatement statement = new HintedStatement(words, catalog);
     removeCollations(words, statement);
+    warnOfClocks(words, statement);
     IndexHints.remove(statement);
     TableHints.remove(statement);
     ObjectHints.remove(statement);
     MaintenanceHints.remove(statement);
     SessionSettings.remove(statement);
     return statement.result();
+  }
+
+  private static void warnOfClocks(Words words, HintedStatement statement) {
+    if (IntStream.range(0, words.size())
+        .anyMatch(
+            i ->
+                words.isOneOf(i, "CLOCK_TIMESTAMP", "STATEMENT_TIMESTAMP")
+                    && words.isSymbol(i + 1, '('))) {
+      statement.warn(
+          "clock_timestamp() and statement_timestamp() give the start of the transaction, as now()"
+              + " does");
+    }
   }
 
   private static void removeCollations(Words words, HintedStatement statement) {

@@ -86,6 +86,12 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   /** Lowers SIMILAR TO, or an operator such as {@code !~*}. */
   Operand matches(Expression node, String operator, List<Operand> operands)
       throws StatementException {
+    // Unlike the functions, the operators see the padding of a CHAR.
+    Operand subject = operands.get(0);
+    String text =
+        subject.type().isFixedLength()
+            ? PaddingRules.withPadding(subject).sql()
+            : text(operator, subject);
     String pattern = text(operator, operands.get(1));
     if (operator.equals("SIMILAR TO")) {
       String escape = operands.size() > 2 ? text(operator, operands.get(2)) : "'\\'";
@@ -102,9 +108,9 @@ record SignatureRules(RewriteContext context, CastRules casts) {
         node,
         (operator.startsWith("!") ? "NOT " : "") + "lockstep_regexp_like",
         OperandType.BOOLEAN,
-        text(operator, operands.get(0)),
+        text,
         pattern,
-        operator.endsWith("*") || isCitext(operands.get(0)) ? "'i'" : "''");
+        operator.endsWith("*") || isCitext(subject) ? "'i'" : "''");
   }
 
   /** Lowers {@code substring(text, pattern)}. */

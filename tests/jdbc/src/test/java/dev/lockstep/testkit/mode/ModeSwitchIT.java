@@ -212,6 +212,36 @@ final class ModeSwitchIT {
   }
 
   @Test
+  void plainBackupKeepsDefinitionsThatNeedANode() throws Exception {
+    start(1);
+    sql.run(SWITCH);
+    sql.run(
+        """
+        CREATE TABLE t (mail TEXT CHECK (mail ~ '@' AND mail = lower(mail)),
+          host TEXT GENERATED ALWAYS AS (split_part(mail, '@', 2)) STORED);
+        CREATE UNIQUE INDEX i ON t (md5(upper(btrim(mail))));
+        INSERT INTO t (mail) VALUES ('ö@b')
+        """);
+    Path restored = Files.createDirectory(directory.resolve("restored"));
+    Path file = StateCopy.fileIn(restored);
+    ForeignFile.copy(cluster.stateFile("n1"), file);
+
+    PlainFile.make(file);
+    try (TypedSession plain = TypedSession.open("jdbc:sqlite:" + file)) {
+      assertThat(plain.run("SELECT * FROM t")).containsExactly("ö@b b");
+    }
+    assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
+
+    InitialState.found(restored, new StateOptions(restored, "another", "shop"));
+    assertThat(FileIntegrity.problems(file, Origin.UNKNOWN, 1)).isEmpty();
+    try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
+      String definitions =
+          "SELECT sql FROM sqlite_schema AS stored_schema WHERE tbl_name = 't' ORDER BY name";
+      assertThat(state.run(definitions)).isEqualTo(sql.run(definitions));
+    }
+  }
+
+  @Test
   void writerGoesOnThroughSwitchMigrationsAndFailover() throws Exception {
     start(3);
     sql.run("CREATE TABLE till (cash DECIMAL(12,2)); INSERT INTO till VALUES (0)");

@@ -113,6 +113,40 @@ final class StandardModeIT {
   }
 
   @Test
+  void boundZoneEntersTheLogAsItsOffsets() throws SQLException {
+    String update =
+        "UPDATE account SET code = to_char(due AT TIME ZONE ?, ?) WHERE id = 1 RETURNING code";
+
+    assertThat(sql.run(update, "Asia/Tokyo", "HH24")).containsExactly("09");
+    assertThat(sql.run(update, "America/New_York", "HH24")).containsExactly("20");
+    sql.assertRefused("22023", update, "Nowhere", "HH24");
+  }
+
+  @Test
+  void javaFunctionsTakeBoundValues() throws SQLException {
+    assertThat(
+            sql.run(
+                "SELECT to_char(to_timestamp(? / 1000) + make_interval(days => ?), 'DD'), ? ~ ?,"
+                    + " split_part(?, ',', ?)",
+                1_770_000_000_000L,
+                3,
+                "ab",
+                "^a",
+                "a,b",
+                2))
+        .containsExactly("05 true b");
+  }
+
+  @Test
+  void adviceForAnOverlongSumWorks() throws SQLException {
+    sql.run("CREATE TABLE ledger (x NUMERIC(38,2))");
+    sql.run("INSERT INTO ledger VALUES (9000000000000.25), (8000000000000.50)");
+
+    sql.assertRefused("22003", "SELECT sum(x) FROM ledger").hasMessageContaining("round(sum(x))");
+    assertThat(sql.run("SELECT round(sum(x)) FROM ledger")).containsExactly("17000000000001");
+  }
+
+  @Test
   void nullSortsLastAsTheMetadataSays() throws SQLException {
     assertThat(sql.run("SELECT id FROM account ORDER BY due")).containsExactly("1", "2");
     assertThat(sql.connection().getMetaData().nullsAreSortedHigh()).isTrue();
