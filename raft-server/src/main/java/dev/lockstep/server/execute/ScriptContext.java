@@ -32,6 +32,9 @@ public final class ScriptContext {
   /** Null until the first DDL statement runs, and before format 4. */
   private ReplacedTables replacedTables;
 
+  /** Whether a statement may have created a temporary table or view. */
+  boolean hasTemporaryObjects;
+
   private Digest difference = Digest.ZERO;
 
   public ScriptContext(long clockMillis, long seed, SessionValues values) {

@@ -29,6 +29,7 @@ import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -222,16 +223,13 @@ public final class ScriptRunner {
   }
 
   /**
-   * Checks a transaction as a whole, after its last request.
+   * Checks a transaction as a whole after its last request, and drops its temporary tables.
    *
    * @throws TransactionAbortedException if the transaction must be rolled back
    */
   public void checkCommit(ScriptContext script) throws SQLException, TransactionAbortedException {
-    if (script.drops() == null) {
-      return;
-    }
     try {
-      script.drops().checkRebuilds();
+      beforeCommit(script);
     } catch (StatementRefused e) {
       throw new TransactionAbortedException(
           new Failed(Cause.STATEMENT, e.sqlState(), e.getMessage()));
@@ -242,6 +240,18 @@ public final class ScriptRunner {
       }
       throw new TransactionAbortedException(
           new Failed(Cause.STATEMENT, failure.error().sqlState(), failure.error().message()));
+    }
+  }
+
+  private void beforeCommit(ScriptContext script) throws SQLException, StatementRefused {
+    if (script.drops() != null) {
+      script.drops().checkRebuilds();
+    }
+    if (script.hasTemporaryObjects) {
+      connection.writer().checkTransaction();
+      connection.defining();
+      TemporaryObjects.dropAll(connection.writer());
+      statements.schemaMayHaveChanged();
     }
   }
 
@@ -353,8 +363,8 @@ public final class ScriptRunner {
     try {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
-      if (commits && script.drops() != null) {
-        script.drops().checkRebuilds();
+      if (commits) {
+        beforeCommit(script);
       }
       checkNotInterrupted();
       connection.writer().checkTransaction();
@@ -531,6 +541,7 @@ public final class ScriptRunner {
   private StatementResult define(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     String sql = statement.call().sql();
+    run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
     if (AccessTable.mustRemove(sql)) {
       return removeUser(statement, run);
     }

@@ -22,6 +22,7 @@ import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.Analysis;
@@ -32,6 +33,7 @@ import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.statement.WaitClause;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.sql.translate.PortableCasts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,7 +114,11 @@ public record Plan(
       if (purpose == Purpose.AUTOCOMMIT) {
         analyzed = withoutFrame(analyzed);
       }
-      if (analyzed.size() > 1 && call.parameterCount() > 0) {
+      boolean createsTemporary = analyzed.size() > 1 && isMarker(analyzed.get(0));
+      if (createsTemporary && purpose == Purpose.AUTOCOMMIT) {
+        checkIsScript(execute);
+      }
+      if (analyzed.size() > (createsTemporary ? 2 : 1) && call.parameterCount() > 0) {
         throw refused(
             SqlState.SYNTAX_ERROR.code(), "parameters for a text of several statements", i);
       }
@@ -123,12 +129,13 @@ public record Plan(
             each.explanation() == null
                 ? withKeys(execute, each, i)
                 : explaining(execute, each, purpose);
-        check(execute, call, statement, purpose, i);
+        StatementCall own = isMarker(each) ? new StatementCall(each.sql()) : call;
+        check(execute, own, statement, purpose, i);
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
         statements.add(
             new Statement(
-                BoundValues.converted(single(call, statement), statement, i),
+                BoundValues.converted(single(own, statement), statement, i),
                 statement,
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
@@ -502,6 +509,22 @@ public record Plan(
     }
     if (!statement.writes() && call.parameterRows().size() > 1) {
       throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
+    }
+  }
+
+  private static boolean isMarker(AnalyzedStatement statement) {
+    return TemporaryObjects.createsMarker(statement.sql());
+  }
+
+  /** Refuses a temporary table that would end before any statement could use it. */
+  private static void checkIsScript(Execute execute) throws RefusedException {
+    if (execute.calls().size() == 1
+        && StatementSplitter.split(execute.calls().get(0).sql()).size() == 1) {
+      throw refused(
+          SqlState.NOT_SUPPORTED.code(),
+          "temporary objects end with their transaction: call setAutoCommit(false) first, or send"
+              + " all statements as one script",
+          0);
     }
   }
 

@@ -15,6 +15,7 @@ import dev.lockstep.sql.translate.expand.DefaultSchema;
 import dev.lockstep.sql.translate.expand.SelectInto;
 import dev.lockstep.sql.translate.hint.Hints;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
+import dev.lockstep.sql.translate.temporary.TemporarySchema;
 import dev.lockstep.sql.translate.written.SchemaQuery;
 import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
@@ -41,12 +42,14 @@ public final class TextAnalysis implements AutoCloseable {
   private final StatementCompiler present;
   private final ScriptSchema schema;
   private final WrittenSchema written;
+  private final TemporarySchema temporary;
 
   private TextAnalysis(
       Connection connection, StatementCompiler present, Cancellation cancellation) {
     this.connection = connection;
     this.present = present;
     this.schema = new ScriptSchema(connection, present, cancellation);
+    this.temporary = new TemporarySchema(connection, schema);
     this.written = new WrittenSchema(connection, schema);
   }
 
@@ -114,7 +117,9 @@ public final class TextAnalysis implements AutoCloseable {
       String piece = pieces.get(i);
       try {
         piece = normalized(piece);
-        List<AnalyzedStatement> analyzed = nextWithHints(piece, isLast && i == pieces.size() - 1);
+        boolean endsRequest = isLast && i == pieces.size() - 1;
+        List<AnalyzedStatement> analyzed =
+            temporary.translate(piece, sql -> nextWithHints(sql, endsRequest));
         statements.addAll(analyzed);
         List<String> updates = written.takeUpdates();
         if (!updates.isEmpty()) {

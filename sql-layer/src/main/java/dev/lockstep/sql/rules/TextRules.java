@@ -64,7 +64,8 @@ public final class TextRules {
 
   public static StatementException temporary() {
     return Refusal.unsupported(
-        "temporary objects are not supported; use an ordinary table, or WITH");
+        "this use of temporary objects is not supported; only tables, views and their indexes can"
+            + " be temporary");
   }
 
   private static void checkNames(StatementShape shape) throws StatementException {

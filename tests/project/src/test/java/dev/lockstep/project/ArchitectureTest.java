@@ -84,6 +84,7 @@ final class ArchitectureTest {
       "translate.mode",
       "translate.steps",
       "translate.written",
+      "translate.temporary",
       "translate",
       // The checks and facts of the translated text.
       "inlining",

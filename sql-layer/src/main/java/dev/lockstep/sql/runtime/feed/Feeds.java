@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
@@ -40,8 +41,8 @@ public final class Feeds {
   }
 
   /**
-   * Returns the tables that a feed can cover: no sequences, virtual tables, shadow tables or
-   * internal tables.
+   * Returns the tables that a feed can cover: no sequences, temporary or virtual tables, shadow
+   * tables or internal tables.
    */
   static List<String> ordinaryTables(Connection connection) throws SQLException {
     Set<String> shadows = shadowNames(connection);
@@ -49,7 +50,9 @@ public final class Feeds {
         "SELECT name FROM main.sqlite_schema WHERE type = 'table' AND rootpage > 0"
             + " AND name NOT GLOB 'sqlite_*' AND NOT ("
             + SequenceUpdate.IS_SEQUENCE
-            + ") ORDER BY name";
+            + ") AND NOT "
+            + TemporaryObjects.IS_TEMPORARY
+            + " ORDER BY name";
     return texts(connection, sql).stream()
         .filter(name -> !shadows.contains(SqlNames.lower(name)))
         .toList();
