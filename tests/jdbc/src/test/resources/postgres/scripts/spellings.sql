@@ -19,3 +19,8 @@ SELECT 2 ^ 3 ^ 2, -2 ^ 2, 2 * 3 ^ 2
 SELECT name ~~ 'p_n', name !~~* 'P' || '_N' FROM item ORDER BY id
 SELECT id FROM item WHERE name = ANY (ARRAY['pen', 'a];b']) AND id <> ALL (ARRAY[2, 3])
 SELECT id FROM item WHERE name::text = ANY ((ARRAY['pen'::varchar, 'x'::varchar])::text[])
+-- No other schema passes for the default one.
+fails 3F000: CREATE INDEX elsewhere ON archive.item (name)
+fails 3F000: ALTER TABLE item ADD FOREIGN KEY (id) REFERENCES archive.item (id)
+fails 42P01: DELETE FROM archive.item USING names
+refused 3F000: SELECT NEXT VALUE FOR archive.s

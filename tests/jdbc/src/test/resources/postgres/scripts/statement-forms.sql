@@ -44,3 +44,13 @@ WITH job AS (SELECT id FROM orders ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
 SELECT * FROM orders ORDER BY id
 refused 0AL01: DELETE FROM orders USING customer c RETURNING c.name
 refused 0AL01: WITH gone AS (DELETE FROM orders RETURNING id) SELECT * FROM gone
+MERGE INTO kept k USING customer c ON c.id = k.id WHEN MATCHED AND name = 'bob' THEN DELETE
+refused 0AL01: MERGE INTO kept k USING customer c ON true WHEN MATCHED AND false THEN UPDATE SET total = 1
+WITH kept AS (SELECT 3 AS n) DELETE FROM kept k USING kept c WHERE k.id = c.n
+SELECT id FROM kept ORDER BY id
+-- Duplicate rows.
+INSERT INTO invoice SELECT * FROM invoice
+DELETE FROM invoice a USING invoice b WHERE a.id = 1 AND a.id = b.id AND a.ctid < b.ctid
+DELETE FROM invoice WHERE ctid IN (SELECT ctid FROM
+  (SELECT ctid, row_number() OVER (PARTITION BY id ORDER BY ctid) AS n FROM invoice) t WHERE n > 1)
+SELECT * FROM invoice ORDER BY id

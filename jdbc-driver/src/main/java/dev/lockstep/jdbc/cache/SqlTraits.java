@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.cache;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 
 /**
  * The properties of an SQL text that decide how the driver executes it. Each is computed on first
@@ -23,6 +24,9 @@ public final class SqlTraits {
 
   /** The number of tokens in an amount such as {@code 1.5e-3}. */
   private static final int AMOUNT_TOKENS_MAX = 5;
+
+  /** Finds a second statement or SELECT … INTO, which usually avoids tokenizing. */
+  private static final Pattern MAY_WRITE = Pattern.compile("(?i);|INTO");
 
   private static final SqlCache<SqlTraits> CACHE = new SqlCache<>();
 
@@ -137,7 +141,9 @@ public final class SqlTraits {
     DriverSqlToken first = DriverSqlToken.next(sql, 0);
     boolean isQuery =
         first != null && (first.is("SELECT") || (first.is("WITH") && hasQueryAfterWith(sql)));
-    return isQuery && (sql.indexOf(';') < 0 || !hasPair(sql, (token, next) -> token.is(";")));
+    return isQuery
+        && (!MAY_WRITE.matcher(sql).find()
+            || !hasPair(sql, (token, next) -> token.is(";") || token.is("INTO")));
   }
 
   private static boolean hasQueryAfterWith(String sql) {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.syntax.QueryTree.IndexHint;
 import dev.lockstep.sql.syntax.QueryTree.Join;
@@ -12,6 +13,7 @@ import dev.lockstep.sql.syntax.StatementTree.Upsert;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -155,8 +157,12 @@ final class ChangeParser {
     List<Assignment> assignments = List.of();
     List<String> columns = List.of();
     QueryTree values = null;
+    StatementTree.Deletion deletion = null;
     while (tokens.accept("WHEN")) {
-      if (assignments.isEmpty() && tokens.accept("MATCHED")) {
+      if (tokens.isStandardMode()
+          && (tokens.at("MATCHED", "AND") || tokens.at("MATCHED", "THEN", "DELETE"))) {
+        deletion = deletion(assignments.isEmpty() && values == null);
+      } else if (assignments.isEmpty() && tokens.accept("MATCHED")) {
         tokens.expect("THEN", "UPDATE");
         assignments = assignments();
       } else {
@@ -171,9 +177,21 @@ final class ChangeParser {
         target,
         source,
         assignments,
+        deletion,
         columns,
         values,
         returning());
+  }
+
+  private StatementTree.Deletion deletion(boolean isFirst) throws StatementException {
+    tokens.expect("MATCHED");
+    Expression condition = expressions.conditionAfter("AND");
+    if (!isFirst || !tokens.accept("THEN", "DELETE") || tokens.at("WHEN")) {
+      throw Refusal.unsupported(
+          "MERGE takes a condition only for DELETE, and DELETE only as its single action; use"
+              + " UPDATE … FROM, DELETE … USING and INSERT");
+    }
+    return new StatementTree.Deletion(condition);
   }
 
   private StatementTree truncate() throws StatementException {
@@ -195,11 +213,24 @@ final class ChangeParser {
 
   private List<Assignment> assignments() throws StatementException {
     tokens.expect("SET");
-    return tokens.list(this::assignment);
+    List<Assignment> assignments = tokens.list(this::assignment);
+    Set<String> assigned = new HashSet<>();
+    for (Assignment each : assignments) {
+      // SQLite would keep only the last assignment.
+      if (!assigned.add(SqlNames.lower(each.columns().get(0)))
+          && each.value().span().equals(each.span())) {
+        throw Refusal.unsupported("SET changes one element of a column; use several statements")
+            .at(each.span());
+      }
+    }
+    return assignments;
   }
 
   private Assignment assignment() throws StatementException {
     int start = tokens.start();
+    if (tokens.isStandardMode() && tokens.peek(1).equals("[")) {
+      return elementAssignment();
+    }
     String qualifier = null;
     if (tokens.isExtended() && tokens.peek(1).equals(".")) {
       qualifier = tokens.name();
@@ -211,6 +242,26 @@ final class ChangeParser {
     tokens.accept("=");
     Expression value = expressions.expression();
     return new Assignment(tokens.since(start), qualifier, columns, value);
+  }
+
+  /** Parses {@code a[i] = v} as the operator {@code []=}, which spans the whole assignment. */
+  private Assignment elementAssignment() throws StatementException {
+    Expression element = expressions.operand();
+    if (!element.name().isEmpty() || element.operand(0).form() != Form.COLUMN) {
+      throw Refusal.unsupported("SET takes a single subscript; assign the whole value")
+          .at(element.span());
+    }
+    tokens.expect("=");
+    Expression array = element.operand(0);
+    Expression value =
+        expressions.node(
+            Form.OPERATOR,
+            element.span().start(),
+            "[]=",
+            array,
+            element.operand(1),
+            expressions.expression());
+    return new Assignment(value.span(), null, List.of(array.name()), value);
   }
 
   private List<Output> returning() throws StatementException {

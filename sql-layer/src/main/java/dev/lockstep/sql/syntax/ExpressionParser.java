@@ -197,7 +197,8 @@ final class ExpressionParser {
   }
 
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
-    for (Operator operator : Precedence.OPERATORS) {
+    for (Operator operator :
+        tokens.isStandardMode() ? Precedence.OF_STANDARD_MODE : Precedence.OPERATORS) {
       if (tokens.atOperator(operator.symbol())) {
         int length = operator.symbol().length();
         boolean isQuantified =

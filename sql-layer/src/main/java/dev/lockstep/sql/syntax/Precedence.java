@@ -2,6 +2,7 @@ package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How tightly operators bind. SQLite's dialect has the levels of its {@code parse.y}. The extended
@@ -63,8 +64,6 @@ public final class Precedence {
           new Operator("%", Form.ARITHMETIC, PRODUCT),
           new Operator("+", Form.ARITHMETIC, SUM),
           new Operator("-", Form.ARITHMETIC, SUM),
-          new Operator("&&", Form.OPERATOR, ABSENT, BITS),
-          new Operator("<@", Form.OPERATOR, ABSENT, BITS),
           new Operator("&", Form.BITWISE, BITS),
           new Operator("|", Form.BITWISE, BITS),
           new Operator("<<", Form.BITWISE, BITS),
@@ -85,21 +84,23 @@ public final class Precedence {
           new Operator("!~", Form.OPERATOR, ABSENT, BITS),
           new Operator("~*", Form.OPERATOR, ABSENT, BITS),
           new Operator("~", Form.OPERATOR, ABSENT, BITS),
-          new Operator("^", Form.OPERATOR, ABSENT, CONCATENATION),
-          // JDBC doubles a question mark that is no parameter.
-          new Operator("??|", Form.OPERATOR, ABSENT, BITS),
-          new Operator("??&", Form.OPERATOR, ABSENT, BITS),
-          new Operator("??", Form.OPERATOR, ABSENT, BITS),
-          new Operator("?|", Form.OPERATOR, ABSENT, BITS),
-          new Operator("?&", Form.OPERATOR, ABSENT, BITS),
-          new Operator("?", Form.OPERATOR, ABSENT, BITS),
-          new Operator("@@", Form.OPERATOR, ABSENT, BITS),
-          new Operator("@??", Form.OPERATOR, ABSENT, BITS),
-          new Operator("@?", Form.OPERATOR, ABSENT, BITS),
-          new Operator("#-", Form.OPERATOR, ABSENT, BITS),
           new Operator("@>", Form.OPERATOR, ABSENT, BITS),
           new Operator("#>>", Form.OPERATOR, ABSENT, BITS),
           new Operator("#>", Form.OPERATOR, ABSENT, BITS));
+
+  /** Adds the operators that only the standard mode has. JDBC doubles their question marks. */
+  static final List<Operator> OF_STANDARD_MODE =
+      Stream.concat(
+              Stream.of("^ && <@ #- @@ @?? @? ??| ??& ?? ?| ?& ?".split(" "))
+                  .map(
+                      symbol ->
+                          new Operator(
+                              symbol,
+                              Form.OPERATOR,
+                              ABSENT,
+                              symbol.equals("^") ? CONCATENATION : BITS)),
+              OPERATORS.stream())
+          .toList();
 
   private Precedence() {}
 

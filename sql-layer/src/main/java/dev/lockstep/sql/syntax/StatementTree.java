@@ -116,6 +116,7 @@ public sealed interface StatementTree
    * @param span from the word MERGE to the end of the last WHEN clause
    * @param source what follows USING, including the ON condition
    * @param assignments those of WHEN MATCHED
+   * @param deletion WHEN MATCHED THEN DELETE, or null
    * @param values the row of WHEN NOT MATCHED, for the {@code columns}
    */
   record Merge(
@@ -123,10 +124,14 @@ public sealed interface StatementTree
       Target target,
       Join source,
       List<Assignment> assignments,
+      Deletion deletion,
       List<String> columns,
       QueryTree values,
       List<Output> returning)
       implements StatementTree {}
+
+  /** {@code WHEN MATCHED [AND condition] THEN DELETE}. */
+  record Deletion(Expression condition) {}
 
   /** TRUNCATE. */
   record Truncate(List<ObjectName> tables, boolean restartsIdentity, boolean cascades)

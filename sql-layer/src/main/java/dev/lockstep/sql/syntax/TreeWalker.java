@@ -34,6 +34,7 @@ public abstract class TreeWalker<X extends Exception> {
       target(merge.target());
       join(merge.source());
       assignments(merge.assignments());
+      optional(merge.deletion() == null ? null : merge.deletion().condition());
       optional(merge.values());
       outputs(merge.returning());
     } else if (tree instanceof Definition definition) {

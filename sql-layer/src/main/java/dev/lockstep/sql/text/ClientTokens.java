@@ -77,6 +77,13 @@ public final class ClientTokens {
     return words.replaceEach(i -> words.is(i, SqlToken.Type.STRING) ? requoted(words, i) : null);
   }
 
+  /** Puts a blank before each subscript that begins with a word, so that it reads as a name. */
+  public static String withBracketsAsQuotes(String text) {
+    Words words = new Words(text, of(text));
+    return words.replaceEach(
+        i -> words.isSymbol(i, '[') && words.is(i + 1, SqlToken.Type.WORD) ? " [" : null);
+  }
+
   private static String requoted(Words words, int index) {
     String string = words.text(index, index + 1);
     if (string.startsWith("$")) {

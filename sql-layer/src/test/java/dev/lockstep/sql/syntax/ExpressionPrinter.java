@@ -21,7 +21,10 @@ record ExpressionPrinter(TreePrinter out, boolean showsPrecedence) {
       case COLUMN -> column((Detail.Column) n.detail(), qualifier, n.name());
       case CONDITION -> print(n.operand(0));
       case GROUP, ROW, GROUPING -> out.join(n.name(), "(", n.operands(), ")");
-      case ARRAY -> out.join("ARRAY[", n.operands(), "]");
+      case ARRAY ->
+          n.query() != null
+              ? out.join("ARRAY (", n.query(), ")")
+              : out.join("ARRAY[", n.operands(), "]");
       case SUBSCRIPT -> print(n.operand(0)) + "[" + print(n.operand(1)) + "]";
       case COLLATE,
           OPERATOR,

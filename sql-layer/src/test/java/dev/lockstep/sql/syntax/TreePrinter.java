@@ -140,6 +140,7 @@ final class TreePrinter {
         : join(
             "SELECT",
             when(n.distinct(), "DISTINCT"),
+            optional("ON (%s)", n.distinctOn()),
             n.outputs(),
             optional("FROM %s", joins(n.from())),
             where(n.where()),
@@ -188,7 +189,8 @@ final class TreePrinter {
             join(
                 optional("%s.", name(n.schema())),
                 name(n.name()),
-                optional("(%s)", n.arguments())));
+                optional("(%s)", n.arguments()),
+                when(n.withOrdinality(), "WITH ORDINALITY")));
     add(QueryTree.Derived.class, n -> join(when(n.lateral(), "LATERAL"), "(", n.query(), ")"));
     add(QueryTree.Nested.class, n -> join("(", joins(n.joins()), ")"));
     add(
@@ -231,6 +233,7 @@ final class TreePrinter {
             join(
                 "ON CONFLICT",
                 n.key(),
+                optional("ON CONSTRAINT %s", n.constraint()),
                 n.assignments().isEmpty() ? "DO NOTHING" : "DO UPDATE SET",
                 n.assignments(),
                 where(n.where())));
@@ -238,6 +241,9 @@ final class TreePrinter {
         StatementTree.Update.class,
         n -> join(target("UPDATE", "", n.target()), "SET", n.assignments(), search(n)));
     add(StatementTree.Delete.class, n -> join(target("DELETE", "FROM", n.target()), search(n)));
+    add(
+        StatementTree.Deletion.class,
+        n -> join("WHEN MATCHED", optional("AND %s", n.condition()), "THEN DELETE"));
     add(
         Assignment.class,
         n ->
@@ -253,6 +259,7 @@ final class TreePrinter {
                 "USING",
                 n.source(),
                 optional("WHEN MATCHED THEN UPDATE SET %s", n.assignments()),
+                n.deletion(),
                 when(n.values() != null, "WHEN NOT MATCHED THEN INSERT"),
                 names("(%s)", n.columns()),
                 n.values(),
@@ -280,7 +287,7 @@ final class TreePrinter {
 
   private String search(StatementTree.SearchedChange n) {
     return join(
-        optional("FROM %s", joins(n.from())),
+        optional(n instanceof StatementTree.Delete ? "USING %s" : "FROM %s", joins(n.from())),
         where(n.where()),
         optional("RETURNING %s", n.returning()),
         optional("ORDER BY %s", n.orderBy()),

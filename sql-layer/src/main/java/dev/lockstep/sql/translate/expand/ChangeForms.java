@@ -22,8 +22,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Expands DELETE … USING, ON CONFLICT ON CONSTRAINT, short rows in INSERT, and the target's alias
- * in RETURNING.
+ * Expands DELETE … USING, a MERGE that deletes, ON CONFLICT ON CONSTRAINT, short rows in INSERT,
+ * and the target's alias in RETURNING.
  */
 public final class ChangeForms extends FormExpander {
   /** Labels a result of the query that is added for USING. */
@@ -54,6 +54,9 @@ public final class ChangeForms extends FormExpander {
         if (change instanceof StatementTree.Delete delete && !delete.from().isEmpty()) {
           using(delete);
         }
+      } else if (step instanceof StatementTree.Merge merge && merge.deletion() != null) {
+        returning(merge.returning(), merge.target(), List.of(merge.source()));
+        deleteMatched(merge);
       }
     }
     return text.current();
@@ -101,31 +104,47 @@ public final class ChangeForms extends FormExpander {
     return columns;
   }
 
-  /** Finds the rows by a join, for which SQLite can choose the order of the tables. */
   private void using(StatementTree.Delete delete) throws StatementException, SQLException {
     for (Output output : delete.returning()) {
       if (output.expression().form() == Form.STAR && output.expression().qualifier() == null) {
         throw onlyTargetIsReturned(output.expression(), delete.target());
       }
     }
-    StatementTree.Target target = delete.target();
+
     Span sources =
         delete.from().get(0).span().through(delete.from().get(delete.from().size() - 1).span());
     String where = delete.where() == null ? "" : " WHERE " + sql(delete.where());
-    String condition =
-        hasRowid(target)
-            ? "_rowid_ IN (SELECT %1$s._rowid_ AS %2$s FROM %3$s, %4$s AS %1$s%5$s)"
-            : "EXISTS (SELECT 1 AS %2$s FROM %3$s%5$s)";
     replace(
-        new Span(
-            target.span().end(), (delete.where() == null ? sources : delete.where().span()).end()),
-        " WHERE "
-            + condition.formatted(
-                Words.name(target.alias()),
-                DELETED,
-                text.current(sources),
-                Words.name(target.table()),
-                where));
+        delete.target().span().through(delete.where() == null ? sources : delete.where().span()),
+        deleteJoined(delete.target(), text.current(sources) + ", ", where));
+  }
+
+  private void deleteMatched(StatementTree.Merge merge) throws StatementException, SQLException {
+    Expression condition = merge.deletion().condition();
+    String where = condition == null ? "" : " WHERE " + sql(condition);
+    replace(
+        merge.span(),
+        deleteJoined(merge.target(), "", " JOIN " + text.current(merge.source().span()) + where));
+  }
+
+  /**
+   * Returns a DELETE that finds its rows by a join, so that SQLite can choose the order of tables.
+   *
+   * @param before the part of the FROM clause before the target
+   * @param after the rest of the query
+   */
+  private String deleteJoined(StatementTree.Target target, String before, String after)
+      throws SQLException {
+    String alias = Words.name(target.alias());
+    // A trigger's DELETE takes no alias.
+    String table =
+        text.current(target.name().span())
+            + (target.alias().equals(target.table()) ? "" : " AS " + alias);
+    return hasRowid(target)
+        ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s._rowid_ AS %s FROM %s)"
+            .formatted(table, alias, DELETED, before + table + after)
+        : "DELETE FROM %s WHERE EXISTS (SELECT 1 AS %s FROM %s(VALUES (1))%s)"
+            .formatted(table, DELETED, before, after);
   }
 
   /** Whether a subquery can read the target's rowid, which no other name hides. */

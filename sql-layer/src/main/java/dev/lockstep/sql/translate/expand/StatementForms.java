@@ -27,6 +27,7 @@ public final class StatementForms {
     try {
       for (Pass pass :
           List.<Pass>of(
+              each -> new RowAddresses(each, catalog),
               each -> new ChangeForms(each, catalog),
               each -> new SetSources(each, catalog),
               QueryForms::new)) {

@@ -78,6 +78,7 @@ public final class TypedOperators {
     String name = nameOf(node);
     List<String> sides = operands(node);
     return switch (name) {
+      case "[]=" -> sides.get(0) + " = " + call(name, sides);
       case "^" -> "power(" + String.join(", ", sides) + ")";
       case "LIKE", "NOT LIKE" -> "((%s) %s (%s))".formatted(sides.get(0), name, sides.get(1));
       case "ILIKE", "NOT ILIKE" ->

@@ -56,7 +56,9 @@ record SeriesRules(RewriteContext context, CastRules casts) {
     if (result.isInteger() && argument.is(Form.PARAMETER)) {
       context.checkParameters(argument, ParameterCheck.Rule.NO_DECIMAL);
     }
-    String sql = casts.convert(argument, type, ParameterCoercion.Use.CAST, null);
+    boolean fits = argument.is(Kind.INTEGER) && result.isInteger();
+    String sql =
+        fits ? argument.sql() : casts.convert(argument, type, ParameterCoercion.Use.CAST, null);
     return new Operand(node, TypeMarker.around(sql, result), result);
   }
 

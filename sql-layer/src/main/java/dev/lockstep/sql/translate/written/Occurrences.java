@@ -14,6 +14,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -69,7 +70,7 @@ final class Occurrences extends TreeWalker<SQLException> {
   private String subject;
 
   private Occurrences(String sql, Rename rename, Connection schema) {
-    this.words = Words.of(sql);
+    this.words = new Words(sql, ClientTokens.of(sql));
     this.rename = rename;
     this.schema = schema;
   }
