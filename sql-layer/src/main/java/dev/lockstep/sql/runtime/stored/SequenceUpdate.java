@@ -58,8 +58,9 @@ public final class SequenceUpdate {
    *
    * @param sequence the sequence name in lower case
    * @param label the label of the result column
+   * @param counter the table as declared, if the sequence is its {@linkplain CounterUpdate counter}; otherwise null. A counter goes by its table's name
    */
-  public record Query(String sequence, String label) {}
+  public record Query(String sequence, String label, String counter) {}
 
   /** Returns an UPDATE that allocates and returns the sequence's next value. */
   public static String ofOne(String sequence) {
@@ -75,12 +76,12 @@ public final class SequenceUpdate {
   public static Query queryOf(String sql) {
     if (!sql.startsWith("UPDATE `")) {
       // Fast path: this method is called for every write.
-      return null;
+ return CounterUpdate.queryOf(sql);
     }
     Matcher update = OF_QUERY.matcher(sql);
     return update.matches()
         ? new Query(
-            SqlNames.lower(update.group(1).replace("``", "`")), update.group(2).replace("``", "`"))
+            SqlNames.lower(update.group(1).replace("``", "`")), update.group(2).replace("``", "`"), null)
         : null;
   }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
@@ -42,17 +44,17 @@ public final class NextValues {
     String sequence =
         value.form() == Form.COLUMN && SqlNames.same("nextval", value.name())
             ? value.qualifier()
-            : sequenceOf(value);
-    if (sequence == null) {
-      return null;
-    }
+            : catalog.convertsValues() ? SequenceCalls.takenBy(value, catalog) : sequenceOf(value);
+ if (sequence == null) { return null; }
+ String label = output.alias() == null ? value.span().in(sql) : output.alias();
+ Sequence counter = catalog.convertsValues() ? SequenceCalls.counter(sequence, catalog) : null;
+ if (counter != null) { return CounterUpdate.ofQuery(counter.table(), label); }
     try {
       Sequences.check(sequence, catalog);
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
-    return SequenceUpdate.ofQuery(
-        sequence, output.alias() == null ? value.span().in(sql) : output.alias());
+    return SequenceUpdate.ofQuery(sequence, label);
   }
 
   /** Returns the value of a query that has nothing else but perhaps a dummy table, or null. */

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.SequenceNotes;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -20,7 +22,7 @@ record SequenceOptions(long start, long increment) {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
   /** Evaluates the options of a new sequence. */
-  static SequenceOptions of(List<SequenceOption> options) throws UntranslatableException {
+  static SequenceOptions of(List<SequenceOption> options, Catalog catalog) throws UntranslatableException {
     Map<Kind, BigInteger> numbers = new HashMap<>();
     for (SequenceOption option : options) {
       switch (option.kind()) {
@@ -37,7 +39,11 @@ record SequenceOptions(long start, long increment) {
         case AS, ORDER, NO_MINVALUE, NO_MAXVALUE, NO_CACHE, NO_CYCLE, NO_ORDER -> {}
       }
     }
-    return ofNumbers(numbers);
+    if (catalog.convertsValues()) {
+ // Tools write this limit for the sequence of an INTEGER column, which enforces it itself.
+ numbers.remove(Kind.MAXVALUE, BigInteger.valueOf(Integer.MAX_VALUE));
+ }
+ return ofNumbers(numbers);
   }
 
   private static SequenceOptions ofNumbers(Map<Kind, BigInteger> numbers)
@@ -61,7 +67,10 @@ record SequenceOptions(long start, long increment) {
     return new SequenceOptions(start.longValue(), increment.longValue());
   }
 
-  static InvalidStatementException cannotCount() {
+  /** Returns the note on the first value, which only the standard mode stores. */
+ String note(Catalog catalog) { return catalog.convertsValues() ? SequenceNotes.starting(start) : ""; }
+
+ static InvalidStatementException cannotCount() {
     return new InvalidStatementException(
         SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
   }

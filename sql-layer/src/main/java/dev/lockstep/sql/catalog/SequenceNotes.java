@@ -1,0 +1,37 @@
+package dev.lockstep.sql.catalog;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+/**
+ * The comments in a stored CREATE TABLE that say what SQLite does not know about sequences. They
+ * follow their table through renames, rebuilds and backups.
+ */
+public final class SequenceNotes {
+  private static final Pattern OWNED = Pattern.compile("/\\* OWNS SEQUENCE ((?:[\\w.*+-]|%\\p{XDigit}{2})++) \\*/");
+  private static final Pattern START = Pattern.compile("/\\* STARTS WITH (-?\\d{1,18}) \\*/");
+
+  private SequenceNotes() {}
+
+  /** Returns the note that stands before the type of the column that owns the sequence. */
+  public static String owning(String sequence) {
+    return "/* OWNS SEQUENCE " + URLEncoder.encode(sequence, StandardCharsets.UTF_8) + " */ ";
+  }
+
+  /** Returns the note on a sequence's first value, which is empty for 1. */
+  public static String starting(long start) {
+    return start == 1 ? "" : "/* STARTS WITH " + start + " */ ";
+  }
+
+  static List<String> ownedIn(String sql) {
+    return OWNED.matcher(sql).results().map(note -> URLDecoder.decode(note.group(1), StandardCharsets.UTF_8)).toList();
+  }
+
+  static long startIn(String sql) {
+    Matcher note = START.matcher(sql);
+    return note.find() ? Long.parseLong(note.group(1)) : 1;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.runtime.value.EnumType;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+import java.util.TreeMap;
+import dev.lockstep.sql.text.Words;
+/**
+ * The enums and domains of one version of the schema. Each is stored as a view that returns its
+ * CREATE statement. So whatever copies, compares or drops the schema includes the types.
+ */
+public final class UserTypes {
+  public static final String VIEW_PREFIX = "lockstep_type_";
+
+  private final Map<String, EnumType> enums = new TreeMap<>(SqlNames.ORDER);
+  private final Map<String, Domain> domains = new TreeMap<>(SqlNames.ORDER);
+
+  /** Reads the types from the definitions of their views. */
+  UserTypes(List<String> views) {
+    for (String view : views) {
+      Words words = Words.of(view);
+      try {
+        add(ParsedStatement.of(words.unquoted(words.size() - 3), Dialect.EXTENDED));
+      } catch (StatementException e) {
+        // This is a client's own view, which only has the prefix in its name.
+      }
+    }
+  }
+
+  private void add(ParsedStatement definition) throws StatementException {
+    if (definition.tree() instanceof Definition.CreateEnum create) {
+      enums.put(create.name().name(), new EnumType(create.name().name(), create.labels()));
+    } else if (definition.tree() instanceof Definition.CreateDomain create) {
+      domains.put(create.name().name(), Domain.of(definition.sql(), create));
+    }
+  }
+
+  /** Returns the definition of the view that stores a type. */
+  public static String view(String type, String definition) {
+    return "CREATE VIEW %s AS SELECT %s AS definition".formatted(SqlNames.quoted(VIEW_PREFIX + type), Words.string(definition));
+  }
+
+  public boolean isEmpty() {
+    return enums.isEmpty() && domains.isEmpty();
+  }
+
+  public boolean contains(String name) {
+    return enums.containsKey(name) || domains.containsKey(name);
+  }
+
+  /** Returns an enum, or null. */
+  public EnumType enumType(String name) {
+    return enums.get(name);
+  }
+
+  /** Returns a domain, or null. */
+  public Domain domain(String name) {
+    return domains.get(name);
+  }
+
+  public List<Domain> domains() {
+    return List.copyOf(domains.values());
+  }
+
+  /** Adds the labels to an enum, or to an array of one, of which only the name is known. */
+  public ColumnType withLabels(ColumnType type) {
+    return EnumType.replaceIn(type, named -> enums.getOrDefault(named.name(), named));
+  }
+}

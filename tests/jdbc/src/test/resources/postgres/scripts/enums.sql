@@ -1,0 +1,73 @@
+CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy', '10', 'it''s')
+fails 42710: CREATE TYPE mood AS ENUM ('a')
+refused 0AL01: CREATE TYPE pair AS (a INT, b INT)
+refused 0AL01: CREATE TYPE span AS RANGE (subtype = int)
+CREATE TABLE p (id INT PRIMARY KEY, m mood DEFAULT 'ok'::mood, note TEXT)
+INSERT INTO p VALUES (1, 'happy', 'sad'), (2, 'sad', 'ok'), (3, NULL, NULL), (4, '10', 'ok')
+INSERT INTO p (id) VALUES (5)
+fails 22P02: INSERT INTO p (id, m) VALUES (6, 'Sad')
+fails 22P02: SELECT id FROM p WHERE m = 'nope'
+fails 22P02: UPDATE p SET m = (note || 'x')::mood
+SELECT id FROM p ORDER BY m
+SELECT DISTINCT m AS x FROM p ORDER BY x DESC
+SELECT m FROM p UNION SELECT 'it''s' ORDER BY 1
+SELECT * FROM p ORDER BY 2
+SELECT id FROM p ORDER BY m::text
+SELECT id, m > 'ok', m BETWEEN 'sad' AND 'happy', m IN ('sad', 'ok'), (m, id) < ('ok', 9) FROM p ORDER BY id
+SELECT min(m), max(m), max(m) FILTER (WHERE id < 3), string_agg(m::text, ',' ORDER BY m) FROM p
+SELECT id, rank() OVER (ORDER BY m), min(m) OVER (ORDER BY id), greatest(m, 'ok') FROM p ORDER BY id
+SELECT m, count(*) FROM p GROUP BY m ORDER BY m
+SELECT id FROM p WHERE m >= ALL (SELECT m FROM p WHERE m IS NOT NULL)
+SELECT id FROM p ORDER BY coalesce(m, 'sad'), id
+SELECT enum_first(NULL::mood), enum_last(NULL::mood)
+-- Stored definitions follow ALTER TYPE.
+CREATE VIEW v AS SELECT id, m, note::mood AS n FROM p WHERE m > 'sad'
+CREATE VIEW best AS SELECT max(m) AS m FROM p
+CREATE INDEX good ON p (m) WHERE m > 'sad'
+ALTER TYPE mood ADD VALUE 'meh' BEFORE 'ok'
+ALTER TYPE mood ADD VALUE 'bliss'
+ALTER TYPE mood ADD VALUE IF NOT EXISTS 'meh' AFTER 'ok'
+fails 42710: ALTER TYPE mood ADD VALUE 'meh'
+fails 22023: ALTER TYPE mood ADD VALUE 'x' AFTER 'y'
+INSERT INTO p VALUES (6, 'meh', 'bliss'), (7, 'bliss', 'meh')
+SELECT * FROM v ORDER BY m
+SELECT * FROM best
+refused 2BP01: ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'
+ALTER TYPE mood RENAME TO "PrintMood"
+SELECT * FROM v WHERE n < 'bliss'::"PrintMood" ORDER BY m
+fails 42704: ALTER TYPE mood ADD VALUE 'x'
+DROP VIEW v
+DROP VIEW best
+DROP INDEX good
+ALTER TABLE p ADD later "PrintMood" NOT NULL DEFAULT 'ok'
+ALTER TYPE "PrintMood" RENAME VALUE 'ok' TO 'fine'
+INSERT INTO p (id) VALUES (8)
+SELECT * FROM p ORDER BY m, id
+COMMENT ON TYPE "PrintMood" IS 'old'
+-- The usual way to remove a label.
+CREATE TYPE mood AS ENUM ('bliss', 'happy', 'fine', 'meh', 'sad')
+ALTER TABLE p ALTER m DROP DEFAULT
+fails 22P02: ALTER TABLE p ALTER m TYPE mood USING m::text::mood
+DELETE FROM p WHERE m = '10'
+ALTER TABLE p ALTER m TYPE mood USING m::text::mood, ALTER m SET DEFAULT 'meh'
+fails 42883: SELECT m = later FROM p
+fails 2BP01: DROP TYPE "PrintMood"
+DROP TYPE IF EXISTS nothing, "PrintMood" CASCADE
+SELECT * FROM p ORDER BY m, id
+CREATE TABLE copied AS SELECT id, m FROM p
+SELECT id FROM copied ORDER BY m, id
+CREATE CAST (character varying AS mood) WITH INOUT AS IMPLICIT
+ALTER TABLE p ALTER m TYPE VARCHAR(9)
+SELECT id FROM p ORDER BY m, id
+CREATE TYPE context_kind AS ENUM ('z', 'a'); CREATE TABLE k (c context_kind); INSERT INTO k VALUES ('a'), ('z')
+SELECT c, 'a'::context_kind > 'z' FROM k ORDER BY c
+-- Arrays.
+SELECT enum_range(NULL::mood)::text
+SELECT x FROM unnest(enum_range(NULL::mood)) AS x ORDER BY x
+CREATE TABLE many (ms mood[])
+INSERT INTO many VALUES ('{sad,meh}'), (ARRAY['happy']::mood[])
+fails 22P02: INSERT INTO many VALUES ('{nope}')
+fails 22P02: UPDATE many SET ms = array_append(ms, 'nope')
+ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'
+ALTER TYPE mood RENAME TO feeling
+SELECT ms::text, 'blue' = ANY (ms), 'fine' < ALL (ms) FROM many ORDER BY ms[1]
